@@ -5,19 +5,11 @@ namespace SimGraph.Soak.Commands;
 /// <summary>Options of the commands that explore seeds: the same words for the same things.</summary>
 internal static class CampaignArguments
 {
-    public static Option<TimeSpan?> Time() => new("--time")
-    {
-        Description = "For how long new runs begin, such as 30s, 5m, 2h. Default 30s, or no limit when --seeds is given.",
-        HelpName = "TIME",
-        CustomParser = static result => Parsing.Duration(result, "--time"),
-    };
+    public static Option<TimeSpan?> Time() => Parsing.DurationOption(
+        "--time", "For how long new runs begin, such as 30s, 5m, 2h. Default 30s, or no limit when --seeds is given.");
 
-    public static Option<TimeSpan?> CpuTime() => new("--cpu-time")
-    {
-        Description = "The same, in processor time of all cores together: fair on a machine that is busy with other things.",
-        HelpName = "TIME",
-        CustomParser = static result => Parsing.Duration(result, "--cpu-time"),
-    };
+    public static Option<TimeSpan?> CpuTime() => Parsing.DurationOption(
+        "--cpu-time", "The same, in processor time of all cores together: fair on a machine that is busy with other things.");
 
     public static Option<long?> Seeds(string description) => new("--seeds")
     {

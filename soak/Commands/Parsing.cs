@@ -44,6 +44,14 @@ internal static class Parsing
         DefaultValueFactory = _ => usual,
     };
 
+    /// <summary>A length of time that may be left out.</summary>
+    public static Option<TimeSpan?> DurationOption(string name, string description) => new(name)
+    {
+        Description = description,
+        HelpName = "TIME",
+        CustomParser = result => Duration(result, name),
+    };
+
     /// <summary>The scenario of a name.</summary>
     /// <exception cref="UsageException">There is none.</exception>
     public static IScenario Find(IReadOnlyList<IScenario> scenarios, string name) =>
@@ -102,6 +110,18 @@ internal static class Parsing
     public static TimeSpan Duration(ArgumentResult result, string what)
     {
         string text = result.Tokens[^1].Value;
+        if (TryDuration(text) is { } duration)
+        {
+            return duration;
+        }
+
+        result.AddError($"{what}: '{text}' is not a length of time; write 500ms, 30s, 5m, 2h or 1d (at most 365d)");
+        return default;
+    }
+
+    /// <summary>The same; null if the text is none.</summary>
+    public static TimeSpan? TryDuration(string text)
+    {
         string digits = text.TrimEnd('a', 'b', 'c', 'd', 'h', 'm', 's');
         double? unitSeconds = text[digits.Length..] switch
         {
@@ -112,14 +132,9 @@ internal static class Parsing
             "d" => 86_400,
             _ => null,
         };
-        if (unitSeconds is { } unit
+        return unitSeconds is { } unit
             && double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double number)
-            && number * unit is > 0 and <= 31_536_000)
-        {
-            return TimeSpan.FromSeconds(number * unit);
-        }
-
-        result.AddError($"{what}: '{text}' is not a length of time; write 500ms, 30s, 5m, 2h or 1d (at most 365d)");
-        return default;
+            && number * unit is > 0 and <= 31_536_000
+            ? TimeSpan.FromSeconds(number * unit) : null;
     }
 }
