@@ -53,7 +53,7 @@ internal static class ChildProcess
         return new ChildResult(process.HasExited ? process.ExitCode : -1, tookTooLong, Kept(output), Kept(error));
     }
 
-    private static ProcessStartInfo StartInfoOf(ChildCommand command)
+    public static ProcessStartInfo StartInfoOf(ChildCommand command)
     {
         var start = new ProcessStartInfo(command.Program, command.Arguments)
         {
@@ -77,7 +77,7 @@ internal static class ChildProcess
         return start;
     }
 
-    private static async Task KillAsync(Process process)
+    public static async Task KillAsync(Process process)
     {
         process.Kill(entireProcessTree: true);
         using var limit = new CancellationTokenSource(KillLimit);

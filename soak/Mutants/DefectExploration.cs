@@ -1,6 +1,7 @@
 // Explores as a person would who knows nothing of a defect: the default profile, seeds from 1, until the time is over. What was found is
 // read from the summary of the run. It counts only if the unchanged system passes the same seed: otherwise the run shows something else.
 
+using System.Collections.Concurrent;
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -13,6 +14,9 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
 {
     /// <summary>A run that is under way when the time is over may end; this long.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromMinutes(10);
+
+    /// <summary>Whether the unchanged system passes a seed. Most defects are found by the same few.</summary>
+    private readonly ConcurrentDictionary<(string Scenario, ulong Seed), bool> _passes = new();
 
     /// <summary>Explores a program.</summary>
     /// <param name="defect">What is wrong with it.</param>
@@ -100,9 +104,14 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
         }
 
         onStage(Text($"compares seed {violation.Seed} with the unchanged system"));
-        (RunSummary? summary, _) = await RunAsync(
-            workspace.Unchanged, outcome.Defect, outcome.Scenario!, OneSeed(violation.Seed), Grace, cancellation);
-        return summary is { ExitCode: ExitCodes.Held, Runs: 1 }
+        if (!_passes.TryGetValue((outcome.Scenario!, violation.Seed), out bool passes))
+        {
+            (RunSummary? summary, _) = await RunAsync(
+                workspace.Unchanged, outcome.Defect, outcome.Scenario!, OneSeed(violation.Seed), Grace, cancellation);
+            _passes[(outcome.Scenario!, violation.Seed)] = passes = summary is { ExitCode: ExitCodes.Held, Runs: 1 };
+        }
+
+        return passes
             ? outcome with { Verdict = DefectVerdict.Found, Shown = violation }
             : outcome with
             {

@@ -2,6 +2,7 @@
 // with the defect. It is found only if the test passes the first and fails the second; a test that is not there, or that both fail, proves
 // nothing.
 
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using SimGraph.Soak.Mutants.Compilation;
@@ -15,6 +16,7 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
     private readonly SemaphoreSlim _tree = new(1);
+    private readonly ConcurrentDictionary<string, Task<ChildResult>> _builds = new(StringComparer.Ordinal);
 
     private enum Ending
     {
@@ -40,7 +42,8 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
         }
 
         onStage($"builds and runs {test} on the unchanged system");
-        if (await InTreeAsync(() => workspace.BuildAsync(project, options.Jobs, cancellation), cancellation) is { } problem)
+        Task<ChildResult> BuildOnceAsync() => _builds.GetOrAdd(project, _ => workspace.BuildAsync(project, options.Jobs, cancellation));
+        if (await InTreeAsync(BuildOnceAsync, cancellation) is { } problem)
         {
             return DefectOutcome.NotTried(defect, $"{Path.GetFileName(project)} does not build: {problem}");
         }

@@ -1,8 +1,10 @@
 // The folder in which defects are planted: a plain copy of the checkout's files and not a git worktree. So what is not committed yet is
 // tried as it is, and the checkout and its repository stay untouched, also when this process is killed.
 
+using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Soak.Mutants.Compilation;
+using static SimGraph.Soak.Mutants.ChildCommand;
 
 namespace SimGraph.Soak.Mutants;
 
@@ -35,6 +37,8 @@ internal sealed class Workspace : IDisposable
         Folder = folder;
         _isKept = isKept;
         _error = error;
+        string recorder = Path.Combine(Directory.CreateDirectory(CompilerCalls).FullName, "record.targets");
+        File.WriteAllText(recorder, CompilerCall.Recorder(CompilerCalls));
         _environment = new Dictionary<string, string?>
         {
             // Git takes the copy for what it is, also inside of another working tree or when called from a hook.
@@ -49,16 +53,19 @@ internal sealed class Workspace : IDisposable
             // Nothing of the build outlives it.
             ["MSBUILDDISABLENODEREUSE"] = "1",
             ["DOTNET_CLI_USE_MSBUILD_SERVER"] = "0",
+
+            // A compiler is several times faster once it has run. This copy has one of its own, which ends with it.
+            ["SharedCompilationId"] = CompilerServer,
+            ["ProvideCommandLineArgs"] = "true",
+            ["CustomAfterMicrosoftCommonTargets"] = recorder,
         };
     }
 
     /// <summary>Where everything of it is.</summary>
     public string Folder { get; }
 
-    /// <summary>Name of the program that runs other programs of .NET.</summary>
-    private static string Dotnet => Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
-
-    private string Tree => Path.Combine(Folder, "tree");
+    /// <summary>The root of the copy.</summary>
+    public string Tree => Path.Combine(Folder, "tree");
 
     /// <summary>The compiler makes a file of this name in the temporary folder, where the workspace usually is, too.</summary>
     private string CompilerServer => $"{Path.GetFileName(Folder)}-compiler";
@@ -139,26 +146,20 @@ internal sealed class Workspace : IDisposable
     /// </summary>
     public async Task<ChildResult> BuildAsync(string project, int jobs, CancellationToken cancellation)
     {
-        Directory.CreateDirectory(CompilerCalls);
-        string recorder = Path.Combine(CompilerCalls, "record.targets");
-        await File.WriteAllTextAsync(recorder, CompilerCall.Recorder(CompilerCalls), cancellation);
         string[] arguments =
         [
             "build", project, "-c", "Release", "-v", "q", "-nologo", "-nodeReuse:false",
             string.Create(CultureInfo.InvariantCulture, $"-maxCpuCount:{jobs}"),
-            "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false", "-p:UseSharedCompilation=false",
-            "-p:ProvideCommandLineArgs=true", $"-p:CustomAfterMicrosoftCommonTargets={recorder}",
+            "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false",
         ];
         return await RunInTreeAsync(Dotnet, arguments, BuildLimit, cancellation);
     }
 
-    /// <summary>
-    /// Runs the compiler. Its server compiles quickly from the second call on, and ends by itself some seconds after the last.
-    /// </summary>
+    /// <summary>Runs the compiler.</summary>
     public Task<ChildResult> CompileAsync(CompilerCall call, string responseFile, CancellationToken cancellation) => ChildProcess.RunAsync(
         new ChildCommand(
             Dotnet,
-            ["exec", call.Compiler, $"/shared:{CompilerServer}", "/keepalive:10", "/nologo", "/noconfig", $"@{responseFile}"],
+            ["exec", call.Compiler, $"/shared:{CompilerServer}", "/nologo", "/noconfig", $"@{responseFile}"],
             call.ProjectFolder,
             BuildLimit) { Environment = _environment },
         cancellation);
@@ -268,6 +269,7 @@ internal sealed class Workspace : IDisposable
     /// <summary>Removes the copy, unless it is to be kept.</summary>
     public void Dispose()
     {
+        StopCompiler();
         for (int attempt = 1; !_isKept && Directory.Exists(Folder); attempt++)
         {
             try
@@ -299,7 +301,21 @@ internal sealed class Workspace : IDisposable
         }
     }
 
+    /// <summary>Runs a command so that it takes the copy for a checkout of its own.</summary>
+    public Task<ChildResult> RunAsync(ChildCommand command, CancellationToken cancellation) =>
+        ChildProcess.RunAsync(command with { Environment = _environment }, cancellation);
+
+    private void StopCompiler()
+    {
+        if (CompilerCall.FindCompiler(CompilerCalls) is { } compiler)
+        {
+            string server = Path.Combine(Path.GetDirectoryName(compiler)!, "VBCSCompiler.dll");
+            using var stop = Process.Start(Dotnet, ["exec", server, "-shutdown", $"-pipename:{CompilerServer}"]);
+            stop.WaitForExit(GitLimit);
+        }
+    }
+
     private Task<ChildResult> RunInTreeAsync(
         string program, IReadOnlyList<string> arguments, TimeSpan limit, CancellationToken cancellation) =>
-        ChildProcess.RunAsync(new ChildCommand(program, arguments, Tree, limit) { Environment = _environment }, cancellation);
+        RunAsync(new ChildCommand(program, arguments, Tree, limit), cancellation);
 }

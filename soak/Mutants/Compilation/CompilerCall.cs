@@ -35,6 +35,10 @@ internal sealed record CompilerCall(string ProjectFolder, string Compiler, IRead
         </Project>
         """;
 
+    /// <summary>The compiler of the calls in a folder; null if there was none.</summary>
+    public static string? FindCompiler(string folder) => !Directory.Exists(folder) ? null
+        : Directory.EnumerateFiles(folder, $"*{FileEnding}").SelectMany(static file => File.ReadLines(file).Skip(1)).FirstOrDefault();
+
     /// <summary>The calls in a folder, each after those of the projects that it refers to.</summary>
     public static IReadOnlyList<CompilerCall> ReadAll(string folder)
     {
