@@ -6,6 +6,7 @@ using System.CommandLine.Parsing;
 using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Nightly.Workers;
 
 namespace SimGraph.Soak;
 
@@ -115,6 +116,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
             [MutantsCommand.Name] = MutantsCommand.Examples,
         });
         string commands = string.Join(", ", root.Subcommands.Select(static command => command.Name));
+        root.Add(WorkerCommand.Create(scenarios, terminal));
         root.SetAction(int (_) => throw new UsageException($"say what to do: {commands} (see simgraph --help)"));
         return root;
     }

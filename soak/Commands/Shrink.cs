@@ -14,6 +14,9 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
     /// <summary>Events that are kept to explain the failure: a shrunk run has some thousands.</summary>
     private const int EventsMax = 2_000_000;
 
+    /// <summary>The events of the shrunk run, after <see cref="Run"/>.</summary>
+    public List<TraceRecord> Events { get; } = [];
+
     public int Run(string artifactFolder, string? testFile, string? summaryFile)
     {
         terminal.Out.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{target.Scenario.Name}, profile {target.Profile}, seed "
@@ -26,7 +29,6 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         using FileStream? test = Parsing.Create("--test", testFile);
         using FileStream? summary = Parsing.Create("--summary", summaryFile);
         ShrinkReport report = Search();
-        var events = new List<TraceRecord>();
         RunArtifact artifact = RunRecorder.Record(
             target.Scenario,
             report.Smallest,
@@ -36,14 +38,14 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
                 Profile = target.Profile,
                 TraceListener = happened =>
                 {
-                    if (events.Count < EventsMax)
+                    if (Events.Count < EventsMax)
                     {
-                        events.Add(happened);
+                        Events.Add(happened);
                     }
                 },
             });
         string path = (artifact with { Variant = "shrunk" }).Save(artifactFolder);
-        ShrinkView.Write(report, CausalSlice.Of(events, TraceKind.Violation), terminal);
+        ShrinkView.Write(report, CausalSlice.Of(Events, TraceKind.Violation), terminal);
         ViolationView.Line(terminal, "artifact", path);
         ViolationView.Line(terminal, "reproduce", ReproduceCommand.For(path, target.Scenario));
         if (summary is not null)

@@ -1,14 +1,21 @@
 using System.CommandLine;
 using System.Globalization;
+using SimGraph.Properties.Interleavings;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly;
+using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The options of <c>simgraph soak</c>, except its reports.</summary>
+/// <summary>The options of <c>simgraph soak</c>, except those of reports and fleets.</summary>
 internal sealed class SoakArguments
 {
     /// <summary>Of the seeds of a machine or change.</summary>
     private const int SeedBits = 40;
+
+    /// <summary>A session of this length has time to build other commits.</summary>
+    private static readonly TimeSpan Night = TimeSpan.FromHours(1);
 
     private readonly Option<TimeSpan> _time = Parsing.TimeOption(TimeSpan.FromMinutes(10), "For how long, such as 5m or 8h.");
     private readonly Option<int?> _jobs = CampaignArguments.Jobs();
@@ -27,8 +34,46 @@ internal sealed class SoakArguments
 
     private readonly Option<string?> _onNew = new("--on-new")
     {
-        Description = "Run this command once for each new failure, which it finds in SIMGRAPH_FAILURE, SIMGRAPH_MESSAGE and "
-            + "SIMGRAPH_REPRODUCE.",
+        Description = "Run this command once for each new failure, which it finds in SIMGRAPH_FAILURE, SIMGRAPH_MESSAGE, "
+            + "SIMGRAPH_ORIGIN and SIMGRAPH_REPRODUCE.",
+        HelpName = "COMMAND",
+    };
+
+    private readonly Option<string?> _assembly = new("--assembly")
+    {
+        Description = "Explore the scenarios of this assembly.",
+        HelpName = "FILE.dll",
+    };
+
+    private readonly Option<string[]> _scenario = new("--scenario")
+    {
+        Description = "Explore only this scenario. Repeat it for more.",
+        HelpName = "NAME",
+    };
+
+    private readonly Option<TimeSpan?> _runLimit = Parsing.DurationOption(
+        "--run-limit", "A run that takes more real time is a failure. Default 10m.");
+
+    private readonly Option<long?> _memoryLimit = new("--memory-limit")
+    {
+        Description = "It is a failure if the runs in progress need more managed memory. Default: half of the machine's.",
+        HelpName = "MIB",
+        CustomParser = static result => Parsing.Number<long>(result, "--memory-limit", 64, 1 << 24),
+    };
+
+    private readonly Option<TimeSpan?> _bisect = Parsing.DurationOption(
+        "--bisect", "Search the first bad commit of each new failure for at most this long. Default 30m if --time is 1h or more.");
+
+    private readonly Option<string?> _planted = new("--planted")
+    {
+        Description = "Plant a random defect of this folder in a clone; the session is invalid unless it is found. Default in a checkout "
+            + "of SimGraph, if --time is 1h or more: its own defects.",
+        HelpName = "DIR",
+    };
+
+    private readonly Option<string?> _build = new("--build")
+    {
+        Description = "Builds the scenarios in a clone, for --bisect and --planted. Default with --assembly: dotnet build -c Release.",
         HelpName = "COMMAND",
     };
 
@@ -48,19 +93,33 @@ internal sealed class SoakArguments
         DefaultValueFactory = static _ => [],
     };
 
-    public void AddTo(Command command)
+    public IEnumerable<Option> Options =>
+    [
+        _time, _jobs, _assembly, _scenario, State, _change, _shard, Merge, _artifacts, _onNew, _runLimit, _memoryLimit, _bisect, _planted,
+        _build,
+    ];
+
+    /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
+    public IReadOnlyList<IScenario> ScenariosOf(ParseResult parsed, IReadOnlyList<IScenario> own)
     {
-        foreach (Option option in (Option[])[_time, _jobs, State, _change, _shard, Merge, _artifacts, _onNew])
-        {
-            command.Options.Add(option);
-        }
+        IReadOnlyList<IScenario> all = parsed.GetValue(_assembly) is { } path ? ScenarioAssembly.Load(path) : own;
+        return parsed.GetValue(_scenario) is { Length: > 0 } names ? [.. all.Intersect(names.Select(name => Parsing.Find(all, name)))]
+            : [.. all.Except(InterleavingScenarios.Broken)];
     }
 
-    /// <exception cref="UsageException">The shard is none.</exception>
-    public SoakOptions Of(ParseResult parsed, string revision)
+    /// <exception cref="UsageException">The shard is none, or is given for a fleet.</exception>
+    public SoakOptions Of(ParseResult parsed, string revision, bool isFleet)
     {
+        if (isFleet && (parsed.GetValue(_shard) is not null || parsed.GetResult(State) is { Implicit: false }))
+        {
+            throw new UsageException("--postgres replaces --state and --shard; --merge copies a file into the database");
+        }
+
+        string? assembly = parsed.GetValue(_assembly);
+        bool isNight = parsed.GetValue(_time) >= Night;
+        bool plantsOwn = isNight && assembly is null && parsed.GetResult(_scenario) is null;
         bool isChange = parsed.GetValue(_change);
-        ulong first = isChange ? FirstSeedOfChange(revision) : FirstSeedOfShard(parsed.GetValue(_shard));
+        ulong first = (isChange ? FirstSeedOfChange(revision) - 1 : 0) + FirstSeedOfShard(parsed.GetValue(_shard));
         return new SoakOptions
         {
             Time = parsed.GetValue(_time),
@@ -71,6 +130,12 @@ internal sealed class SoakArguments
             IsChange = isChange,
             Folder = parsed.GetRequiredValue(_artifacts),
             OnNew = parsed.GetValue(_onNew),
+            Assembly = assembly,
+            RunLimit = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
+            MemoryLimit = (parsed.GetValue(_memoryLimit) << 20) ?? (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2),
+            BisectTime = parsed.GetValue(_bisect) ?? (isNight ? Night / 2 : null),
+            Planted = parsed.GetValue(_planted) ?? (plantsOwn ? Checkout.TryFind(Environment.CurrentDirectory)?.PlantedFolder : null),
+            Build = parsed.GetValue(_build) ?? $"dotnet build -c Release{(assembly is null ? " soak -p:RunAnalyzers=false" : "")}",
         };
     }
 

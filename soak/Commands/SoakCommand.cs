@@ -1,9 +1,12 @@
 using System.CommandLine;
-using SimGraph.Properties.Interleavings;
+using System.Data.Common;
+using System.Runtime.Loader;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly;
-using SimGraph.Soak.UserScenarios;
+using SimGraph.Soak.Nightly.Commits;
+using SimGraph.Soak.Nightly.Fleet;
+using SimGraph.Soak.Nightly.Reports;
+using SimGraph.Soak.Nightly.State;
 
 namespace SimGraph.Soak.Commands;
 
@@ -16,65 +19,96 @@ internal static class SoakCommand
         """
         Explores all scenarios in turns, and remembers what it finds: failures are reported as new, known or fixed, over all
         sessions that share the file of --state.
-        A killed session continues with the next one. Exit codes as of `run`; with --change only new failures count.
+        The same command continues a killed session. Exit codes as of `run`; with --change only new failures count.
         """;
-
-    private static readonly TimeSpan GitLimit = TimeSpan.FromSeconds(10);
 
     public static Example[] Examples { get; } =
     [
         new("simgraph soak --time 8h --html night.html", "a night"),
         new("simgraph soak --change --time 5m --markdown summary.md", "a pull request: fails only if a failure is new"),
         new("simgraph soak --merge other.db --time 1s", "take over what another machine has found"),
+        new("simgraph soak --postgres Host=db --campaign 42 --seeds 100000 --time 8h", "on each machine of a fleet"),
     ];
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
-        var assembly = new Option<string?>("--assembly")
-        {
-            Description = "Explore the scenarios of this assembly.",
-            HelpName = "FILE.dll",
-        };
         var arguments = new SoakArguments();
+        var fleetArguments = new FleetArguments();
         var files = new SoakReportFiles();
-        var command = new Command(Name, Description) { assembly };
-        arguments.AddTo(command);
+        var command = new Command(Name, Description);
+        arguments.Options.Concat(fleetArguments.Options).ToList().ForEach(command.Add);
         files.AddTo(command);
         command.SetAction(async (parsed, _) =>
         {
-            IReadOnlyList<IScenario> wanted = parsed.GetValue(assembly) is { } path ? ScenarioAssembly.Load(path)
-                : [.. scenarios.Except(InterleavingScenarios.Broken)];
-            SoakOptions options = arguments.Of(parsed, await RevisionAsync(terminal.Interrupted));
-            Action<SoakReport> write = files.Open(parsed);
-            using var state = SoakState.Open(parsed.GetRequiredValue(arguments.State));
-            foreach (string other in parsed.GetRequiredValue(arguments.Merge))
-            {
-                terminal.Out.WriteLine($"{other}: new sessions: {state.Merge(other)}");
-            }
+            IReadOnlyList<IScenario> wanted = arguments.ScenariosOf(parsed, scenarios);
 
-            state.Begin(DateTimeOffset.UtcNow, options.Revision);
-            var session = new SoakSession(wanted, state, options, terminal);
-            int exitCode = await session.RunAsync();
-            var report = new SoakReport(options.Revision, session.Turns, state.Failures(), session.CommandOf);
-            terminal.Out.WriteLine();
-            terminal.Out.Write(report.ToMarkdown());
-            write(report);
-            return exitCode;
+            // SQLite and Hangfire load assemblies by name, and must not get those that the user's scenarios bring.
+            using IDisposable ownAssemblies = AssemblyLoadContext.EnterContextualReflection(null);
+            FleetOptions? fleet = fleetArguments.Of(parsed);
+            SoakOptions options = arguments.Of(parsed, await RevisionAsync(terminal.Interrupted), isFleet: fleet is not null);
+            using SoakDatabase database = fleet is null ? SoakDatabase.OpenFile(parsed.GetRequiredValue(arguments.State))
+                : SoakDatabase.OpenServer(fleet.ConnectionString);
+            try
+            {
+                foreach (string other in parsed.GetRequiredValue(arguments.Merge))
+                {
+                    terminal.Out.WriteLine($"{other}: new sessions: {SoakState.Merge(database, other)}");
+                }
+
+                Action<SoakReport> write = files.Open(parsed);
+                SoakReport report = await RunAsync(wanted, database, options, fleet, terminal);
+                terminal.Out.Write($"\n{TextReport.Plain(report)}");
+                write(report);
+                return report.Reasons.Any() ? report.Reasons.Min(static failure => (int)failure.Class)
+                    : terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted
+                    : report.Shortcoming is null ? ExitCodes.Held : ExitCodes.Harness;
+            }
+            catch (DbException exception)
+            {
+                terminal.Error.WriteLine($"simgraph: the database failed: {exception.Message}; the same command continues the session");
+                return ExitCodes.Harness;
+            }
         });
         return command;
+    }
+
+    private static async Task<SoakReport> RunAsync(
+        IReadOnlyList<IScenario> scenarios, SoakDatabase database, SoakOptions options, FleetOptions? fleet, Terminal terminal)
+    {
+        string work = $"{options.Revision} {string.Join(' ', scenarios.Select(static scenario => scenario.Name))}";
+        SoakState state = fleet is null ? SoakState.BeginOrResume(database, options.Revision, $"{work} {options.FirstSeed} {options.Time}")
+            : new SoakState(database, FleetSchedule.IdOf(fleet, work));
+        await using var session = new SoakSession(scenarios, state, options, terminal);
+        bool isComplete = true;
+        try
+        {
+            if (fleet is null)
+            {
+                await LocalSchedule.RunAsync(session, state, options, terminal);
+            }
+            else
+            {
+                using var worker = new FleetSchedule(FleetSchedule.IdOf(fleet, work), session, state, fleet);
+                isComplete = await worker.RunAsync(database, options, terminal.Interrupted);
+            }
+        }
+        catch (OperationCanceledException) when (terminal.Interrupted.IsCancellationRequested)
+        {
+            isComplete = false;
+        }
+
+        return new SoakReport(state.History, scenarios, options, isComplete);
     }
 
     private static async Task<string> RevisionAsync(CancellationToken cancellation)
     {
         try
         {
-            var command = new ChildCommand("git", ["rev-parse", "--short=12", "HEAD"], Environment.CurrentDirectory, GitLimit);
-            ChildResult result = await ChildProcess.RunAsync(command, cancellation);
-            return result is { Succeeded: true, Out: [{ } revision, ..] } ? revision : "unknown";
+            return (await ScratchClone.GitAsync(["rev-parse", "--short=12", "HEAD"], cancellation))[0];
         }
         catch (UsageException)
         {
-            // There is no git.
+            // There is no git, or no repository.
             return "unknown";
         }
     }

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using SimGraph.Soak.Nightly;
+using SimGraph.Soak.Nightly.Reports;
 
 namespace SimGraph.Soak.Commands;
 
@@ -8,10 +8,9 @@ internal sealed class SoakReportFiles
 {
     private readonly (Option<string?> Option, Func<SoakReport, string> Format)[] _files =
     [
-        (FileOption("--html", "Write a page with failures and runs."), static report => report.ToHtml()),
-        (FileOption("--markdown", "Write a summary for a CI service, such as $GITHUB_STEP_SUMMARY."),
-        static report => report.ToMarkdown()),
-        (FileOption("--junit", "Write JUnit XML."), static report => report.ToJUnit()),
+        (FileOption("--html", "Write a page with failures, their pictures, and trends."), HtmlReport.Write),
+        (FileOption("--markdown", "Write a summary for a CI service, such as $GITHUB_STEP_SUMMARY."), TextReport.Markdown),
+        (FileOption("--junit", "Write JUnit XML."), JUnitReport.Write),
     ];
 
     public void AddTo(Command command)

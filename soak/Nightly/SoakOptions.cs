@@ -26,4 +26,25 @@ internal sealed record SoakOptions
 
     /// <summary>A command that runs once for each new failure; null for none.</summary>
     public required string? OnNew { get; init; }
+
+    /// <summary>The assembly with the scenarios; null for those of this program.</summary>
+    public required string? Assembly { get; init; }
+
+    /// <summary>Real time for one run.</summary>
+    public required TimeSpan RunLimit { get; init; }
+
+    /// <summary>Managed memory for all runs at a time, in bytes.</summary>
+    public required long MemoryLimit { get; init; }
+
+    /// <summary>Time to find the first bad commit of a new failure; null for none.</summary>
+    public required TimeSpan? BisectTime { get; init; }
+
+    /// <summary>The folder with defects, of which one is planted; null for none.</summary>
+    public required string? Planted { get; init; }
+
+    /// <summary>The shell command that builds the scenarios in a clone.</summary>
+    public required string Build { get; init; }
+
+    /// <summary>The environment of a process that runs scenarios.</summary>
+    public Dictionary<string, string?> Limits => new() { ["DOTNET_GCHeapHardLimit"] = $"0x{MemoryLimit:X}" };
 }

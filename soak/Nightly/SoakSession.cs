@@ -1,99 +1,106 @@
-using System.Diagnostics;
-using System.Globalization;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Nightly.Commits;
+using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Nightly;
 
-/// <summary>Repeats known failures, and then explores all scenarios in turns until the time is up.</summary>
+/// <summary>The steps of a session, each with its stored result. <see cref="LocalSchedule"/> or a fleet decides their order.</summary>
 internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState state, SoakOptions options, Terminal terminal)
+    : IAsyncDisposable
 {
-    private static readonly TimeSpan TurnMin = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan TurnMax = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan CommandLimit = TimeSpan.FromMinutes(5);
 
-    // Each combination of scenario and profile should have some turns.
-    private const int TurnsMin = 60;
+    private readonly Canary? _canary = Canary.Draw(scenarios, options);
+    private readonly IsolatedRuns _runs = new(options);
+    private readonly ScratchClone _clone = new(options, terminal.Error);
 
-    private readonly Stopwatch _clock = Stopwatch.StartNew();
-    private readonly TurnOrder _order = new(scenarios);
-    private readonly HashSet<(string Scenario, string Name)> _reported = [];
+    /// <summary>The scenarios and profiles to explore.</summary>
+    public IEnumerable<(string Scenario, string Profile)> Subjects =>
+        ((string[])[Profiles.Swarm, Profiles.Brutal]).SelectMany(profile => scenarios.Select(scenario => (scenario.Name, profile)));
 
-    /// <summary>Every turn, in order.</summary>
-    public List<CampaignReport> Turns { get; } = [];
+    /// <summary>The last failed run of each failure that this session has not shown yet.</summary>
+    public IEnumerable<Turn> Repetitions() => state.History.Failures()
+        .Where(failure => !failure.Occurred && scenarios.Any(scenario => scenario.Name == failure.Scenario))
+        .Select(static failure => new Turn(failure.Scenario, failure.Profile, failure.Seed) { Seeds = 1, IsRepetition = true });
 
-    /// <summary>The command that repeats a failure.</summary>
-    public string CommandOf(SoakFailure failure) => scenarios.FirstOrDefault(one => one.Name == failure.Scenario) is { } scenario
-        ? ReproduceCommand.For(scenario, failure.Profile, failure.Seed) : $"there is no scenario {failure.Scenario} any more";
-
-    /// <summary>Runs the session, and returns its exit code.</summary>
-    public async Task<int> RunAsync()
+    public async Task<TurnResult> RunTurnAsync(long number, Turn turn, CancellationToken cancellation)
     {
-        RepeatKnown();
-        TimeSpan turnTime = TimeSpan.FromTicks(Math.Clamp(options.Time.Ticks / TurnsMin, TurnMin.Ticks, TurnMax.Ticks));
-        while (_clock.Elapsed < options.Time && !terminal.Interrupted.IsCancellationRequested)
-        {
-            (IScenario scenario, string profile) = _order.Next();
-            ulong from = state.NextSeed(scenario.Name, profile, options.FirstSeed, options.LastSeed);
-            TimeSpan left = options.Time - _clock.Elapsed;
-            CampaignReport report = Explore(
-                scenario, new ExplorerOptions { Profile = profile, FromSeed = from, Time = left < turnTime ? left : turnTime });
-            state.Add(report, explores: true);
-            IReadOnlyList<SoakFailure> found = FindNew(report);
-            _order.Add(report, found.Count > 0);
-            foreach (SoakFailure failure in found)
-            {
-                await new NewFailure(failure, scenario, options, terminal).ReportAsync();
-            }
-        }
-
-        return ExitCode();
+        TurnResult result = await _runs.ExploreAsync(turn, cancellation);
+        state.Add(number, turn, result);
+        string failed = result.Violations.Count == 0 ? "no violation"
+            : $"violations: {string.Join(", ", result.Violations.Select(static group => $"{group.Name} ({group.Runs})"))}";
+        terminal.Out.WriteLine(
+            $"{turn.Scenario}, profile {turn.Profile}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs)} runs, {failed}");
+        return result;
     }
 
-    private int ExitCode()
+    /// <summary>Tries the planted defect, unless that is done.</summary>
+    public async Task RunCanaryAsync(CancellationToken cancellation)
     {
-        SoakFailure[] reasons =
-        [
-            .. state.Failures().Where(
-                failure => failure.Status == FailureStatus.New || (failure.Status == FailureStatus.Known && !options.IsChange)),
-        ];
-        return reasons.Length > 0 ? reasons.Min(static failure => (int)failure.Class)
-            : terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted
-            : Turns.Sum(static turn => turn.Runs) == 0 ? ExitCodes.Harness
-            : ExitCodes.Held;
-    }
-
-    private void RepeatKnown()
-    {
-        foreach (SoakFailure failure in state.Failures())
+        if (_canary is not null && state.History.Canary() is null)
         {
-            if (scenarios.FirstOrDefault(one => one.Name == failure.Scenario) is { } scenario
-                && !terminal.Interrupted.IsCancellationRequested)
-            {
-                CampaignReport report = Explore(
-                    scenario, new ExplorerOptions { Profile = failure.Profile, FromSeed = failure.Seed, Seeds = 1 });
-                state.Add(report, explores: false);
-            }
+            terminal.Out.WriteLine("Planting a defect in a clone, to see that the checks work");
+            CanaryResult result = await _canary.RunAsync(_clone, _runs, cancellation);
+            state.Add(result);
+            terminal.Out.WriteLine(result.Description);
         }
     }
 
-    private CampaignReport Explore(IScenario scenario, ExplorerOptions wanted)
+    /// <summary>Explains, bisects and announces the failures for which nobody has done that. True if there were any.</summary>
+    public async Task<bool> DiagnoseAsync(CancellationToken cancellation)
     {
-        CampaignReport report = new Explorer(
-            scenario, wanted with { Jobs = options.Jobs, KeepGoing = true, ArtifactFolder = options.Folder }).Run(terminal.Interrupted);
-        Turns.Add(report);
-        terminal.Out.WriteLine(string.Create(
-            CultureInfo.InvariantCulture,
-            $"{Quantity.Time(_clock.Elapsed)}: {report.Scenario}, profile {report.Profile}, seeds from {report.FromSeed}: "
-                + $"{Quantity.Count(report.Runs)} runs, {Failed(report)}"));
-        terminal.Out.Flush();
-        return report;
+        using IDisposable? reserved = state.TryReserve("diagnosis");
+        bool hasNew = false;
+        while (reserved is not null
+            && state.History.Failures().FirstOrDefault(static one => one.Occurred && one.Diagnosis is null) is { } failure)
+        {
+            hasNew = true;
+            terminal.Out.WriteLine($"New failure: {failure.Name} in {failure.Scenario}, seed {failure.Seed}");
+            Diagnosis diagnosis = await _runs.ExplainAsync(failure, cancellation);
+            string origin = options.BisectTime is { } time
+                ? await new Bisection(failure, _clone, terminal.Out).RunAsync(options.Revision, time, cancellation)
+                : "Not bisected: see --bisect.";
+            await AnnounceAsync(failure, origin, cancellation);
+
+            // Last, so that a session that is killed before this point announces the failure when it continues.
+            state.Add(failure, diagnosis with { Origin = origin });
+        }
+
+        return hasNew;
     }
 
-    private static string Failed(CampaignReport report) => report.Violations.Count == 0 ? "no violation"
-        : $"violations: {string.Join(", ", report.Violations.Select(static group => $"{group.First.Name} ({group.Runs})"))}";
+    public async ValueTask DisposeAsync()
+    {
+        await _runs.DisposeAsync();
+        _clone.Dispose();
+    }
 
-    private IReadOnlyList<SoakFailure> FindNew(CampaignReport report) => report.Violations.Count == 0 ? [] :
-    [
-        .. state.Failures().Where(failure => failure.Status == FailureStatus.New && _reported.Add((failure.Scenario, failure.Name))),
-    ];
+    private async Task AnnounceAsync(SoakFailure failure, string origin, CancellationToken cancellation)
+    {
+        if (options.OnNew is not { } line)
+        {
+            return;
+        }
+
+        ChildCommand command = ChildCommand.Shell(line, Environment.CurrentDirectory, CommandLimit) with
+        {
+            Environment = new Dictionary<string, string?>
+            {
+                ["SIMGRAPH_FAILURE"] = $"{failure.Scenario}: {failure.Name}",
+
+                // Operating systems limit the length of a variable.
+                ["SIMGRAPH_MESSAGE"] = failure.Message[..Math.Min(failure.Message.Length, 16_000)],
+                ["SIMGRAPH_ORIGIN"] = origin,
+                ["SIMGRAPH_REPRODUCE"] = ReproduceCommand.For(Parsing.Find(scenarios, failure.Scenario), failure.Profile, failure.Seed),
+            },
+        };
+        if (await ChildProcess.RunAsync(command, cancellation) is { Succeeded: false } result)
+        {
+            terminal.Error.WriteLine($"simgraph: the command of --on-new failed: {result.Explanation}");
+        }
+    }
 }

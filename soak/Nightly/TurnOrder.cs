@@ -1,46 +1,39 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Nightly.Workers;
 
 namespace SimGraph.Soak.Nightly;
 
 /// <summary>
-/// Shares the time among scenarios and profiles: <see cref="Profiles.Swarm"/> gets twice the time of the others, and so does what has
-/// found a new failure or hit a new probe in its last turn.
+/// Shares the time among scenarios and profiles by stride scheduling. <see cref="Profiles.Swarm"/> has a double share. A share shrinks with
+/// the runs since the last new failure or probe, so small scenarios, which are soon exhausted, leave their time to large ones.
 /// </summary>
-internal sealed class TurnOrder
+internal sealed class TurnOrder(IEnumerable<(string Scenario, string Profile)> subjects)
 {
-    private static readonly string[] Explored = [Profiles.Swarm, Profiles.Brutal];
+    private const double RunsForHalfShare = 5_000;
+    private const double StrideMax = 16;
 
-    private readonly List<Turn> _turns;
+    private readonly List<Share> _shares = [.. subjects.Select(static subject => new Share(subject))];
     private readonly HashSet<(string Scenario, string Probe)> _probes = [];
 
-    public TurnOrder(IEnumerable<IScenario> scenarios) =>
-        _turns = [.. scenarios.SelectMany(static scenario => Explored.Select(profile => new Turn(scenario, profile)))];
-
     /// <summary>The one that has had the least of its share.</summary>
-    public (IScenario Scenario, string Profile) Next()
-    {
-        Turn next = _turns.MinBy(static turn => turn.Time / turn.Weight)!;
-        return (next.Scenario, next.Profile);
-    }
+    public (string Scenario, string Profile) Next() => _shares.MinBy(static share => share.Used)!.Subject;
 
     /// <summary>A turn is over.</summary>
-    public void Add(CampaignReport report, bool hasNewFailure)
+    public void Add(Turn turn, TurnResult result, TimeSpan time, bool hasNewFailure)
     {
-        Turn turn = _turns.Single(one => one.Scenario.Name == report.Scenario && one.Profile == report.Profile);
+        Share share = _shares.Single(one => one.Subject == (turn.Scenario, turn.Profile));
         int before = _probes.Count;
-        _probes.UnionWith(report.Probes.Where(static probe => probe.Value.Hits > 0).Select(probe => (report.Scenario, probe.Key)));
-        turn.Time += report.WallTime.TotalSeconds;
-        turn.Weight = (turn.Profile == Profiles.Swarm ? 2 : 1) * (hasNewFailure || _probes.Count > before ? 2 : 1);
+        _probes.UnionWith(result.ProbesHit.Select(probe => (turn.Scenario, probe)));
+        share.RunsWithoutNews = hasNewFailure || _probes.Count > before ? 0 : share.RunsWithoutNews + result.Runs;
+        share.Used += time * Math.Min(1 + (share.RunsWithoutNews / RunsForHalfShare), StrideMax) / (turn.Profile == Profiles.Swarm ? 2 : 1);
     }
 
-    private sealed class Turn(IScenario scenario, string profile)
+    private sealed class Share((string Scenario, string Profile) subject)
     {
-        public IScenario Scenario => scenario;
+        public (string Scenario, string Profile) Subject => subject;
 
-        public string Profile => profile;
+        public TimeSpan Used { get; set; }
 
-        public double Time { get; set; }
-
-        public int Weight { get; set; } = 1;
+        public long RunsWithoutNews { get; set; }
     }
 }

@@ -1,11 +1,11 @@
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Soak.Nightly;
+namespace SimGraph.Soak.Nightly.State;
 
 /// <summary>What is known of a failure.</summary>
 internal enum FailureStatus
 {
-    /// <summary>It occurred in this session, and in none before.</summary>
+    /// <summary>It occurred in this session, and in none before or since it was fixed.</summary>
     New,
 
     /// <summary>It occurred in this session and in an earlier one.</summary>
@@ -48,16 +48,26 @@ internal sealed record SoakFailure
     /// <summary>Runs in which it occurred.</summary>
     public required long FailedRuns { get; init; }
 
-    /// <summary>Runs of the scenario up to the last session with it.</summary>
-    public required long RunsUntilLast { get; init; }
+    /// <summary>Runs of the scenario from the first to the last session with it.</summary>
+    public long RunsUntilLast { get; init; }
 
     /// <summary>Runs of the scenario after that.</summary>
-    public required long CleanRuns { get; init; }
+    public long CleanRuns { get; init; }
 
     public required FailureStatus Status { get; init; }
 
     /// <summary>
     /// By the rule of three: as many runs without it show with a confidence of 95 % that it occurs more rarely than before.
     /// </summary>
-    public long CleanRunsNeeded => ((3 * RunsUntilLast) + FailedRuns - 1) / FailedRuns;
+    public long CleanRunsNeeded => (long)Math.Ceiling(3.0 * Math.Max(1, RunsUntilLast) / Math.Max(1, FailedRuns));
+
+    public bool IsFixed => CleanRuns >= CleanRunsNeeded;
+
+    /// <summary>Whether a run of this session showed it.</summary>
+    public bool Occurred => Status is FailureStatus.New or FailureStatus.Known;
+
+    /// <summary>Null until it has been examined and announced.</summary>
+    public Diagnosis? Diagnosis { get; init; }
+
+    public (string Scenario, ViolationClass Class, string Name) Signature => (Scenario, Class, Name);
 }

@@ -1,0 +1,44 @@
+using System.CommandLine;
+using SimGraph.Soak.Nightly.Fleet;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary>The options of <c>simgraph soak</c> for machines that share a PostgreSQL database.</summary>
+internal sealed class FleetArguments
+{
+    private const long SeedsMax = 1_000_000_000;
+    private static readonly TimeSpan LeaseMin = TimeSpan.FromSeconds(3);
+
+    private readonly Option<string?> _postgres = new("--postgres")
+    {
+        Description = "Share work and results with other machines in this database, instead of --state: "
+            + "\"Host=db;Database=soak;Username=ci\", with the password in PGPASSWORD.",
+        HelpName = "CONNECTION",
+    };
+
+    private readonly Option<string?> _campaign = new("--campaign")
+    {
+        Description = "With --postgres: machines with the same name, commit and seeds work together.",
+        HelpName = "NAME",
+    };
+
+    private readonly Option<long?> _seeds = CampaignArguments.Seeds("With --postgres: how many seeds of each scenario and profile.");
+
+    private readonly Option<TimeSpan?> _lease = Parsing.DurationOption(
+        "--lease", "With --postgres: after this time, the work of a machine that has died goes to another one. Default 1m.");
+
+    public IEnumerable<Option> Options => [_postgres, _campaign, _seeds, _lease];
+
+    /// <summary>Null for a machine that works alone.</summary>
+    /// <exception cref="UsageException">The options do not fit together.</exception>
+    public FleetOptions? Of(ParseResult parsed) =>
+        (parsed.GetValue(_postgres), parsed.GetValue(_campaign), parsed.GetValue(_seeds), parsed.GetValue(_lease)) switch
+        {
+            (null, null, null, null) => null,
+            (null, _, _, _) => throw new UsageException("--campaign, --seeds and --lease need --postgres"),
+            (_, _, > SeedsMax, _) => throw new UsageException($"--seeds: at most {SeedsMax}"),
+            (_, _, _, { } lease) when lease < LeaseMin => throw new UsageException($"--lease: at least {LeaseMin.TotalSeconds}s"),
+            ({ } server, { } name, { } seeds, var lease) => new FleetOptions(server, name, seeds, lease ?? TimeSpan.FromMinutes(1)),
+            _ => throw new UsageException("--postgres needs --campaign and --seeds"),
+        };
+}

@@ -1,0 +1,78 @@
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Nightly.Workers;
+
+namespace SimGraph.Soak.Nightly.Commits;
+
+/// <summary>A temporary clone of the current folder's repository, in which other commits are built and run.</summary>
+internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDisposable
+{
+    private static readonly TimeSpan CommandLimit = TimeSpan.FromMinutes(30);
+
+    private Workspace? _workspace;
+
+    // The folder of the clone that corresponds to the current one.
+    private string? _folder;
+
+    private Workspace Workspace => _workspace ??= Workspace.Create(keepFolder: null, error);
+
+    /// <summary>Runs git in the current folder, and returns the last 500 lines of its output.</summary>
+    /// <exception cref="UsageException">It fails.</exception>
+    public static async Task<IReadOnlyList<string>> GitAsync(string[] arguments, CancellationToken cancellation) => OutputOf(
+        await ChildProcess.RunAsync(new ChildCommand("git", arguments, Environment.CurrentDirectory, CommandLimit), cancellation));
+
+    /// <summary>Builds a commit, with a patch if one is given. Returns why that fails, or null.</summary>
+    /// <exception cref="UsageException">The repository cannot be cloned, or the patch does not apply.</exception>
+    public async Task<string?> BuildAsync(string commit, string? patch, CancellationToken cancellation)
+    {
+        _folder ??= await CloneAsync(cancellation);
+        await GitInCloneAsync(["checkout", "--quiet", "--force", "--detach", commit], cancellation);
+        if (patch is not null)
+        {
+            // Files that are in the index go away with the next checkout.
+            await GitInCloneAsync(["apply", "--index", patch], cancellation);
+        }
+
+        ChildResult built = await Workspace.RunAsync(ChildCommand.Shell(options.Build, _folder, CommandLimit), cancellation);
+        return built.Succeeded ? null : $"`{options.Build}` failed: {built.Explanation}";
+    }
+
+    /// <summary>Runs the seeds of a turn with what was built last.</summary>
+    /// <returns>Null if the process ends without a result.</returns>
+    public async Task<RunSummary?> RunAsync(Turn turn, CancellationToken cancellation)
+    {
+        string summary = Path.Combine(Workspace.Folder, "summary.json");
+        File.Delete(summary);
+        string[] program = options.Assembly is { } assembly
+            ? [typeof(ScratchClone).Assembly.Location, "run", "--assembly", Path.GetRelativePath(Environment.CurrentDirectory, assembly)]
+            : [Path.Combine(Workspace.Built, "simgraph.dll"), "run"];
+        string[] arguments =
+        [
+            "exec", .. program, "--scenario", turn.Scenario, "--profile", turn.Profile, "--from", $"{turn.FromSeed}",
+            "--seeds", $"{turn.Seeds}", "--keep-going", "--jobs", $"{options.Jobs}", "--artifacts", Workspace.Folder, "--summary", summary,
+        ];
+        var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder!, CommandLimit) { Environment = options.Limits };
+        await ChildProcess.RunAsync(command, cancellation);
+        return RunSummary.TryRead(summary);
+    }
+
+    public void Dispose() => _workspace?.Dispose();
+
+    private async Task<string> CloneAsync(CancellationToken cancellation)
+    {
+        string root = (await GitAsync(["rev-parse", "--show-toplevel"], cancellation))[0];
+        if (options.Assembly is { } assembly && Path.GetRelativePath(root, assembly).StartsWith("..", StringComparison.Ordinal))
+        {
+            throw new UsageException($"{assembly} is outside the repository {root}");
+        }
+
+        await GitAsync(["clone", "--quiet", "--shared", "--no-checkout", root, Workspace.Tree], cancellation);
+        return options.Assembly is null ? Workspace.Tree : Workspace.PathInTree(Path.GetRelativePath(root, Environment.CurrentDirectory));
+    }
+
+    private async Task GitInCloneAsync(string[] arguments, CancellationToken cancellation) =>
+        OutputOf(await Workspace.RunAsync(new ChildCommand("git", arguments, Workspace.Tree, CommandLimit), cancellation));
+
+    private static IReadOnlyList<string> OutputOf(ChildResult git) =>
+        git.Succeeded ? git.Out : throw new UsageException($"git: {git.Explanation}");
+}

@@ -1,0 +1,51 @@
+using System.Diagnostics;
+using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.Nightly;
+
+/// <summary>A session on one machine: known failures, the planted defect, and then all scenarios in turns until the time is up.</summary>
+internal static class LocalSchedule
+{
+    private const int TurnsPerSubjectMin = 3;
+    private static readonly TimeSpan TurnMin = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan TurnMax = TimeSpan.FromMinutes(1);
+
+    public static async Task RunAsync(SoakSession session, SoakState state, SoakOptions options, Terminal terminal)
+    {
+        CancellationToken cancellation = terminal.Interrupted;
+        TimeSpan before = state.Elapsed;
+        if (before > TimeSpan.Zero)
+        {
+            terminal.Out.WriteLine($"Continuing a session after {Quantity.Time(before)} of {Quantity.Time(options.Time)}");
+        }
+
+        var clock = Stopwatch.StartNew();
+        foreach (Turn repetition in session.Repetitions())
+        {
+            await session.RunTurnAsync(state.Turns, repetition, cancellation);
+        }
+
+        await session.RunCanaryAsync(cancellation);
+
+        // Sessions that are short or often killed must not always explore the same first scenarios.
+        var order = new TurnOrder(session.Subjects.OrderBy(one => state.History.TurnsOf(one.Scenario, one.Profile)));
+        long share = options.Time.Ticks / TurnsPerSubjectMin / session.Subjects.Count();
+        do
+        {
+            (string scenario, string profile) = order.Next();
+            TimeSpan begun = clock.Elapsed;
+            var turn = new Turn(scenario, profile, state.History.NextSeed(scenario, profile, options.FirstSeed, options.LastSeed))
+            {
+                Time = new TimeSpan(Math.Clamp(Math.Min(share, (options.Time - before - begun).Ticks), TurnMin.Ticks, TurnMax.Ticks)),
+            };
+            TurnResult result = await session.RunTurnAsync(state.Turns, turn, cancellation);
+            order.Add(turn, result, clock.Elapsed - begun, hasNewFailure: await session.DiagnoseAsync(cancellation));
+            state.Elapsed = before + clock.Elapsed;
+        }
+        while (before + clock.Elapsed < options.Time);
+
+        state.End();
+    }
+}

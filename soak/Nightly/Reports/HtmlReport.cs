@@ -1,0 +1,98 @@
+// The XML writer escapes every text, so a message of a program cannot change the page.
+
+using System.Globalization;
+using System.Xml.Linq;
+using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.Nightly.Reports;
+
+/// <summary>A report as one page that needs no other file.</summary>
+internal static class HtmlReport
+{
+    private const string Style =
+        "body{font:15px/1.45 system-ui;margin:2em auto;padding:0 1em;max-width:72em}table{border-collapse:collapse}"
+        + "td,th{padding:.3em .8em;text-align:left;border-bottom:1px solid #ddd;vertical-align:top}progress{width:5em;margin-right:.5em}"
+        + "pre{white-space:pre-wrap;overflow-wrap:anywhere;background:#f5f5f5;padding:.8em}iframe{width:100%;height:36em;border:0}"
+        + "section{border-left:4px solid #999;padding-left:1em}.New{border-color:#c00}.Known{border-color:#e90}.Fixed{border-color:#080}";
+
+    private const string Introduction =
+        "Each run tests a part of the system (a scenario) on simulated machines, whose networks, disks and clocks fail on purpose. A run "
+        + "fails if the system breaks a rule, for instance by losing data. Virtual time is how long the runs would take on real machines.";
+
+    public static string Write(SoakReport report)
+    {
+        string title = $"Simulation tests. {report.Verdict}";
+        var body = new XElement(
+            "body", Text("h1", title), report.Summary.Select(static line => Text("p", line)), Text("p", Introduction),
+            report.Failures.Count > 0 ? Text("h2", "Failures") : null, report.Failures.Select(failure => Failure(failure, report)),
+            Trend(report.History.Sessions()), Scenarios(report.Totals), Probes(report.History.ProbesMissed()));
+        var head = new XElement(
+            "head", new XElement("meta", new XAttribute("charset", "utf-8")), Text("title", title), Text("style", Style));
+        return $"<!DOCTYPE html>\n{new XElement("html", new XAttribute("lang", "en"), head, body)}\n";
+    }
+
+    private static XElement Failure(SoakFailure failure, SoakReport report)
+    {
+        var section = new XElement(
+            "section", new XAttribute("class", failure.Status), Text("h3", SoakReport.TitleOf(failure)),
+            Text("p", SoakReport.HistoryOf(failure)));
+        if (failure.Status != FailureStatus.Fixed)
+        {
+            section.Add(Text("pre", report.DetailsOf(failure)));
+            section.Add(failure.Diagnosis is { Picture.Length: > 0 } ? Picture(failure.Diagnosis.Picture) : null);
+        }
+
+        return section;
+    }
+
+    // The sandbox runs no script: the picture may come from the file of another machine.
+    private static XElement Picture(string page) => new(
+        "details", Text("summary", "Picture of the run"),
+        new XElement("iframe", new XAttribute("sandbox", ""), new XAttribute("srcdoc", SoakReport.Printable(page)), ""));
+
+    private static XElement[] Trend(List<SessionTotals> sessions) =>
+    [
+        Text("h2", "Recent sessions"),
+        Text("p", "A probe marks a situation that should be tested, such as a crash during a write. Coverage is the share that occurred."),
+        Table(
+            ["started (UTC)", "commit", "runs", "virtual time", "coverage", "probes never hit", "failed runs"],
+            sessions.Select(session => (object[])
+            [
+                session.Started.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture), session.Revision,
+                Bar(session.Runs, sessions.Max(static one => one.Runs), Quantity.Count(session.Runs)),
+                Bar(session.VirtualTime.Ticks, sessions.Max(static one => one.VirtualTime.Ticks), Quantity.Time(session.VirtualTime)),
+                Bar(session.ProbesHit, session.Probes, $"{session.ProbesHit} of {session.Probes}"), session.Probes - session.ProbesHit,
+                Quantity.Count(session.FailedRuns),
+            ])),
+    ];
+
+    private static XElement[] Scenarios(IEnumerable<ScenarioTotals> totals) =>
+    [
+        Text("h2", "Runs of this session"),
+        Text("p", "The profile swarm draws some kinds of faults for each run; brutal has more and worse ones."),
+        Table(
+            ["scenario", "profile", "runs", "virtual time", "CPU time"],
+            totals.Select(static total => (object[])
+            [
+                total.Scenario, total.Profile, Quantity.Count(total.Runs), Quantity.Time(total.VirtualTime), Quantity.Time(total.CpuTime),
+            ])),
+    ];
+
+    private static XElement[] Probes(ILookup<string, string> missed) => missed.Count == 0 ? [] :
+    [
+        Text("h2", "Probes never hit in this session"),
+        Table(
+            ["scenario", "probes"],
+            missed.Select(static probes => (object[])[probes.Key, SoakReport.Printable(string.Join(", ", probes))])),
+    ];
+
+    private static object[] Bar(long value, long most, string label) =>
+        [new XElement("progress", new XAttribute("value", value), new XAttribute("max", Math.Max(1, most)), ""), label];
+
+    private static XElement Table(string[] heads, IEnumerable<object[]> rows) => new(
+        "table", new XElement("tr", heads.Select(static head => Text("th", head))),
+        rows.Select(static row => new XElement("tr", row.Select(static cell => new XElement("td", cell)))));
+
+    private static XElement Text(string tag, string text) => new(tag, SoakReport.Printable(text));
+}

@@ -1,0 +1,77 @@
+using System.Globalization;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Nightly.Commits;
+using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.Nightly.Reports;
+
+/// <summary>The result of a session, with the sentences that all formats share.</summary>
+internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> scenarios, SoakOptions options, bool isComplete)
+{
+    /// <summary>Of all sessions, new ones first.</summary>
+    public IReadOnlyList<SoakFailure> Failures { get; } =
+        [.. history.Failures().OrderBy(static failure => failure.Status).ThenBy(static failure => failure.Class)];
+
+    public IReadOnlyList<ScenarioTotals> Totals { get; } = history.Scenarios();
+
+    public SoakHistory History => history;
+
+    /// <summary>The failures that make the session fail.</summary>
+    public IEnumerable<SoakFailure> Reasons =>
+        Failures.Where(failure => options.IsChange ? failure.Status == FailureStatus.New : failure.Occurred);
+
+    /// <summary>Why the absence of failures proves nothing; null if it does.</summary>
+    public string? Shortcoming =>
+        Canary is { IsFound: false } ? "Invalid: the checks did not find a planted defect"
+        : !isComplete ? "Incomplete: the same command continues the session"
+        : Totals.Sum(static total => total.Runs) == 0 ? "Invalid: no run was completed"
+        : null;
+
+    public string Verdict => Reasons.Any() ? "Failed" : Shortcoming ?? "Passed";
+
+    public IEnumerable<string> Summary =>
+    [
+        $"{Quantity.Count(Totals.Sum(static total => total.Runs))} runs, "
+            + $"{Quantity.Time(new TimeSpan(Totals.Sum(static total => total.VirtualTime.Ticks)))} of virtual time, commit "
+            + $"{options.Revision}. Failures: {Count(FailureStatus.New)} new, {Count(FailureStatus.Known)} known, "
+            + $"{Count(FailureStatus.Unseen)} not seen this time, {Count(FailureStatus.Fixed)} fixed.",
+        .. Canary is null ? [] : new[] { Canary.Description },
+    ];
+
+    private CanaryResult? Canary { get; } = history.Canary();
+
+    public static string TitleOf(SoakFailure failure) =>
+        $"{(failure.Status == FailureStatus.Unseen ? "Not seen" : failure.Status)}: {failure.Name} in {failure.Scenario}";
+
+    public static string HistoryOf(SoakFailure failure)
+    {
+        string since = failure.Status switch
+        {
+            FailureStatus.Fixed => $"{Quantity.Count(failure.CleanRuns)} clean runs since: fixed with a confidence of 95 %. ",
+            FailureStatus.Unseen =>
+                $"{Quantity.Count(failure.CleanRuns)} clean runs since; fixed after {Quantity.Count(failure.CleanRunsNeeded)}. ",
+            _ => string.Empty,
+        };
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"Occurred in {Quantity.Count(failure.FailedRuns)} of {Quantity.Count(failure.RunsUntilLast)} runs, first on "
+                + $"{failure.FirstSeen:yyyy-MM-dd} with commit {failure.FirstRevision}. {since}{failure.Diagnosis?.Origin}").TrimEnd();
+    }
+
+    /// <summary>Replaces what neither XML nor a terminal can take.</summary>
+    public static string Printable(string text) => string.Concat(text.ReplaceLineEndings("\n").Select(
+        static letter => (char.IsControl(letter) && letter is not ('\n' or '\t')) || letter >= '\uFFFE' ? '\uFFFD' : letter));
+
+    /// <summary>The message, what led to it, and the command that repeats it.</summary>
+    public string DetailsOf(SoakFailure failure)
+    {
+        string command = scenarios.FirstOrDefault(one => one.Name == failure.Scenario) is { } scenario
+            ? ReproduceCommand.For(scenario, failure.Profile, failure.Seed) : $"there is no scenario {failure.Scenario} any more";
+        string events = failure.Diagnosis is { Events.Length: > 0 }
+            ? $"What led to it when it was new:\n{failure.Diagnosis.Events}\n\n" : "";
+        return Printable($"{failure.Class}: {failure.Message}\n\n{events}Repeat it: {command}");
+    }
+
+    private int Count(FailureStatus status) => Failures.Count(failure => failure.Status == status);
+}

@@ -1,0 +1,33 @@
+using SimGraph.Soak.Nightly.State;
+
+namespace SimGraph.Soak.Nightly.Reports;
+
+/// <summary>A report for the terminal, or in Markdown for the summary of a CI job.</summary>
+internal static class TextReport
+{
+    private const string MarkdownSigns = "\\`*_{}[]<>()#+!|&~$";
+
+    public static string Plain(SoakReport report) => Write(report, static (_, text) => text, static text => text);
+
+    public static string Markdown(SoakReport report) =>
+        Write(report, static (level, text) => $"{new string('#', level)} {Escape(text)}", Escape);
+
+    private static string Write(SoakReport report, Func<int, string, string> heading, Func<string, string> paragraph)
+    {
+        List<string> blocks = [heading(2, report.Verdict), .. report.Summary.Select(paragraph)];
+        foreach (SoakFailure failure in report.Failures)
+        {
+            blocks.AddRange(heading(3, SoakReport.TitleOf(failure)), paragraph(SoakReport.HistoryOf(failure)));
+            if (failure.Occurred)
+            {
+                // Unlike a fence, indentation cannot be ended by the text itself.
+                blocks.Add($"    {report.DetailsOf(failure).ReplaceLineEndings("\n    ")}");
+            }
+        }
+
+        return SoakReport.Printable($"{string.Join("\n\n", blocks)}\n");
+    }
+
+    private static string Escape(string text) =>
+        string.Concat(text.ReplaceLineEndings(" ").Select(static letter => MarkdownSigns.Contains(letter) ? $"\\{letter}" : $"{letter}"));
+}

@@ -1,0 +1,4 @@
+namespace SimGraph.Soak.Nightly.State;
+
+/// <summary>What a session did with one scenario and profile.</summary>
+internal sealed record ScenarioTotals(string Scenario, string Profile, long Runs, TimeSpan VirtualTime, TimeSpan CpuTime);

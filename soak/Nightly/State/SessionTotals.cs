@@ -1,0 +1,5 @@
+namespace SimGraph.Soak.Nightly.State;
+
+/// <summary>What a session did, for trends.</summary>
+internal sealed record SessionTotals(
+    DateTimeOffset Started, string Revision, long Runs, TimeSpan VirtualTime, long FailedRuns, long ProbesHit, long Probes);

@@ -1,0 +1,124 @@
+using System.Globalization;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Nightly.Commits;
+
+namespace SimGraph.Soak.Nightly.State;
+
+/// <summary>Reads the results of all sessions, as one of them sees them.</summary>
+internal sealed class SoakHistory(SoakDatabase database, string session)
+{
+    /// <summary>The seed after all that were explored, in a range of seeds.</summary>
+    public ulong NextSeed(string scenario, string profile, ulong first, ulong last) => database.Query(
+        "SELECT max(first_seed + runs) FROM turn "
+            + "WHERE explores = 1 AND scenario = @p0 AND profile = @p1 AND first_seed BETWEEN @p2 AND @p3",
+        scenario, profile, (long)first, (long)last)[0][0] is long seed ? (ulong)seed : first;
+
+    /// <summary>How many turns all sessions have explored of a scenario and profile.</summary>
+    public long TurnsOf(string scenario, string profile) =>
+        (long)database.Query("SELECT count(*) FROM turn WHERE explores = 1 AND scenario = @p0 AND profile = @p1", scenario, profile)[0][0];
+
+    /// <summary>The planted defect of this session; null if it has none.</summary>
+    public CanaryResult? Canary() =>
+        database.Query("SELECT found, description FROM canary WHERE session = @p0", session) is [[long found, string description]]
+            ? new CanaryResult(found == 1, description) : null;
+
+    /// <summary>What this session did.</summary>
+    public List<ScenarioTotals> Scenarios() => database.Query(
+        """
+        SELECT scenario, profile, CAST(sum(runs) AS BIGINT), sum(virtual_seconds), sum(cpu_seconds) FROM turn WHERE session = @p0
+        GROUP BY scenario, profile ORDER BY scenario, profile DESC
+        """,
+        session).ConvertAll(static row => new ScenarioTotals((string)row[0], (string)row[1], (long)row[2], SpanOf(row[3]), SpanOf(row[4])));
+
+    /// <summary>The probes that no run of this session hit, by scenario.</summary>
+    public ILookup<string, string> ProbesMissed() => database
+        .Query("SELECT scenario, name FROM probe WHERE session = @p0 GROUP BY scenario, name HAVING max(hit) = 0 ORDER BY 1, 2", session)
+        .ToLookup(static row => (string)row[0], static row => (string)row[1]);
+
+    /// <summary>The last 30 sessions, the newest first.</summary>
+    public List<SessionTotals> Sessions() => database.Query(
+        """
+        SELECT s.started, s.revision, CAST(sum(t.runs) AS BIGINT), sum(t.virtual_seconds),
+            (SELECT CAST(coalesce(sum(runs), 0) AS BIGINT) FROM failure WHERE session = s.id),
+            (SELECT count(*) FROM probe WHERE session = s.id AND hit = 1),
+            (SELECT count(DISTINCT scenario || ' ' || name) FROM probe WHERE session = s.id)
+        FROM session s JOIN turn t ON t.session = s.id GROUP BY s.id ORDER BY s.started DESC LIMIT 30
+        """).ConvertAll(static row => new SessionTotals(
+            TimeOf(row[0]), (string)row[1], (long)row[2], SpanOf(row[3]), (long)row[4], (long)row[5], (long)row[6]));
+
+    /// <summary>All failures of all sessions.</summary>
+    public IReadOnlyList<SoakFailure> Failures()
+    {
+        ILookup<string, SessionRuns> runs = database.Query(
+            """
+            SELECT t.scenario, s.started, CAST(sum(t.runs) AS BIGINT) FROM turn t JOIN session s ON s.id = t.session WHERE t.explores = 1
+            GROUP BY t.scenario, s.id
+            """).ToLookup(static row => (string)row[0], static row => new SessionRuns(TimeOf(row[1]), (long)row[2]));
+        return
+        [
+            .. database.Query(
+                """
+                SELECT
+                    t.scenario, f.class, f.name, f.message, t.profile, f.seed, f.artifact, s.revision, s.started, f.runs * t.explores, s.id
+                FROM failure f JOIN turn t ON t.session = f.session AND t.number = f.number JOIN session s ON s.id = f.session
+                ORDER BY s.started, f.number
+                """)
+                .Select(OccurrenceOf)
+                .GroupBy(static failure => failure.Signature)
+                .Select(occurrences => WithDiagnosis(Combine(occurrences, [.. runs[occurrences.Key.Scenario]]))),
+        ];
+    }
+
+    private SoakFailure OccurrenceOf(object[] row) => new()
+    {
+        Scenario = (string)row[0],
+        Class = (ViolationClass)(long)row[1],
+        Name = (string)row[2],
+        Message = (string)row[3],
+        Profile = (string)row[4],
+        Seed = (ulong)(long)row[5],
+        Artifact = row[6] as string,
+        FirstRevision = (string)row[7],
+        FirstSeen = TimeOf(row[8]),
+        LastSeen = TimeOf(row[8]),
+        FailedRuns = (long)row[9],
+        Status = (string)row[10] == session ? FailureStatus.New : FailureStatus.Unseen,
+    };
+
+    private static SoakFailure Combine(IEnumerable<SoakFailure> occurrences, SessionRuns[] runs)
+    {
+        // Runs from before the first occurrence may be of commits without the defect, and say nothing about its probability.
+        SoakFailure Before(DateTimeOffset time, SoakFailure failure) => failure with
+        {
+            RunsUntilLast = runs.Where(one => one.Started >= failure.FirstSeen && one.Started <= failure.LastSeen).Sum(one => one.Runs),
+            CleanRuns = runs.Where(one => one.Started > failure.LastSeen && one.Started < time).Sum(static one => one.Runs),
+        };
+
+        // A failure that comes back after it was fixed is a new one: otherwise a change that brings it back would pass.
+        SoakFailure all = occurrences.Aggregate((earlier, next) => Before(next.LastSeen, earlier).IsFixed ? next : next with
+        {
+            FirstRevision = earlier.FirstRevision,
+            FirstSeen = earlier.FirstSeen,
+            FailedRuns = earlier.FailedRuns + next.FailedRuns,
+            Status = earlier.Occurred || !next.Occurred ? earlier.Status : FailureStatus.Known,
+        });
+        all = Before(DateTimeOffset.MaxValue, all);
+        return all is { Occurred: false, IsFixed: true } ? all with { Status = FailureStatus.Fixed } : all;
+    }
+
+    private SoakFailure WithDiagnosis(SoakFailure failure) => database.Query(
+        """
+        SELECT s.started, d.events, d.picture, d.origin FROM diagnosis d JOIN session s ON s.id = d.session
+        WHERE d.scenario = @p0 AND d.class = @p1 AND d.name = @p2 ORDER BY s.started DESC LIMIT 1
+        """,
+        failure.Scenario, (long)failure.Class, failure.Name) is [[var started, string events, string picture, string origin]]
+        && TimeOf(started) >= failure.FirstSeen
+            ? failure with { Diagnosis = new Diagnosis(events, picture, origin) } : failure;
+
+    private static TimeSpan SpanOf(object seconds) => TimeSpan.FromSeconds((double)seconds);
+
+    private static DateTimeOffset TimeOf(object value) =>
+        DateTimeOffset.Parse((string)value, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind);
+
+    private sealed record SessionRuns(DateTimeOffset Started, long Runs);
+}

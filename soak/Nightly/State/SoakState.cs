@@ -1,0 +1,100 @@
+// Every row of results belongs to one session, and is never changed; what is known of a failure is computed from the rows.
+
+using System.Data.Common;
+using System.Globalization;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Nightly.Commits;
+using SimGraph.Soak.Nightly.Workers;
+
+namespace SimGraph.Soak.Nightly.State;
+
+/// <summary>Stores the results of one session.</summary>
+internal sealed class SoakState(SoakDatabase database, string session)
+{
+    /// <summary>The results of this session and of all others.</summary>
+    public SoakHistory History { get; } = new(database, session);
+
+    /// <summary>How long the session has run, before a kill too.</summary>
+    public TimeSpan Elapsed
+    {
+        get => TimeSpan.FromSeconds((double)database.Query("SELECT seconds FROM unfinished WHERE session = @p0", session)[0][0]);
+        set => database.Execute("UPDATE unfinished SET seconds = @p1 WHERE session = @p0", session, value.TotalSeconds);
+    }
+
+    public bool HasBegun => database.Query("SELECT 1 FROM session WHERE id = @p0", session).Count > 0;
+
+    /// <summary>How many turns it has stored.</summary>
+    public long Turns => (long)database.Query("SELECT count(*) FROM turn WHERE session = @p0", session)[0][0];
+
+    /// <summary>Continues the last session if it is unfinished and has these options, and otherwise begins one.</summary>
+    public static SoakState BeginOrResume(SoakDatabase database, string revision, string options)
+    {
+        using DbTransaction transaction = database.BeginTransaction();
+        List<object[]> unfinished = database.Query(
+            "SELECT session FROM unfinished WHERE options = @p0 AND session = (SELECT id FROM session ORDER BY started DESC LIMIT 1)",
+            options);
+        string id = unfinished is [[string last]] ? last : Guid.NewGuid().ToString("N");
+        var state = new SoakState(database, id);
+        state.Begin(revision);
+        database.TryInsert("unfinished", id, options, 0.0);
+        transaction.Commit();
+        return state;
+    }
+
+    /// <summary>Copies the results of a file that a database does not have, and returns the number of new sessions.</summary>
+    /// <exception cref="UsageException">The file is not of this kind.</exception>
+    public static int Merge(SoakDatabase database, string file)
+    {
+        using SoakDatabase other = File.Exists(file) ? SoakDatabase.OpenFile(file)
+            : throw new UsageException($"--merge: there is no file {file}");
+        int Copy(string table) => other.Query($"SELECT * FROM {table}").Count(row => database.TryInsert(table, row));
+        using DbTransaction transaction = database.BeginTransaction();
+        int sessions = Copy("session");
+        Array.ForEach(["turn", "failure", "probe", "diagnosis", "canary"], table => Copy(table));
+        transaction.Commit();
+        return sessions;
+    }
+
+    public void Begin(string revision) =>
+        database.TryInsert("session", session, DateTimeOffset.UtcNow.ToString("O", CultureInfo.InvariantCulture), revision);
+
+    public void End() => database.Execute("DELETE FROM unfinished WHERE session = @p0", session);
+
+    /// <summary>Reserves work that only one worker of a fleet should do; null while another one does it.</summary>
+    public IDisposable? TryReserve(string work) => database.TryLock(work);
+
+    public bool HasTurn(long number) =>
+        database.Query("SELECT 1 FROM turn WHERE session = @p0 AND number = @p1", session, number).Count > 0;
+
+    /// <summary>Adds the results of a turn, all or none. Does nothing if a turn with this number is stored.</summary>
+    public void Add(long number, Turn turn, TurnResult result)
+    {
+        using DbTransaction transaction = database.BeginTransaction();
+        if (!database.TryInsert(
+            "turn", session, number, turn.Scenario, turn.Profile, turn.IsRepetition ? 0L : 1L, (long)turn.FromSeed, result.Runs,
+            result.VirtualTime.TotalSeconds, result.CpuTime.TotalSeconds))
+        {
+            return;
+        }
+
+        foreach (RunSummaryViolation violation in result.Violations)
+        {
+            database.TryInsert(
+                "failure", session, number, (long)violation.Class, violation.Name, (long)violation.Seed, violation.Runs, violation.Message,
+                violation.Artifact ?? (object)DBNull.Value);
+        }
+
+        // In one order, so that two workers never wait for each other's rows.
+        foreach (string probe in result.ProbesHit.Union(result.ProbesMissed).Order(StringComparer.Ordinal))
+        {
+            database.TryInsert("probe", session, turn.Scenario, probe, result.ProbesHit.Contains(probe) ? 1L : 0L);
+        }
+
+        transaction.Commit();
+    }
+
+    public void Add(SoakFailure failure, Diagnosis diagnosis) => database.TryInsert(
+        "diagnosis", session, failure.Scenario, (long)failure.Class, failure.Name, diagnosis.Events, diagnosis.Picture, diagnosis.Origin);
+
+    public void Add(CanaryResult canary) => database.TryInsert("canary", session, canary.IsFound ? 1L : 0L, canary.Description);
+}

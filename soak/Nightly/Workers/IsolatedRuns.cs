@@ -1,0 +1,115 @@
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Nightly.State;
+
+namespace SimGraph.Soak.Nightly.Workers;
+
+/// <summary>Runs scenarios in a worker process. A run that ends the process, by a stack overflow for instance, is a failure.</summary>
+internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
+{
+    private static readonly TimeSpan ShrinkLimit = TimeSpan.FromMinutes(1);
+
+    private WorkerProcess? _worker;
+
+    /// <summary>Runs all seeds of a turn. One that is limited by time ends early at a run that ends the process.</summary>
+    public async Task<TurnResult> ExploreAsync(Turn turn, CancellationToken cancellation)
+    {
+        TurnResult result = TurnResult.Empty;
+        do
+        {
+            Turn rest = turn with { FromSeed = turn.FromSeed + (ulong)result.Runs, Seeds = turn.Seeds - result.Runs };
+            try
+            {
+                result = result.Plus((await CallAsync(WorkKind.Explore, rest, cancellation)).Result!);
+            }
+            catch (WorkerEndedException ended)
+            {
+                result = result.Plus(await FindFatalRunAsync(rest, ended, cancellation));
+            }
+        }
+        while (result.Runs < turn.Seeds);
+
+        // A run without a recording may be in an endless loop, which only the end of its process stops.
+        if (result.Violations.Any(static violation => violation.Artifact is null))
+        {
+            await DisposeAsync();
+        }
+
+        return result;
+    }
+
+    public async Task<Diagnosis> ExplainAsync(SoakFailure failure, CancellationToken cancellation)
+    {
+        if (failure.Artifact is null)
+        {
+            return new Diagnosis(string.Empty);
+        }
+
+        try
+        {
+            TimeSpan time = options.Time < ShrinkLimit ? options.Time : ShrinkLimit;
+            var run = new Turn(failure.Scenario, failure.Profile, failure.Seed) { Time = time };
+            return (await CallAsync(WorkKind.Explain, run, cancellation)).Diagnosis!;
+        }
+        catch (WorkerEndedException ended)
+        {
+            return new Diagnosis($"It could not be explained: {ended.Message}");
+        }
+    }
+
+    /// <summary>Ends the process. The next call starts a new one.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        if (_worker is not null)
+        {
+            await _worker.DisposeAsync();
+            _worker = null;
+        }
+    }
+
+    private async Task<TurnResult> FindFatalRunAsync(Turn turn, WorkerEndedException first, CancellationToken cancellation)
+    {
+        try
+        {
+            WorkerReply reply = await CallAsync(WorkKind.ExploreOneByOne, turn with { Time = turn.Time * options.Jobs * 2 }, cancellation);
+            return reply.Result!.Plus(FailureOf(first, turn.FromSeed, "\nNo single run from this seed on does that again."));
+        }
+        catch (WorkerEndedException ended) when (ended.Seed is { } seed)
+        {
+            // The results of the earlier seeds are lost with the process.
+            TurnResult before = seed == turn.FromSeed ? TurnResult.Empty
+                : await ExploreAsync(turn with { Seeds = (long)(seed - turn.FromSeed), Time = null }, cancellation);
+            return before.Plus(FailureOf(ended, seed, string.Empty) with { Runs = 1 });
+        }
+    }
+
+    private static TurnResult FailureOf(WorkerEndedException ended, ulong seed, string remark) => TurnResult.Empty with
+    {
+        Violations =
+        [
+            new RunSummaryViolation
+            {
+                Class = ViolationClass.Unhandled,
+                Name = ended.IsOutOfMemory ? "process.out-of-memory" : "process.crashed",
+                Message = ended.Message + remark,
+                Seed = seed,
+                Runs = 1,
+            },
+        ],
+    };
+
+    private async Task<WorkerReply> CallAsync(WorkKind kind, Turn turn, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        _worker ??= new WorkerProcess(options);
+        try
+        {
+            return await _worker.CallAsync(new WorkerRequest(kind, turn, options.Jobs, options.RunLimit, options.Folder), cancellation);
+        }
+        catch (Exception exception) when (exception is WorkerEndedException or OperationCanceledException)
+        {
+            await DisposeAsync();
+            throw;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+using System.Collections.Concurrent;
+using System.CommandLine;
+using System.Text.Json;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.UserScenarios;
+
+namespace SimGraph.Soak.Nightly.Workers;
+
+/// <summary>The process that runs scenarios for <c>simgraph soak</c>. It ends with its standard input, also during a run.</summary>
+internal static class WorkerCommand
+{
+    public const string Name = "soak-worker";
+
+    public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
+    {
+        Option<string?> assembly = new ScenarioArguments(scenarios).Assembly;
+        var command = new Command(Name, "Runs scenarios for `soak`.") { assembly };
+        command.Hidden = true;
+        command.SetAction(parsed => Serve(parsed.GetValue(assembly) is { } path ? ScenarioAssembly.Load(path) : scenarios, terminal.Out));
+        return command;
+    }
+
+    private static void Serve(IReadOnlyList<IScenario> scenarios, TextWriter output)
+    {
+        Console.SetOut(TextWriter.Null);
+
+        // The allocation that fails may be one of an innocent run, and a scenario may catch the exception.
+        AppDomain.CurrentDomain.FirstChanceException += static (_, thrown) =>
+        {
+            if (thrown.Exception is OutOfMemoryException)
+            {
+                Environment.Exit(WorkerProtocol.OutOfMemoryExitCode);
+            }
+        };
+
+        void Reply(WorkerReply reply) =>
+            output.WriteLine($"\n{WorkerProtocol.ReplyPrefix}{JsonSerializer.Serialize(reply, WorkerProtocol.Default.WorkerReply)}");
+        using var requests = new BlockingCollection<string>(boundedCapacity: 1);
+        new Thread(() => ReadRequests(requests)) { IsBackground = true }.Start();
+        foreach (string line in requests.GetConsumingEnumerable())
+        {
+            WorkerRequest request = JsonSerializer.Deserialize(line, WorkerProtocol.Default.WorkerRequest)!;
+            IScenario scenario = Parsing.Find(scenarios, request.Turn.Scenario);
+            Reply(request.Kind switch
+            {
+                WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request)),
+                WorkKind.ExploreOneByOne => new WorkerReply(Result: Explore(new AnnouncedRuns(scenario, Reply), request with { Jobs = 1 })),
+                _ => new WorkerReply(Diagnosis: FailureExplanation.Write(scenario, request)),
+            });
+        }
+    }
+
+    private static void ReadRequests(BlockingCollection<string> requests)
+    {
+        while (Console.In.ReadLine() is { } line)
+        {
+            requests.Add(line);
+        }
+
+        Environment.Exit(ExitCodes.Held);
+    }
+
+    private static TurnResult Explore(IScenario scenario, WorkerRequest request)
+    {
+        var options = new ExplorerOptions
+        {
+            Profile = request.Turn.Profile,
+            FromSeed = request.Turn.FromSeed,
+            Seeds = request.Turn.Seeds,
+            Time = request.Turn.Time,
+            Jobs = request.Jobs,
+            KeepGoing = true,
+            ArtifactFolder = request.Folder,
+            RunTimeMax = request.RunLimit,
+
+            // Every run that begins is counted: it ends, or exceeds its limit. So the next turn neither skips nor repeats a seed.
+            Grace = request.RunLimit + TimeSpan.FromMinutes(1),
+        };
+        CampaignReport report = new Explorer(scenario, options).Run(CancellationToken.None);
+
+        // On a busy machine, a short turn can be over before its first run.
+        return TurnResult.Of(
+            report.Runs > 0 ? report : new Explorer(scenario, options with { Seeds = 1, Time = null }).Run(CancellationToken.None));
+    }
+
+    private sealed class AnnouncedRuns(IScenario scenario, Action<WorkerReply> reply) : IScenario
+    {
+        public string Name => scenario.Name;
+
+        public string Description => scenario.Description;
+
+        public IReadOnlyList<string> RequiredProbes => scenario.RequiredProbes;
+
+        public ScenarioOutcome Run(ScenarioRequest request)
+        {
+            reply(new WorkerReply(request.Seed));
+            return scenario.Run(request);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+// A session and its worker process exchange lines of JSON over the worker's standard input and output.
+
+using System.Text.Json.Serialization;
+using SimGraph.Soak.Nightly.State;
+
+namespace SimGraph.Soak.Nightly.Workers;
+
+internal enum WorkKind
+{
+    Explore,
+
+    /// <summary>Explore with one job, and name each seed before its run.</summary>
+    ExploreOneByOne,
+
+    /// <summary>Shrink the failure of the first seed, draw it, and write a test.</summary>
+    Explain,
+}
+
+internal sealed record WorkerRequest(WorkKind Kind, Turn Turn, int Jobs, TimeSpan RunLimit, string Folder);
+
+/// <summary>Has one of its members. A seed is followed by more replies.</summary>
+internal sealed record WorkerReply(ulong? Seed = null, TurnResult? Result = null, Diagnosis? Diagnosis = null);
+
+[JsonSerializable(typeof(WorkerRequest))]
+[JsonSerializable(typeof(WorkerReply))]
+internal sealed partial class WorkerProtocol : JsonSerializerContext
+{
+    /// <summary>Tells a reply from what scenarios print.</summary>
+    public const string ReplyPrefix = "simgraph-reply ";
+
+    public const int OutOfMemoryExitCode = 12;
+}

@@ -1,0 +1,46 @@
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Tests.Simulation;
+
+namespace SimGraph.Tests.Soak.Nightly;
+
+/// <summary>A scenario whose defects are files in the current folder, so that a commit can add one without a compiler.</summary>
+public sealed class FileDefectsScenario : IScenario
+{
+    public const string Message = "<script>|```\0\nsecond line";
+
+    public string Name => "files";
+
+    public string Description => "for tests: the file N.defect breaks the seeds that end with the digit N";
+
+    public IReadOnlyList<string> RequiredProbes => ["test.never"];
+
+    public ScenarioOutcome Run(ScenarioRequest request)
+    {
+        string path = $"{request.Seed % 10}.defect";
+        string? defect = File.Exists(path) ? File.ReadAllText(path).Trim() : null;
+        return new ExplorationScenario(Name, async (world, platform) =>
+        {
+            await ExplorationScenario.RaceAsync(world, platform);
+            for (List<byte[]> kept = []; defect == "memory";)
+            {
+                kept.Add(new byte[1 << 20]);
+            }
+
+            while (defect == "endless")
+            {
+                await Task.Yield();
+            }
+
+            if (defect == "exit")
+            {
+                Environment.Exit(42);
+            }
+
+            if (defect is not null)
+            {
+                world.Fail(ViolationClass.Safety, $"test.{defect}", Message);
+            }
+        }).Run(request);
+    }
+}

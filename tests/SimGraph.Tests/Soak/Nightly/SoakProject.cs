@@ -1,0 +1,60 @@
+using SimGraph.Soak.Mutants;
+using SimGraph.Tests.Simulation;
+using Xunit;
+
+namespace SimGraph.Tests.Soak.Nightly;
+
+/// <summary>The folder of a user who runs <c>simgraph soak</c> with <see cref="FileDefectsScenario"/>.</summary>
+internal sealed class SoakProject : IDisposable
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+
+    private readonly TemporaryFolder _folder = new();
+
+    public SoakProject() => Directory.CreateSymbolicLink(PathOf("bin"), AppContext.BaseDirectory);
+
+    /// <summary>The value of <c>--build</c>.</summary>
+    public static string Build => $"test ! -e unbuildable && ln -sfn '{AppContext.BaseDirectory}' bin";
+
+    public string PathOf(string file) => Path.Join(_folder.Path, file);
+
+    public string Read(string file) => File.ReadAllText(PathOf(file));
+
+    public void Write(string file, string text) => File.WriteAllText(PathOf(file), text);
+
+    /// <summary>Runs a shell command, and commits what it has changed.</summary>
+    public async Task CommitAsync(string subject, string change)
+    {
+        string line = $"git init -q && {change} && git add -A -- . ':!bin' "
+            + $"&& git -c user.name=Test -c user.email=test@example.com -c commit.gpgsign=false commit -q --allow-empty -m '{subject}'";
+        ChildResult result = await ChildProcess.RunAsync(
+            ChildCommand.Shell(line, _folder.Path, Limit), TestContext.Current.CancellationToken);
+        Assert.True(result.Succeeded, result.Explanation);
+    }
+
+    /// <summary>Runs a session, checks its exit code, and returns its output.</summary>
+    public async Task<string> SoakAsync(int exitCode, params string[] arguments)
+    {
+        ChildResult result = await ChildProcess.RunAsync(CommandOf(arguments), TestContext.Current.CancellationToken);
+        string output = string.Join('\n', result.Out.Concat(result.Error));
+        Assert.True(result.ExitCode == exitCode, $"exit code {result.ExitCode}:\n{output}");
+        return output;
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private ChildCommand CommandOf(string[] arguments) => new(
+        ChildCommand.Dotnet,
+        [
+            "exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), "soak", "--assembly", "bin/SimGraph.Tests.dll",
+            "--scenario", "files", "--jobs", "1", .. arguments.Contains("--time") ? [] : new[] { "--time", "1ms" }, .. arguments,
+        ],
+        _folder.Path,
+        Limit)
+    {
+        Environment = new Dictionary<string, string?>
+        {
+            ["DOTNET_TC_QuickJit"] = "1", ["DOTNET_TieredPGO"] = "0", ["TMPDIR"] = _folder.Path,
+        },
+    };
+}
