@@ -1,6 +1,7 @@
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http;
 
@@ -21,6 +22,10 @@ internal sealed class ClientPool
             Return(_clients[i]);
         }
     }
+
+    /// <summary>Lets a client ask the cluster.</summary>
+    public Task<GraphAnswer> AskAsync(GraphQuery query, CancellationToken cancellation) =>
+        UseAsync(client => client.ReadAsync(query, cancellation), cancellation);
 
     /// <summary>Lets a client do something.</summary>
     public async Task<T> UseAsync<T>(Func<GraphClient, Task<T>> use, CancellationToken cancellation)

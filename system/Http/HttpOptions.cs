@@ -7,8 +7,10 @@ namespace SimGraph.Http;
 /// <summary>Limits of a node's HTTP service. <see cref="Validate"/> says what is wrong with it.</summary>
 public sealed record HttpOptions
 {
-    /// <summary>How the cluster is reached, which answers reads and takes writes.</summary>
-    public required ClientOptions Cluster { get; init; }
+    /// <summary>
+    /// How the cluster is reached, which answers reads and takes writes. Null for a read replica, which answers from its own state.
+    /// </summary>
+    public required ClientOptions? Cluster { get; init; }
 
     /// <summary>
     /// Names of this node by which browsers may ask it, besides addresses, names without a dot and those of local networks; other names
@@ -57,7 +59,7 @@ public sealed record HttpOptions
     /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
     public void Validate()
     {
-        Cluster.Validate();
+        Cluster?.Validate();
         Workers.Validate();
         Queries.Validate();
         Require(RequestsMax >= 1, "RequestsMax is below 1");

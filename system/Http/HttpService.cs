@@ -19,10 +19,11 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Storage.Audit;
 
 namespace SimGraph.Http;
 
-/// <summary>The HTTP service of a node. Thread-safe.</summary>
+/// <summary>The HTTP service of a node or a read replica. Thread-safe.</summary>
 #pragma warning disable CA1001 // StopAsync is the end of it; the token source holds no timer and no handle.
 public sealed class HttpService
 #pragma warning restore CA1001
@@ -33,19 +34,35 @@ public sealed class HttpService
     private readonly TaskScope _scope;
     private readonly CancellationTokenSource _closing = new();
     private readonly RequestGate _gate;
-    private readonly ClientPool _clients;
+    private readonly ClientPool? _clients;
     private readonly RouteTable _routes;
     private readonly ForeignPages _pages;
     private readonly AccessControl _access;
-    private readonly NodeMetrics? _metrics;
+    private readonly RequestMetrics? _metrics;
     private readonly ChangeAudit? _audit;
 
-    /// <summary>Begins to serve.</summary>
+    /// <summary>Begins to serve for a node.</summary>
     /// <param name="platform">Everything outside.</param>
     /// <param name="parts">What it answers from.</param>
     /// <param name="options">Validated here.</param>
     /// <exception cref="ArgumentException">The options make no sense.</exception>
     public HttpService(IPlatform platform, HttpParts parts, HttpOptions options)
+        : this(platform, options, parts, parts?.Audit, service => service.RoutesOf(parts!))
+    {
+    }
+
+    /// <summary>Begins to serve for a read replica, which answers from its own state.</summary>
+    /// <param name="platform">Everything outside.</param>
+    /// <param name="parts">What it answers from.</param>
+    /// <param name="options">Validated here.</param>
+    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    public HttpService(IPlatform platform, FollowerParts parts, HttpOptions options)
+        : this(platform, options, parts, audit: null, service => service.RoutesOf(parts))
+    {
+    }
+
+    private HttpService(
+        IPlatform platform, HttpOptions options, ProcessParts? parts, AuditLog? audit, Func<HttpService, RouteTable> findRoutes)
     {
         ArgumentNullException.ThrowIfNull(platform);
         ArgumentNullException.ThrowIfNull(parts);
@@ -55,22 +72,13 @@ public sealed class HttpService
         _options = options;
         _metrics = parts.Metrics;
         _logger = platform.Logging.CreateLogger("SimGraph.Http");
-        _audit = parts.Audit is { } log ? new ChangeAudit(log, _logger) : null;
+        _audit = audit is null ? null : new ChangeAudit(audit, _logger);
         _scope = new TaskScope(platform.Tasks, "http");
         _gate = new RequestGate(options.RequestsMax);
         _pages = new ForeignPages(options.HostNames);
         _access = new AccessControl(parts.Tokens);
-        _clients = new ClientPool(platform, options.Cluster, options.ClientsMax);
-        var pool = new WorkerPool(platform, _scope, options.Workers);
-        _routes = new RouteTable(
-        [
-            .. new NodeEndpoints(parts, _gate, _audit, platform.Clock).Routes,
-            .. new WriteEndpoints(_clients).Routes,
-            .. new ReadEndpoints(_clients).Routes,
-            .. new QueryEndpoints(parts.Node, new GraphQueries(_scope, options.Queries), pool, platform.Clock).Routes,
-            .. new ChangeEndpoints(parts.Changes, platform.Clock, options.BeatInterval).Routes,
-            .. new AuditEndpoints(parts.Audit).Routes,
-        ]);
+        _clients = options.Cluster is { } cluster ? new ClientPool(platform, cluster, options.ClientsMax) : null;
+        _routes = findRoutes(this);
     }
 
     /// <summary>
@@ -130,9 +138,39 @@ public sealed class HttpService
         }
         finally
         {
-            await _clients.StopAsync();
+            if (_clients is not null)
+            {
+                await _clients.StopAsync();
+            }
         }
     }
+
+    private RouteTable RoutesOf(HttpParts parts)
+    {
+        ClientPool clients = _clients
+            ?? throw new ArgumentException("HTTP options: Cluster is null, and a node passes requests on to its cluster");
+        var pool = new WorkerPool(_platform, _scope, _options.Workers);
+        return new RouteTable(
+            [
+                .. new NodeEndpoints(parts.Node, _gate, _audit).Routes,
+                .. new ProcessEndpoints(parts, _platform.Clock).Routes,
+                .. new WriteEndpoints(clients).Routes,
+                .. new ReadEndpoints(clients.AskAsync).Routes,
+                .. new QueryEndpoints(parts.Node, new GraphQueries(_scope, _options.Queries), pool, _platform.Clock).Routes,
+                .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
+                .. new AuditEndpoints(parts.Audit).Routes,
+            ],
+            isOfReadReplica: false);
+    }
+
+    private RouteTable RoutesOf(FollowerParts parts) => new(
+        [
+            .. new FollowerEndpoints(parts.Replica, _gate).Routes,
+            .. new ProcessEndpoints(parts, _platform.Clock).Routes,
+            .. new ReadEndpoints(async (query, cancellation) => (await parts.Replica.AskAsync(query, cancellation)).Answer).Routes,
+            .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
+        ],
+        isOfReadReplica: true);
 
     private async Task AnswerAsync(ServedRequest request, CancellationToken stopping)
     {

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Node;
@@ -6,21 +5,15 @@ using SimGraph.Replication.Node;
 namespace SimGraph.Http;
 
 /// <summary>What is measured of a node and its HTTP service. Thread-safe; the owner of the meter ends it.</summary>
-public sealed class NodeMetrics
+public sealed class NodeMetrics : RequestMetrics
 {
-    private static readonly ImmutableArray<string> Methods = ["GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS", "PATCH"];
-    private readonly Histogram<double> _duration;
-
     /// <param name="meter">Gets the instruments.</param>
     /// <param name="node">Is looked at whenever somebody listens.</param>
     /// <param name="liveTasks">How many tasks are alive in this process.</param>
     public NodeMetrics(Meter meter, ReplicaNode node, Func<int> liveTasks)
+        : base(meter, liveTasks)
     {
-        ArgumentNullException.ThrowIfNull(meter);
         ArgumentNullException.ThrowIfNull(node);
-        ArgumentNullException.ThrowIfNull(liveTasks);
-        _duration = meter.CreateHistogram<double>("http.request.duration", "s", "How long requests took, by method, route and status.");
-        meter.CreateObservableGauge("tasks.live", liveTasks, "{task}", "Tasks that have begun and not ended.");
         Observe(
             meter, node, "node.leader", "{node}", "1 while this node leads.",
             static status => status.Role == ConsensusRole.Leader ? 1 : 0);
@@ -43,17 +36,6 @@ public sealed class NodeMetrics
             "follower.lag.time", () => Lags(node, static lag => lag.Time.TotalSeconds), "s",
             "How long ago the log was what the follower has, while this node leads.");
     }
-
-    /// <summary>A request is over.</summary>
-    /// <param name="method">As the client sent it: whatever is no known method counts as one, so that no client makes up series.</param>
-    /// <param name="route">Its template.</param>
-    /// <param name="status">Of the answer; 0 when none began.</param>
-    /// <param name="took">From the head of the request to the end of the answer.</param>
-    internal void Answered(string method, string route, int status, TimeSpan took) => _duration.Record(
-        took.TotalSeconds,
-        new KeyValuePair<string, object?>("http.request.method", Methods.Contains(method) ? method : "_OTHER"),
-        new KeyValuePair<string, object?>("http.route", route),
-        new KeyValuePair<string, object?>("http.response.status_code", status));
 
     private static void Observe(
         Meter meter, ReplicaNode node, string name, string unit, string description, Func<ReplicaStatus, long> read) =>

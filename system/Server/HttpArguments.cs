@@ -4,7 +4,7 @@ using SimGraph.Server.Http;
 
 namespace SimGraph.Server;
 
-/// <summary>Where a node answers HTTP, on the command line.</summary>
+/// <summary>Where a node or a read replica answers HTTP, on the command line.</summary>
 internal sealed class HttpArguments
 {
     private readonly Option<string?> _http = new("--http")
@@ -30,13 +30,19 @@ internal sealed class HttpArguments
         Description = "Record in the folder 'audit' of the data who asked for which change over HTTP, before the answer; see /audit.",
     };
 
-    /// <summary>Adds the options to a command.</summary>
+    /// <summary>Adds the options to the command of a node.</summary>
     public void AddTo(Command command)
+    {
+        AddToReadReplica(command);
+        command.Options.Add(_audit);
+    }
+
+    /// <summary>Adds the options to the command of a read replica, which takes no changes that could be recorded.</summary>
+    public void AddToReadReplica(Command command)
     {
         command.Options.Add(_http);
         command.Options.Add(_hosts);
         command.Options.Add(_tokens);
-        command.Options.Add(_audit);
     }
 
     /// <summary>What the command line says; null for no HTTP.</summary>

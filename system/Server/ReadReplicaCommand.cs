@@ -1,5 +1,7 @@
 using System.CommandLine;
 using SimGraph.Replication.Fanout.Following;
+using SimGraph.Runtime.Production.Tls;
+using SimGraph.Server.Http;
 
 namespace SimGraph.Server;
 
@@ -30,13 +32,19 @@ internal sealed class ReadReplicaCommand : Command
         DefaultValueFactory = _ => "simgraph",
     };
 
+    private readonly HttpArguments _http = new();
+    private readonly TlsArguments _tls = new();
+
     public ReadReplicaCommand()
-        : base("read-replica", "Keep a copy of a cluster's state that follows what is committed. It has no vote, and logs how far it is.")
+        : base("read-replica", "Keep a copy of a cluster's state that follows what is committed. It has no vote, and logs how far it is. "
+            + "With --http it answers reads from its copy.")
     {
         Options.Add(_from);
         Options.Add(_data);
         Options.Add(_name);
         Options.Add(_cluster);
+        _http.AddToReadReplica(this);
+        _tls.AddTo(this);
         SetAction(RunAsync);
     }
 
@@ -44,6 +52,8 @@ internal sealed class ReadReplicaCommand : Command
     {
         string data = parsed.GetValue(_data)!;
         ReadReplicaOptions options;
+        HttpFrontOptions? http;
+        TlsOptions? tls;
         try
         {
             options = new ReadReplicaOptions
@@ -53,6 +63,12 @@ internal sealed class ReadReplicaCommand : Command
                 ClusterId = parsed.GetValue(_cluster)!,
             };
             options.Validate();
+            http = _http.Read(parsed);
+            tls = _tls.Read(parsed);
+            if (tls is not null && http is null)
+            {
+                throw new FormatException("--tls-certificate is for the HTTP clients of a read replica: give --http too");
+            }
         }
         catch (Exception exception) when (exception is FormatException or ArgumentException)
         {
@@ -60,6 +76,6 @@ internal sealed class ReadReplicaCommand : Command
             return ExitCodes.Usage;
         }
 
-        return await new ReadReplicaHost(options, data).RunAsync(cancellationToken);
+        return await new ReadReplicaHost(options, http, tls, data).RunAsync(cancellationToken);
     }
 }

@@ -1,16 +1,20 @@
 using Microsoft.Extensions.Logging;
+using SimGraph.Http.Changes;
+using SimGraph.Query;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production;
+using SimGraph.Runtime.Production.Tls;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Server.Http;
 
 namespace SimGraph.Server;
 
 /// <summary>
 /// Runs one read replica until a signal, or the replica itself, ends it, and tells how far it is whenever that has changed.
 /// </summary>
-internal sealed class ReadReplicaHost(ReadReplicaOptions options, string dataDirectory)
+internal sealed class ReadReplicaHost(ReadReplicaOptions options, HttpFrontOptions? http, TlsOptions? tls, string dataDirectory)
 {
     private static readonly TimeSpan ShowInterval = TimeSpan.FromSeconds(1);
 
@@ -20,9 +24,13 @@ internal sealed class ReadReplicaHost(ReadReplicaOptions options, string dataDir
     private async Task ServeAsync(ILoggerFactory logging, Task signalled)
     {
         await using var sockets = new ZeroMqSockets();
-        var platform = new ProductionPlatform(
-            options.Name, new SocketNetwork(), new FileSystemDisk(dataDirectory), logging, sockets.Sockets);
-        var replica = new ReadReplica(platform, options);
+        INetwork network = await TlsArguments.OpenAsync(tls, logging, CancellationToken.None);
+        var platform = new ProductionPlatform(options.Name, network, new FileSystemDisk(dataDirectory), logging, sockets.Sockets);
+        await using var changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, "server"), applied: 0, new ChangeFeedOptions());
+        var replica = new ReadReplica(platform, options, new FollowerTap(changes));
+
+        // Open before the replica has recovered, and closed before it stops, like that of a node.
+        await using HttpHost? front = http is null ? null : await HttpHost.OpenAsync(http, platform, replica, changes);
         var showing = new TaskScope(platform.Tasks, "position");
         ILogger logger = logging.CreateLogger("SimGraph.Server");
         showing.Run("show", token => ShowAsync(platform, replica, logger, token));
@@ -33,6 +41,11 @@ internal sealed class ReadReplicaHost(ReadReplicaOptions options, string dataDir
         }
         finally
         {
+            if (front is not null)
+            {
+                await front.StopAsync();
+            }
+
             await showing.StopAsync(options.StopLimit);
             await replica.StopAsync();
         }

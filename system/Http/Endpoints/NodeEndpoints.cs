@@ -2,35 +2,28 @@ using System.Text.Json;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Http.Access;
 using SimGraph.Http.Audit;
-using SimGraph.Http.Prometheus;
 using SimGraph.Http.Routing;
 using SimGraph.Replication.Node;
-using SimGraph.Runtime.Tasks;
-using SimGraph.Runtime.Time;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>What operators and their tools ask of a node. Answered from memory, whatever state cluster and disk are in.</summary>
-internal sealed class NodeEndpoints(HttpParts parts, RequestGate gate, ChangeAudit? audit, TimeProvider clock)
+/// <summary>How a node is. Answered from memory, whatever state cluster and disk are in.</summary>
+internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAudit? audit)
 {
-    private readonly ReplicaNode _node = parts.Node;
-
     public IEnumerable<Route> Routes =>
     [
         new("GET", "/health/live", LiveAsync) { Role = AccessRole.None, IsUrgent = true },
         new("GET", "/health/ready", ReadyAsync) { Role = AccessRole.None, IsUrgent = true },
         new("GET", "/status", StatusAsync) { Role = AccessRole.Operate, IsUrgent = true },
-        new("GET", "/metrics", MetricsAsync) { Role = AccessRole.Operate, IsUrgent = true, TakesAnyParameter = true },
-        new("GET", "/debug/tasks", TasksAsync) { Role = AccessRole.Operate, IsUrgent = true },
     ];
 
-    private Task LiveAsync(HttpCall call) => HealthAsync(call, _node.Completion.IsCompleted ? ["the node has ended"] : []);
+    private Task LiveAsync(HttpCall call) => HealthAsync(call, node.Completion.IsCompleted ? ["the node has ended"] : []);
 
     private Task ReadyAsync(HttpCall call)
     {
-        ReplicaStatus status = _node.Status;
+        ReplicaStatus status = node.Status;
         var reasons = new List<string>();
-        if (_node.Completion.IsCompleted)
+        if (node.Completion.IsCompleted)
         {
             reasons.Add("the node has ended");
         }
@@ -56,7 +49,8 @@ internal sealed class NodeEndpoints(HttpParts parts, RequestGate gate, ChangeAud
         return HealthAsync(call, reasons);
     }
 
-    private static Task HealthAsync(HttpCall call, List<string> reasons) => call.RespondAsync(reasons.Count == 0 ? 200 : 503, writer =>
+    /// <summary>Answers whether a process can be used, and why not.</summary>
+    public static Task HealthAsync(HttpCall call, List<string> reasons) => call.RespondAsync(reasons.Count == 0 ? 200 : 503, writer =>
     {
         writer.WriteBoolean("healthy", reasons.Count == 0);
         writer.WriteStartArray("reasons");
@@ -70,7 +64,7 @@ internal sealed class NodeEndpoints(HttpParts parts, RequestGate gate, ChangeAud
 
     private Task StatusAsync(HttpCall call)
     {
-        ReplicaStatus status = _node.Status;
+        ReplicaStatus status = node.Status;
         return call.RespondAsync(200, writer =>
         {
             writer.WriteNumber("node", status.Self.Value);
@@ -80,8 +74,8 @@ internal sealed class NodeEndpoints(HttpParts parts, RequestGate gate, ChangeAud
             writer.WriteNumber("committed", status.CommitIndex);
             writer.WriteNumber("applied", status.AppliedIndex);
             writer.WriteNumber("durable", status.Durable.Index);
-            writer.WriteNumber("nodes", _node.Graph?.NodeCount ?? 0);
-            writer.WriteNumber("edges", _node.Graph?.EdgeCount ?? 0);
+            writer.WriteNumber("nodes", node.Graph?.NodeCount ?? 0);
+            writer.WriteNumber("edges", node.Graph?.EdgeCount ?? 0);
             writer.WriteStartArray("followers");
             foreach (FollowerLag follower in status.Followers)
             {
@@ -89,35 +83,6 @@ internal sealed class NodeEndpoints(HttpParts parts, RequestGate gate, ChangeAud
                 writer.WriteNumber("node", follower.Follower.Value);
                 writer.WriteNumber("entries-behind", follower.Entries);
                 writer.WriteNumber("seconds-behind", follower.Time.TotalSeconds);
-                writer.WriteEndObject();
-            }
-
-            writer.WriteEndArray();
-        });
-    }
-
-    private async Task MetricsAsync(HttpCall call)
-    {
-        ReadOnlyMemory<byte> page = parts.MetricsPage?.Render()
-            ?? throw new HttpProblemException(404, "not-measured", "this process has no metrics");
-        await call.Exchange.BeginAsync(new HttpHead(200, MetricsPage.ContentType, page.Length), call.Cancellation);
-        await call.Exchange.WriteAsync(page, call.Cancellation);
-    }
-
-    private Task TasksAsync(HttpCall call)
-    {
-        IReadOnlyList<ScopedTask> alive = parts.LiveTasks?.Invoke()
-            ?? throw new HttpProblemException(404, "not-counted", "this process does not count its tasks");
-        TimeSpan now = clock.Elapsed();
-        return call.RespondAsync(200, writer =>
-        {
-            writer.WriteNumber("alive", alive.Count);
-            writer.WriteStartArray("tasks");
-            foreach (ScopedTask task in alive.OrderBy(static task => task.StartedAt))
-            {
-                writer.WriteStartObject();
-                writer.WriteString("task", task.ToString());
-                writer.WriteNumber("seconds", Math.Round((now - task.StartedAt).TotalSeconds, 3));
                 writer.WriteEndObject();
             }
 

@@ -8,31 +8,43 @@ internal sealed class RouteTable
 {
     private const string Options = "OPTIONS";
     private readonly ImmutableArray<Route> _routes;
+    private readonly bool _isOfReadReplica;
 
-    public RouteTable(IEnumerable<Route> routes) =>
+    /// <param name="routes">All but the list of them.</param>
+    /// <param name="isOfReadReplica">True when the nodes of the cluster answer more.</param>
+    public RouteTable(IEnumerable<Route> routes, bool isOfReadReplica)
+    {
         _routes = [new Route("GET", "/", ListAsync) { Role = AccessRole.None, IsUrgent = true }, .. routes];
+        _isOfReadReplica = isOfReadReplica;
+    }
 
     /// <summary>The route of a path, whose segments are decoded. HEAD has that of GET; OPTIONS says which methods a path takes.</summary>
     /// <exception cref="HttpProblemException">There is none.</exception>
     public Route Find(string method, IReadOnlyList<string> path)
     {
         Route[] here = method == Options && path is ["*"] ? [.. _routes] : [.. _routes.Where(route => Fits(route, path))];
-        if (here.Length == 0)
-        {
-            string missing = $"there is nothing at /{string.Join('/', path)}; GET / lists what there is";
-            throw new HttpProblemException(404, "no-such-path", missing);
-        }
-
         if (Array.Find(here, route => route.Method == (method == "HEAD" ? "GET" : method)) is { } found)
         {
             return found;
         }
 
+        string asked = $"/{string.Join('/', path)}";
+        if (_isOfReadReplica && method != Options)
+        {
+            throw new HttpProblemException(
+                421, "read-replica",
+                $"a read replica does not answer {method} {asked}: ask a node of the cluster. GET / lists what a read replica answers");
+        }
+
+        if (here.Length == 0)
+        {
+            throw new HttpProblemException(404, "no-such-path", $"there is nothing at {asked}; GET / lists what there is");
+        }
+
         string allow = Allow(here);
         if (method != Options)
         {
-            string detail = $"/{string.Join('/', path)} takes {allow}, not {method}";
-            throw new HttpProblemException(405, "method-not-allowed", detail) { Allow = allow };
+            throw new HttpProblemException(405, "method-not-allowed", $"{asked} takes {allow}, not {method}") { Allow = allow };
         }
 
         return new Route(Options, here[0].Template, call => call.RespondAsync(new KeyValuePair<string, string>("Allow", allow)))

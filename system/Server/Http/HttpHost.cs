@@ -4,6 +4,7 @@ using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Prometheus;
 using SimGraph.Query;
+using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production;
@@ -13,9 +14,13 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Server.Http;
 
-/// <summary>Everything that answers HTTP for a node: the service, the port in front of it, and the measurements.</summary>
+/// <summary>
+/// Everything that answers HTTP for a node or a read replica: the service, the port in front of it, and the measurements.
+/// </summary>
 internal sealed class HttpHost : IAsyncDisposable
 {
+    private readonly HttpFrontOptions _http;
+    private readonly ProductionPlatform _platform;
     private readonly Meter _meter = new("SimGraph");
     private readonly MetricsPage _page;
     private TokenFile? _tokens;
@@ -23,56 +28,29 @@ internal sealed class HttpHost : IAsyncDisposable
     private HttpService? _service;
     private HttpFront? _front;
 
-    private HttpHost() => _page = new MetricsPage(_meter);
+    private HttpHost(HttpFrontOptions http, ProductionPlatform platform)
+    {
+        _http = http;
+        _platform = platform;
+        _page = new MetricsPage(_meter);
+    }
 
-    /// <summary>Opens the port.</summary>
+    private Func<AccessTokens>? Tokens => _tokens is { } tokens ? () => tokens.Current : null;
+
+    /// <summary>Opens the port of a node.</summary>
     /// <exception cref="IOException">The address is in use, or the token file cannot be read.</exception>
     /// <exception cref="FormatException">The token file is wrong.</exception>
     /// <exception cref="AuditCorruptException">The audit log is damaged.</exception>
     /// <exception cref="AuditException">The disk failed.</exception>
-    public static async Task<HttpHost> OpenAsync(
-        HttpFrontOptions http, ProductionPlatform platform, ReplicaNode node, ChangeFeed changes, ReplicaOptions options)
-    {
-        var host = new HttpHost();
-        try
-        {
-            await host.StartAsync(http, platform, node, changes, options);
-            return host;
-        }
-        catch
-        {
-            await host.DisposeAsync();
-            throw;
-        }
-    }
+    public static Task<HttpHost> OpenAsync(
+        HttpFrontOptions http, ProductionPlatform platform, ReplicaNode node, ChangeFeed changes, ReplicaOptions options) =>
+        new HttpHost(http, platform).OpenAsync(host => host.ServiceOf(node, changes, options));
 
-    private async Task StartAsync(
-        HttpFrontOptions http, ProductionPlatform platform, ReplicaNode node, ChangeFeed changes, ReplicaOptions options)
-    {
-        _tokens = http.TokensPath is { } path ? await TokenPath.OpenAsync(platform, path) : null;
-        _audit = http.IsAudited ? await AuditLog.OpenAsync(
-            platform, new TaskScope(platform.Tasks, "server"), new AuditOptions(), CancellationToken.None) : null;
-        var parts = new HttpParts(node, changes)
-        {
-            Audit = _audit,
-            Tokens = _tokens is { } tokens ? () => tokens.Current : null,
-            LiveTasks = platform.Pool.SnapshotAlive,
-            Metrics = new NodeMetrics(_meter, node, () => platform.Pool.AliveCount),
-            MetricsPage = _page,
-        };
-        var tls = platform.Network as TlsNetwork;
-        ImmutableArray<string>? hostNames = tls is null ? NamesOf(http, options) : null;
-        var limits = new HttpOptions { Cluster = NodeArguments.OwnCluster(options), HostNames = hostNames };
-        _service = new HttpService(platform, parts, limits);
-        _front = await HttpFront.OpenAsync(http.Address, tls, _service, _tokens is not null, platform.Logging);
-    }
-
-    private static ImmutableArray<string> NamesOf(HttpFrontOptions http, ReplicaOptions node)
-    {
-        string? member = node.Members.GetValueOrDefault(node.Self).Host;
-        string?[] own = [http.Address.Host, node.ListenAddress?.Host, node.AdvertisedAddress?.Host, member];
-        return [.. own.OfType<string>(), .. http.HostNames];
-    }
+    /// <summary>Opens the port of a read replica.</summary>
+    /// <exception cref="IOException">The address is in use, or the token file cannot be read.</exception>
+    /// <exception cref="FormatException">The token file is wrong.</exception>
+    public static Task<HttpHost> OpenAsync(HttpFrontOptions http, ProductionPlatform platform, ReadReplica replica, ChangeFeed changes) =>
+        new HttpHost(http, platform).OpenAsync(host => host.ServiceOf(replica, changes));
 
     /// <summary>Lets requests end, within a limit, and closes the port. Idempotent.</summary>
     public async Task StopAsync()
@@ -105,4 +83,54 @@ internal sealed class HttpHost : IAsyncDisposable
         _page.Dispose();
         _meter.Dispose();
     }
+
+    private async Task<HttpHost> OpenAsync(Func<HttpHost, HttpService> makeService)
+    {
+        try
+        {
+            _tokens = _http.TokensPath is { } path ? await TokenPath.OpenAsync(_platform, path) : null;
+            _audit = _http.IsAudited ? await AuditLog.OpenAsync(
+                _platform, new TaskScope(_platform.Tasks, "server"), new AuditOptions(), CancellationToken.None) : null;
+            _service = makeService(this);
+            _front = await HttpFront.OpenAsync(
+                _http.Address, _platform.Network as TlsNetwork, _service, _tokens is not null, _platform.Logging);
+            return this;
+        }
+        catch
+        {
+            await DisposeAsync();
+            throw;
+        }
+    }
+
+    private HttpService ServiceOf(ReplicaNode node, ChangeFeed changes, ReplicaOptions options)
+    {
+        var parts = new HttpParts(node, changes)
+        {
+            Audit = _audit,
+            Tokens = Tokens,
+            LiveTasks = _platform.Pool.SnapshotAlive,
+            Metrics = new NodeMetrics(_meter, node, () => _platform.Pool.AliveCount),
+            MetricsPage = _page,
+        };
+        string? member = options.Members.GetValueOrDefault(options.Self).Host;
+        ImmutableArray<string>? names = HostNames(options.ListenAddress?.Host, options.AdvertisedAddress?.Host, member);
+        return new HttpService(_platform, parts, new HttpOptions { Cluster = NodeArguments.OwnCluster(options), HostNames = names });
+    }
+
+    private HttpService ServiceOf(ReadReplica replica, ChangeFeed changes)
+    {
+        var parts = new FollowerParts(replica, changes)
+        {
+            Tokens = Tokens,
+            LiveTasks = _platform.Pool.SnapshotAlive,
+            Metrics = new FollowerMetrics(_meter, replica, () => _platform.Pool.AliveCount),
+            MetricsPage = _page,
+        };
+        return new HttpService(_platform, parts, new HttpOptions { Cluster = null, HostNames = HostNames() });
+    }
+
+    /// <summary>Under TLS a certificate proves the name.</summary>
+    private ImmutableArray<string>? HostNames(params ReadOnlySpan<string?> own) => _platform.Network is TlsNetwork
+        ? null : [_http.Address.Host, .. own.ToArray().OfType<string>(), .. _http.HostNames];
 }

@@ -109,7 +109,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
     }
 
     /// <summary>Where the server listens, and the first of three ports in a row.</summary>
-    private static (NetworkAddress Server, NetworkAddress Publish) Addresses()
+    internal static (NetworkAddress Server, NetworkAddress Publish) Addresses()
     {
         List<int> ports = LoopbackCluster.FreePorts(40);
         int run = Enumerable.Range(1, ports.Count - 3).First(i => ports[i + 2] == ports[i] + 2);
