@@ -33,6 +33,10 @@ internal sealed class FollowerEndpoints(ReadReplica replica, RequestGate gate)
         {
             reasons.Add("the member that it follows has not heard from the read replica for long");
         }
+        else if (replica.Status.Applied.Index == 0)
+        {
+            reasons.Add("the read replica has no copy of the state yet");
+        }
 
         if (gate.IsClosed)
         {
