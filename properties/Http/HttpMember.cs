@@ -39,6 +39,12 @@ internal sealed class HttpMember(
         var parts = new HttpParts(node, changes) { Audit = log, Tokens = tokens is null ? null : () => tokens };
         var service = new HttpService(platform, parts, http);
         var front = new WireFront(platform, service, address, http.StopLimit);
+        await using var monitoring = new TaskScope(platform.Tasks, "monitoring");
+        if (platform.Random.Get("task-leak").Next(8) == 1)
+        {
+            monitoring.Run("task-leak", token => HttpTaskLeak.RunAsync(machine, platform, token));
+        }
+
         await HostedPrograms.RunAsync(
             platform,
             async () =>
