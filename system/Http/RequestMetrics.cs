@@ -19,14 +19,22 @@ public abstract class RequestMetrics
         meter.CreateObservableGauge("tasks.live", liveTasks, "{task}", "Tasks that have begun and not ended.");
     }
 
+    /// <summary>Gives method, route and status of each request, within its call of <see cref="HttpService.ServeAsync"/>.</summary>
+    public event Action<string, string, int>? RequestAnswered;
+
     /// <summary>A request is over.</summary>
     /// <param name="method">As the client sent it: whatever is no known method counts as one, so that no client makes up series.</param>
     /// <param name="route">Its template.</param>
     /// <param name="status">Of the answer; 0 when none began.</param>
     /// <param name="took">From the head of the request to the end of the answer.</param>
-    internal void Answered(string method, string route, int status, TimeSpan took) => _duration.Record(
-        took.TotalSeconds,
-        new KeyValuePair<string, object?>("http.request.method", Methods.Contains(method) ? method : "_OTHER"),
-        new KeyValuePair<string, object?>("http.route", route),
-        new KeyValuePair<string, object?>("http.response.status_code", status));
+    internal void Answered(string method, string route, int status, TimeSpan took)
+    {
+        method = Methods.Contains(method) ? method : "_OTHER";
+        _duration.Record(
+            took.TotalSeconds,
+            new KeyValuePair<string, object?>("http.request.method", method),
+            new KeyValuePair<string, object?>("http.route", route),
+            new KeyValuePair<string, object?>("http.response.status_code", status));
+        RequestAnswered?.Invoke(method, route, status);
+    }
 }

@@ -9,12 +9,20 @@ namespace SimGraph.Server;
 internal static class HostedProcess
 {
     /// <summary>Returns the exit code.</summary>
+    /// <param name="options">How it logs.</param>
     /// <param name="serve">Runs until the task given to it has ended, or fails.</param>
     /// <param name="cancellationToken">Counts as SIGINT.</param>
-    public static async Task<int> RunAsync(Func<ILoggerFactory, Task, Task> serve, CancellationToken cancellationToken)
+    public static async Task<int> RunAsync(
+        ProcessOptions options, Func<ILoggerFactory, Task, Task> serve, CancellationToken cancellationToken)
     {
-        using ILoggerFactory logging = ServerLogging.Create();
+        using ILoggerFactory logging = options.Logging.Create();
         using var signals = new ProcessSignals(cancellationToken);
+        ILogger logger = logging.CreateLogger("SimGraph.Server");
+        foreach (string variable in options.UnknownVariables)
+        {
+            ServerLog.UnknownVariable(logger, variable);
+        }
+
         try
         {
             await serve(logging, signals.First);

@@ -14,7 +14,7 @@ internal static class JobProcess
     /// <summary>Runs a job and tells how it ended by the exit code.</summary>
     public static async Task<int> RunAsync(Func<ILoggerFactory, CancellationToken, Task> job, CancellationToken cancellationToken)
     {
-        using ILoggerFactory logging = ServerLogging.Create();
+        using ILoggerFactory logging = ServerLogging.Default.Create();
         using var interrupted = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using PosixSignalRegistration interrupt = Register(PosixSignal.SIGINT, interrupted);
         using PosixSignalRegistration terminate = Register(PosixSignal.SIGTERM, interrupted);

@@ -1,9 +1,21 @@
 using System.CommandLine;
+using Microsoft.Extensions.Configuration;
 using SimGraph.Runtime.Production;
 using SimGraph.Server;
+using SimGraph.Server.Configuration;
 
-ServerCommand command = new();
-ParseResult parsed = command.Root.Parse(args);
+ServerConfiguration configuration = new(new ConfigurationBuilder().AddEnvironmentVariables(SettingsSource.Prefix).Build());
+ParseResult parsed;
+try
+{
+    parsed = configuration.Parse(new ServerCommand(configuration).Root, args);
+}
+catch (FormatException exception)
+{
+    await ExitMessage.WriteAsync(exception.Message);
+    return ExitCodes.Usage;
+}
+
 if (parsed.Errors.Count > 0)
 {
     foreach (System.CommandLine.Parsing.ParseError error in parsed.Errors)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Runtime.Production.Tls;
+using SimGraph.Server.Configuration;
 using SimGraph.Server.Http;
 
 namespace SimGraph.Server;
@@ -34,8 +35,9 @@ internal sealed class ReadReplicaCommand : Command
 
     private readonly HttpArguments _http = new();
     private readonly TlsArguments _tls = new();
+    private readonly ProcessArguments _process;
 
-    public ReadReplicaCommand()
+    public ReadReplicaCommand(ServerConfiguration configuration)
         : base("read-replica", "Keep a copy of a cluster's state that follows what is committed. It has no vote, and logs how far it is. "
             + "With --http it answers reads from its copy.")
     {
@@ -45,6 +47,8 @@ internal sealed class ReadReplicaCommand : Command
         Options.Add(_cluster);
         _http.AddToReadReplica(this);
         _tls.AddTo(this);
+        _process = new ProcessArguments(configuration);
+        _process.AddTo(this);
         SetAction(RunAsync);
     }
 
@@ -54,6 +58,7 @@ internal sealed class ReadReplicaCommand : Command
         ReadReplicaOptions options;
         HttpFrontOptions? http;
         TlsOptions? tls;
+        ProcessOptions process;
         try
         {
             options = new ReadReplicaOptions
@@ -65,6 +70,7 @@ internal sealed class ReadReplicaCommand : Command
             options.Validate();
             http = _http.Read(parsed);
             tls = _tls.Read(parsed);
+            process = _process.Read(parsed);
             if (tls is not null && http is null)
             {
                 throw new FormatException("--tls-certificate is for the HTTP clients of a read replica: give --http too");
@@ -72,10 +78,9 @@ internal sealed class ReadReplicaCommand : Command
         }
         catch (Exception exception) when (exception is FormatException or ArgumentException)
         {
-            await Console.Error.WriteLineAsync($"simgraph-server: {exception.Message}");
-            return ExitCodes.Usage;
+            return await _process.RefuseAsync(exception);
         }
 
-        return await new ReadReplicaHost(options, http, tls, data).RunAsync(cancellationToken);
+        return await new ReadReplicaHost(options, http, tls, process, data).RunAsync(cancellationToken);
     }
 }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using SimGraph.Http;
 using SimGraph.Http.Changes;
 using SimGraph.Query;
 using SimGraph.Replication.Fanout.Following;
@@ -8,18 +9,20 @@ using SimGraph.Runtime.Production.Tls;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Server.Http;
+using SimGraph.Server.Telemetry;
 
 namespace SimGraph.Server;
 
 /// <summary>
 /// Runs one read replica until a signal, or the replica itself, ends it, and tells how far it is whenever that has changed.
 /// </summary>
-internal sealed class ReadReplicaHost(ReadReplicaOptions options, HttpFrontOptions? http, TlsOptions? tls, string dataDirectory)
+internal sealed class ReadReplicaHost(
+    ReadReplicaOptions options, HttpFrontOptions? http, TlsOptions? tls, ProcessOptions process, string dataDirectory)
 {
     private static readonly TimeSpan ShowInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns the exit code.</summary>
-    public Task<int> RunAsync(CancellationToken cancellationToken) => HostedProcess.RunAsync(ServeAsync, cancellationToken);
+    public Task<int> RunAsync(CancellationToken cancellationToken) => HostedProcess.RunAsync(process, ServeAsync, cancellationToken);
 
     private async Task ServeAsync(ILoggerFactory logging, Task signalled)
     {
@@ -28,9 +31,10 @@ internal sealed class ReadReplicaHost(ReadReplicaOptions options, HttpFrontOptio
         var platform = new ProductionPlatform(options.Name, network, new FileSystemDisk(dataDirectory), logging, sockets.Sockets);
         await using var changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, "server"), applied: 0, new ChangeFeedOptions());
         var replica = new ReadReplica(platform, options, new FollowerTap(changes));
+        await using var telemetry = new ProcessTelemetry(platform, process, (meter, tasks) => new FollowerMetrics(meter, replica, tasks));
 
         // Open before the replica has recovered, and closed before it stops, like that of a node.
-        await using HttpHost? front = http is null ? null : await HttpHost.OpenAsync(http, platform, replica, changes);
+        await using HttpHost? front = http is null ? null : await HttpHost.OpenAsync(http, platform, telemetry, replica, changes);
         var showing = new TaskScope(platform.Tasks, "position");
         ILogger logger = logging.CreateLogger("SimGraph.Server");
         showing.Run("show", token => ShowAsync(platform, replica, logger, token));

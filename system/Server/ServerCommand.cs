@@ -6,6 +6,7 @@ using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production.Tls;
+using SimGraph.Server.Configuration;
 using SimGraph.Server.Http;
 
 namespace SimGraph.Server;
@@ -72,8 +73,9 @@ internal sealed class ServerCommand
     private readonly FanoutArguments _fanout = new();
     private readonly HttpArguments _http = new();
     private readonly TlsArguments _tls = new();
+    private readonly ProcessArguments _process;
 
-    public ServerCommand()
+    public ServerCommand(ServerConfiguration configuration)
     {
         Root = new RootCommand(
             "A node of a SimGraph cluster.") { _id, _data, _listen, _members, _advertise, _dial, _cluster, _heartbeatMs,
@@ -82,9 +84,11 @@ internal sealed class ServerCommand
         _fanout.AddTo(Root);
         _http.AddTo(Root);
         _tls.AddTo(Root);
+        _process = new ProcessArguments(configuration);
+        _process.AddTo(Root);
         Root.SetAction(RunAsync);
         Root.Subcommands.Add(new MemberCommand());
-        Root.Subcommands.Add(new ReadReplicaCommand());
+        Root.Subcommands.Add(new ReadReplicaCommand(configuration));
         Root.Subcommands.Add(new ImportCommand());
         Root.Subcommands.Add(new ExportCommand());
         Root.Subcommands.Add(new BackupCommand());
@@ -103,6 +107,7 @@ internal sealed class ServerCommand
         PublisherOptions? publishing;
         HttpFrontOptions? http;
         TlsOptions? tls;
+        ProcessOptions process;
         try
         {
             options = Read(parsed);
@@ -111,14 +116,14 @@ internal sealed class ServerCommand
             publishing?.Validate();
             http = _http.Read(parsed);
             tls = _tls.Read(parsed);
+            process = _process.Read(parsed);
         }
         catch (Exception exception) when (exception is FormatException or ArgumentException)
         {
-            await Console.Error.WriteLineAsync($"simgraph-server: {exception.Message}");
-            return ExitCodes.Usage;
+            return await _process.RefuseAsync(exception);
         }
 
-        var host = new ServerHost(options, publishing, http, tls, parsed.GetValue(_data)!);
+        var host = new ServerHost(options, publishing, http, tls, process, parsed.GetValue(_data)!);
         return await host.RunAsync(cancellationToken);
     }
 

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using SimGraph.Http;
 using SimGraph.Http.Changes;
 using SimGraph.Query;
 using SimGraph.Replication.Fanout.Publishing;
@@ -8,15 +9,17 @@ using SimGraph.Runtime.Production;
 using SimGraph.Runtime.Production.Tls;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Server.Http;
+using SimGraph.Server.Telemetry;
 
 namespace SimGraph.Server;
 
 /// <summary>Runs one node, and what it publishes and answers beside its cluster, until a signal, or the node itself, ends it.</summary>
 internal sealed class ServerHost(
-    ReplicaOptions options, PublisherOptions? publishing, HttpFrontOptions? http, TlsOptions? tls, string dataDirectory)
+    ReplicaOptions options, PublisherOptions? publishing, HttpFrontOptions? http, TlsOptions? tls, ProcessOptions process,
+    string dataDirectory)
 {
     /// <summary>Returns the exit code.</summary>
-    public Task<int> RunAsync(CancellationToken cancellationToken) => HostedProcess.RunAsync(ServeAsync, cancellationToken);
+    public Task<int> RunAsync(CancellationToken cancellationToken) => HostedProcess.RunAsync(process, ServeAsync, cancellationToken);
 
     private async Task ServeAsync(ILoggerFactory logging, Task signalled)
     {
@@ -61,9 +64,11 @@ internal sealed class ServerHost(
     private async Task ServeAsync(
         ProductionPlatform platform, ReplicaNode node, CommittedPublisher? publisher, ChangeFeed changes, Task signalled)
     {
+        await using var telemetry = new ProcessTelemetry(platform, process, (meter, tasks) => new NodeMetrics(meter, node, tasks));
+
         // Open before the node has recovered, which may take long: health is asked meanwhile. Closed first, so that no request meets a
         // node that has stopped.
-        await using HttpHost? front = http is null ? null : await HttpHost.OpenAsync(http, platform, node, changes, options);
+        await using HttpHost? front = http is null ? null : await HttpHost.OpenAsync(http, platform, telemetry, node, changes, options);
         Task started = StartAsync(node, publisher);
         try
         {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.Metrics;
 using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Prometheus;
@@ -10,6 +9,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production;
 using SimGraph.Runtime.Production.Tls;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Server.Telemetry;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Server.Http;
@@ -21,18 +21,19 @@ internal sealed class HttpHost : IAsyncDisposable
 {
     private readonly HttpFrontOptions _http;
     private readonly ProductionPlatform _platform;
-    private readonly Meter _meter = new("SimGraph");
+    private readonly RequestMetrics _metrics;
     private readonly MetricsPage _page;
     private TokenFile? _tokens;
     private AuditLog? _audit;
     private HttpService? _service;
     private HttpFront? _front;
 
-    private HttpHost(HttpFrontOptions http, ProductionPlatform platform)
+    private HttpHost(HttpFrontOptions http, ProductionPlatform platform, ProcessTelemetry telemetry)
     {
         _http = http;
         _platform = platform;
-        _page = new MetricsPage(_meter);
+        _metrics = telemetry.Requests;
+        _page = new MetricsPage(telemetry.Meter);
     }
 
     private Func<AccessTokens>? Tokens => _tokens is { } tokens ? () => tokens.Current : null;
@@ -43,14 +44,16 @@ internal sealed class HttpHost : IAsyncDisposable
     /// <exception cref="AuditCorruptException">The audit log is damaged.</exception>
     /// <exception cref="AuditException">The disk failed.</exception>
     public static Task<HttpHost> OpenAsync(
-        HttpFrontOptions http, ProductionPlatform platform, ReplicaNode node, ChangeFeed changes, ReplicaOptions options) =>
-        new HttpHost(http, platform).OpenAsync(host => host.ServiceOf(node, changes, options));
+        HttpFrontOptions http, ProductionPlatform platform, ProcessTelemetry telemetry, ReplicaNode node, ChangeFeed changes,
+        ReplicaOptions options) =>
+        new HttpHost(http, platform, telemetry).OpenAsync(host => host.ServiceOf(node, changes, options));
 
     /// <summary>Opens the port of a read replica.</summary>
     /// <exception cref="IOException">The address is in use, or the token file cannot be read.</exception>
     /// <exception cref="FormatException">The token file is wrong.</exception>
-    public static Task<HttpHost> OpenAsync(HttpFrontOptions http, ProductionPlatform platform, ReadReplica replica, ChangeFeed changes) =>
-        new HttpHost(http, platform).OpenAsync(host => host.ServiceOf(replica, changes));
+    public static Task<HttpHost> OpenAsync(
+        HttpFrontOptions http, ProductionPlatform platform, ProcessTelemetry telemetry, ReadReplica replica, ChangeFeed changes) =>
+        new HttpHost(http, platform, telemetry).OpenAsync(host => host.ServiceOf(replica, changes));
 
     /// <summary>Lets requests end, within a limit, and closes the port. Idempotent.</summary>
     public async Task StopAsync()
@@ -81,7 +84,6 @@ internal sealed class HttpHost : IAsyncDisposable
     {
         await StopAsync();
         _page.Dispose();
-        _meter.Dispose();
     }
 
     private async Task<HttpHost> OpenAsync(Func<HttpHost, HttpService> makeService)
@@ -110,7 +112,7 @@ internal sealed class HttpHost : IAsyncDisposable
             Audit = _audit,
             Tokens = Tokens,
             LiveTasks = _platform.Pool.SnapshotAlive,
-            Metrics = new NodeMetrics(_meter, node, () => _platform.Pool.AliveCount),
+            Metrics = _metrics,
             MetricsPage = _page,
         };
         string? member = options.Members.GetValueOrDefault(options.Self).Host;
@@ -124,7 +126,7 @@ internal sealed class HttpHost : IAsyncDisposable
         {
             Tokens = Tokens,
             LiveTasks = _platform.Pool.SnapshotAlive,
-            Metrics = new FollowerMetrics(_meter, replica, () => _platform.Pool.AliveCount),
+            Metrics = _metrics,
             MetricsPage = _page,
         };
         return new HttpService(_platform, parts, new HttpOptions { Cluster = null, HostNames = HostNames() });

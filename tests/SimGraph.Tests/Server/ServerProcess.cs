@@ -31,6 +31,13 @@ internal sealed class ServerProcess : IDisposable
 
     /// <param name="arguments">The whole command line.</param>
     public ServerProcess(params string[] arguments)
+        : this(new Dictionary<string, string>(), arguments)
+    {
+    }
+
+    /// <param name="variables">Added to the environment.</param>
+    /// <param name="arguments">The whole command line.</param>
+    public ServerProcess(IReadOnlyDictionary<string, string> variables, params string[] arguments)
     {
         string[] args = ["exec", Path.Combine(AppContext.BaseDirectory, "simgraph-server.dll"), .. arguments];
         var start = new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", args)
@@ -38,6 +45,18 @@ internal sealed class ServerProcess : IDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
+
+        // A test must not report to the collector of the machine that runs it.
+        foreach (string name in start.Environment.Keys.Where(static name => name.StartsWith("OTEL_", StringComparison.Ordinal)).ToList())
+        {
+            start.Environment.Remove(name);
+        }
+
+        foreach ((string name, string value) in variables)
+        {
+            start.Environment[name] = value;
+        }
+
         _process = Process.Start(start) ?? throw new InvalidOperationException("the server does not start");
         _process.OutputDataReceived += (_, line) => Read(line.Data);
         _process.ErrorDataReceived += (_, line) => Read(line.Data);

@@ -37,7 +37,7 @@ public sealed class StalledReaderTests : IDisposable
     [Fact]
     public async Task A_node_answers_and_stops_while_nobody_reads_its_log()
     {
-        Process server = await StartUnreadAsync();
+        Process server = await StartUnreadAsync("--log-format", "json");
         Assert.Equal(0, await TerminateAsync(server));
     }
 
@@ -98,9 +98,9 @@ public sealed class StalledReaderTests : IDisposable
     }
 
     /// <summary>A node that has logged more than its queue and its pipe hold.</summary>
-    private async Task<Process> StartUnreadAsync()
+    private async Task<Process> StartUnreadAsync(params string[] options)
     {
-        Process server = Start(ServerArguments("data"));
+        Process server = Start([.. ServerArguments("data"), .. options]);
         while (await server.StandardOutput.ReadLineAsync(Cancellation) is { } line
             && !line.Contains(" listens at ", StringComparison.Ordinal))
         {

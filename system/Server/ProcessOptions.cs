@@ -1,0 +1,8 @@
+using SimGraph.Http.Monitoring;
+using SimGraph.Server.Telemetry;
+
+namespace SimGraph.Server;
+
+/// <summary>How a node or a read replica is observed. A signal that is null is not exported.</summary>
+internal sealed record ProcessOptions(
+    ServerLogging Logging, TaskGrowthOptions TaskGrowth, OtlpSignal? Metrics, OtlpSignal? Traces, IReadOnlyList<string> UnknownVariables);

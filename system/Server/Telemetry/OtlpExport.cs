@@ -1,0 +1,84 @@
+using System.Diagnostics.Metrics;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using OpenTelemetry;
+using OpenTelemetry.Exporter;
+using OpenTelemetry.Metrics;
+using OpenTelemetry.Resources;
+using OpenTelemetry.Trace;
+
+namespace SimGraph.Server.Telemetry;
+
+/// <summary>Sends metrics and traces to a collector, from background threads with bounded queues.</summary>
+internal sealed class OtlpExport : IAsyncDisposable
+{
+    private static readonly TimeSpan FlushLimit = TimeSpan.FromSeconds(2);
+    private readonly List<IDisposable> _providers = [];
+    private readonly OtlpFailureListener _failures;
+    private readonly ILogger _logger;
+
+    public OtlpExport(OtlpSignal? metrics, OtlpSignal? traces, Meter meter, string instance, ILogger logger)
+    {
+        _logger = logger;
+        _failures = new OtlpFailureListener(logger);
+        if (metrics is not null)
+        {
+            _providers.Add(Sdk.CreateMeterProviderBuilder()
+                .ConfigureServices(services => services.AddSingleton(metrics.Variables))
+                .ConfigureResource(resource => Describe(resource, instance))
+                .AddMeter(meter.Name, "System.Runtime")
+                .AddView(instrument => instrument.Meter == meter ? ViewOf(instrument) : null)
+                .AddOtlpExporter(exporter => SetEndpoint(exporter, metrics))
+                .Build());
+        }
+
+        if (traces is not null)
+        {
+            _providers.Add(Sdk.CreateTracerProviderBuilder()
+                .ConfigureServices(services => services.AddSingleton(traces.Variables))
+                .ConfigureResource(resource => Describe(resource, instance))
+                .AddSource(RequestSpan.Source)
+                .AddOtlpExporter(exporter => SetEndpoint(exporter, traces))
+                .Build());
+        }
+    }
+
+    /// <summary>Sends what is left, but does not wait long for a collector.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        try
+        {
+            // A provider blocks its thread for the last export, and cannot be cancelled. The end of the process ends it.
+            await Task.WhenAll(_providers.Select(static provider => Task.Run(provider.Dispose))).WaitAsync(FlushLimit);
+        }
+        catch (TimeoutException)
+        {
+            ServerLog.ExportFailed(_logger, "no answer before the stop");
+        }
+
+        _failures.Dispose();
+    }
+
+    /// <summary>The environment comes last, so that OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES win.</summary>
+    private static void Describe(ResourceBuilder resource, string instance) =>
+        resource.AddService("simgraph-server", serviceInstanceId: instance).AddEnvironmentVariableDetector();
+
+    private static void SetEndpoint(OtlpExporterOptions exporter, OtlpSignal signal)
+    {
+        // The exporter appends the path of the signal only to an endpoint that it has read itself.
+        if (signal.OwnEndpoint is { } endpoint)
+        {
+            exporter.Endpoint = endpoint;
+        }
+    }
+
+    /// <summary>Names get the prefix that they have for Prometheus. The default buckets are for milliseconds.</summary>
+    private static MetricStreamConfiguration ViewOf(Instrument instrument)
+    {
+        MetricStreamConfiguration view = instrument is Histogram<double> { Unit: "s" }
+            ? new ExplicitBucketHistogramConfiguration { Boundaries = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5, 10] }
+            : new MetricStreamConfiguration();
+        view.Name = $"simgraph.{instrument.Name}";
+        return view;
+    }
+}
