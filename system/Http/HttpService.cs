@@ -20,6 +20,7 @@ using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Audit;
+using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http;
 
@@ -149,14 +150,13 @@ public sealed class HttpService
     {
         ClientPool clients = _clients
             ?? throw new ArgumentException("HTTP options: Cluster is null, and a node passes requests on to its cluster");
-        var pool = new WorkerPool(_platform, _scope, _options.Workers);
         return new RouteTable(
             [
                 .. new NodeEndpoints(parts.Node, _gate, _audit).Routes,
                 .. new ProcessEndpoints(parts, _platform.Clock).Routes,
                 .. new WriteEndpoints(clients).Routes,
                 .. new ReadEndpoints(clients.AskAsync).Routes,
-                .. new QueryEndpoints(parts.Node, new GraphQueries(_scope, _options.Queries), pool, _platform.Clock).Routes,
+                .. QueryRoutes(() => parts.Node.Status.AppliedIndex, () => parts.Node.Graph),
                 .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
                 .. new AuditEndpoints(parts.Audit).Routes,
             ],
@@ -168,9 +168,16 @@ public sealed class HttpService
             .. new FollowerEndpoints(parts.Replica, _gate).Routes,
             .. new ProcessEndpoints(parts, _platform.Clock).Routes,
             .. new ReadEndpoints(async (query, cancellation) => (await parts.Replica.AskAsync(query, cancellation)).Answer).Routes,
+            .. QueryRoutes(() => parts.Replica.Status.Applied.Index, () => parts.Replica.Graph),
             .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
         ],
         isOfReadReplica: true);
+
+    private IEnumerable<Route> QueryRoutes(Func<ulong> appliedIndex, Func<GraphStore?> graph)
+    {
+        var pool = new WorkerPool(_platform, _scope, _options.Workers);
+        return new QueryEndpoints(appliedIndex, graph, new GraphQueries(_scope, _options.Queries), pool, _platform.Clock).Routes;
+    }
 
     private async Task AnswerAsync(ServedRequest request, CancellationToken stopping)
     {

@@ -3,7 +3,6 @@ using SimGraph.Http.Access;
 using SimGraph.Http.Routing;
 using SimGraph.Http.Search;
 using SimGraph.Query;
-using SimGraph.Replication.Node;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
 
@@ -13,7 +12,8 @@ namespace SimGraph.Http.Endpoints;
 /// Queries over everything, answered by this node from one state of its own, which may lag behind the cluster: the answer says which, and
 /// <c>at-least</c> waits for a newer one.
 /// </summary>
-internal sealed class QueryEndpoints(ReplicaNode node, GraphQueries queries, WorkerPool pool, TimeProvider clock)
+internal sealed class QueryEndpoints(
+    Func<ulong> appliedIndex, Func<GraphStore?> graph, GraphQueries queries, WorkerPool pool, TimeProvider clock)
 {
     private const string AtLeast = "at-least";
     private const int DepthMax = 1000;
@@ -107,11 +107,11 @@ internal sealed class QueryEndpoints(ReplicaNode node, GraphQueries queries, Wor
     private async Task<GraphView> ViewAsync(HttpCall call)
     {
         ulong index = (ulong)call.Number(AtLeast, 0, 0, long.MaxValue);
-        while (node.Status.AppliedIndex < index)
+        while (appliedIndex() < index)
         {
             await clock.DelayAsync(PollInterval, call.Cancellation);
         }
 
-        return new GraphView(node.Graph ?? throw new HttpProblemException(503, "not-running", "this node does not run yet, or no more"));
+        return new GraphView(graph() ?? throw new HttpProblemException(503, "not-running", "this node does not run yet, or no more"));
     }
 }

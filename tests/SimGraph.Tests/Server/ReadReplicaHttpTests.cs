@@ -58,6 +58,8 @@ public sealed class ReadReplicaHttpTests : IDisposable
         Assert.Contains("\"healthy\":true", await reader.GetStringAsync("/health/ready", Cancellation), StringComparison.Ordinal);
         Assert.Contains("\"role\":\"read-replica\"", await reader.GetStringAsync("/status", Cancellation), StringComparison.Ordinal);
         Assert.Contains("simgraph_log_applied", await reader.GetStringAsync("/metrics", Cancellation), StringComparison.Ordinal);
+        using HttpResponseMessage found = await reader.PostAsync("/query", Body("""{"nodes":{"label":"written"}}"""), Cancellation);
+        Assert.Contains("\"results\":1,", await found.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
         using HttpResponseMessage refused = await reader.PostAsync("/nodes", Body("{}"), Cancellation);
         Assert.Equal(HttpStatusCode.MisdirectedRequest, refused.StatusCode);
         Assert.Contains(

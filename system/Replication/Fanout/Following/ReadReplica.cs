@@ -34,7 +34,7 @@ public sealed class ReadReplica
     private readonly CancellationTokenSource _stopRequested = new();
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private DataFolder? _folder;
-    private ReplicatedStateMachine? _machine;
+    private volatile ReplicatedStateMachine? _machine;
     private bool _started;
 
     /// <param name="platform">Everything outside.</param>
@@ -60,6 +60,12 @@ public sealed class ReadReplica
 
     /// <summary>What it looks like now.</summary>
     public ReadReplicaStatus Status => _published.Read();
+
+    /// <summary>
+    /// The graph as it is applied, to be read from snapshots; null unless the replica runs. Ask anew for each snapshot: a state that a
+    /// member sends takes its place.
+    /// </summary>
+    public GraphStore? Graph => Completion.IsCompleted ? null : _machine?.Graph;
 
     /// <summary>Opens the state and begins to follow. Leaves nothing open when it fails.</summary>
     /// <exception cref="InvalidOperationException">Started before.</exception>
