@@ -2,6 +2,7 @@ using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Changes;
 using SimGraph.Query;
+using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -18,13 +19,17 @@ internal sealed class HttpMember(
 {
     public Machine Machine => machine;
 
+    /// <summary>Null in runs without a read replica.</summary>
+    public PublisherOptions? Publishing { get; init; }
+
     public void Boot() => machine.Boot(RunAsync);
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         await using var changes = new ChangeFeed(
             platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions { QueueMax = changesMax });
-        var node = new ReplicaNode(platform, options, new ChangeTap(changes));
+        CommittedPublisher? publisher = Publishing is null ? null : new CommittedPublisher(platform, Publishing);
+        var node = new ReplicaNode(platform, options, new ChangeTap(changes, publisher?.Tap()));
         var scope = new TaskScope(platform.Tasks, "audit");
         AuditLog log;
         try
@@ -51,6 +56,7 @@ internal sealed class HttpMember(
             {
                 await front.OpenAsync(stop);
                 await node.StartAsync(stop);
+                await (publisher?.StartAsync(node, stop) ?? Task.CompletedTask);
                 await HostedPrograms.UntilEitherAsync(node.Completion, stop);
             },
             async random =>
@@ -63,6 +69,7 @@ internal sealed class HttpMember(
 
                 await HostedPrograms.StopAsync(service.StopAsync, random);
                 await front.StopAsync();
+                await (publisher?.StopAsync() ?? Task.CompletedTask);
                 await node.StopAsync();
                 await log.StopAsync();
             },

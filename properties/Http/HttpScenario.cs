@@ -8,6 +8,8 @@ namespace SimGraph.Properties.Http;
 /// <summary>A cluster whose members answer HTTP, to clients that hang up and hardly read, under faults.</summary>
 public sealed class HttpScenario : WorldScenario<HttpPlan>
 {
+    private const int ReplicaRunsPerMillion = 60_000;
+
     public override string Name => "http";
 
     public override string Description =>
@@ -27,7 +29,10 @@ public sealed class HttpScenario : WorldScenario<HttpPlan>
         ChancePoints = plan.ChancePoints,
     };
 
-    protected override Task PlayAsync(World world, IPlatform harness, HttpPlan plan) => new HttpRun(world, harness, plan).RunAsync();
+    protected override Task PlayAsync(World world, IPlatform harness, HttpPlan plan) =>
+        world.Chance(world.Site("http.read-replica"), world.Harness, ReplicaRunsPerMillion)
+            ? new HttpReplicaRun(world, harness, plan).RunAsync()
+            : new HttpRun(world, harness, plan).RunAsync();
 
     protected override HttpPlan Draw(PlanChoices choices, string profile) => new HttpPlanner(choices, profile).Draw();
 }

@@ -1,0 +1,44 @@
+using SimGraph.Http;
+using SimGraph.Http.Access;
+using SimGraph.Http.Changes;
+using SimGraph.Query;
+using SimGraph.Replication.Fanout.Following;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>A read replica that answers HTTP: the machine and its program.</summary>
+internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, HttpOptions http, AccessTokens tokens, int port)
+{
+    public Machine Machine => machine;
+
+    public NetworkAddress Address => new(machine.Name, port);
+
+    public void Boot() => machine.Boot(RunAsync);
+
+    private async Task RunAsync(IPlatform platform, CancellationToken stop)
+    {
+        await using var changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions());
+        var replica = new ReadReplica(platform, options, new FollowerTap(changes));
+        var service = new HttpService(platform, new FollowerParts(replica, changes) { Tokens = () => tokens }, http);
+        var front = new WireFront(platform, service, Address, http.StopLimit);
+        await HostedPrograms.RunAsync(
+            platform,
+            async () =>
+            {
+                await front.OpenAsync(stop);
+                await replica.StartAsync(stop);
+                await HostedPrograms.UntilEitherAsync(replica.Completion, stop);
+            },
+            async random =>
+            {
+                await HostedPrograms.StopAsync(service.StopAsync, random);
+                await front.StopAsync();
+                await replica.StopAsync();
+            },
+            stop);
+    }
+}
