@@ -1,5 +1,8 @@
 using System.CommandLine;
 using SimGraph.Replication.Fanout.Following;
+using SimGraph.Runtime.Production.Tls;
+using SimGraph.Server.Configuration;
+using SimGraph.Server.Http;
 
 namespace SimGraph.Server;
 
@@ -30,13 +33,22 @@ internal sealed class ReadReplicaCommand : Command
         DefaultValueFactory = _ => "simgraph",
     };
 
-    public ReadReplicaCommand()
-        : base("read-replica", "Keep a copy of a cluster's state that follows what is committed. It has no vote, and logs how far it is.")
+    private readonly HttpArguments _http = new();
+    private readonly TlsArguments _tls = new();
+    private readonly ProcessArguments _process;
+
+    public ReadReplicaCommand(ServerConfiguration configuration)
+        : base("read-replica", "Keep a copy of a cluster's state that follows what is committed. It has no vote, and logs how far it is. "
+            + "With --http it answers reads from its copy.")
     {
         Options.Add(_from);
         Options.Add(_data);
         Options.Add(_name);
         Options.Add(_cluster);
+        _http.AddToReadReplica(this);
+        _tls.AddTo(this);
+        _process = new ProcessArguments(configuration);
+        _process.AddTo(this);
         SetAction(RunAsync);
     }
 
@@ -44,6 +56,9 @@ internal sealed class ReadReplicaCommand : Command
     {
         string data = parsed.GetValue(_data)!;
         ReadReplicaOptions options;
+        HttpFrontOptions? http;
+        TlsOptions? tls;
+        ProcessOptions process;
         try
         {
             options = new ReadReplicaOptions
@@ -53,13 +68,19 @@ internal sealed class ReadReplicaCommand : Command
                 ClusterId = parsed.GetValue(_cluster)!,
             };
             options.Validate();
+            http = _http.Read(parsed);
+            tls = _tls.Read(parsed);
+            process = _process.Read(parsed);
+            if (tls is not null && http is null)
+            {
+                throw new FormatException("--tls-certificate is for the HTTP clients of a read replica: give --http too");
+            }
         }
         catch (Exception exception) when (exception is FormatException or ArgumentException)
         {
-            await Console.Error.WriteLineAsync($"simgraph-server: {exception.Message}");
-            return ExitCodes.Usage;
+            return await _process.RefuseAsync(exception);
         }
 
-        return await new ReadReplicaHost(options, data).RunAsync(cancellationToken);
+        return await new ReadReplicaHost(options, http, tls, process, data).RunAsync(cancellationToken);
     }
 }
