@@ -1,6 +1,7 @@
 using SimGraph.Properties.Backup;
 using SimGraph.Properties.Bench;
 using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Consensus;
 using SimGraph.Properties.Discovery;
 using SimGraph.Properties.Fanout;
 using SimGraph.Properties.Http;
@@ -20,7 +21,7 @@ public static class ScenarioCatalog
     public static IReadOnlyList<IScenario> All { get; } =
     [
         new ClusterScenario(), new DiscoveryScenario(), new MailboxScenario(), new PrimitivesScenario(), new FanoutScenario(),
-        new BackupScenario(), new QueryScenario(), new HttpScenario(), .. StorageSubjects.Scenarios(),
+        new BackupScenario(), new QueryScenario(), new HttpScenario(), new ConsensusCoresScenario(), .. StorageSubjects.Scenarios(),
         .. InterleavingScenarios.Broken, .. InterleavingScenarios.Repaired,
     ];
 

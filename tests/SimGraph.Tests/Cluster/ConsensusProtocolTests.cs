@@ -1,93 +1,38 @@
 using FsCheck.Xunit;
-using SimGraph.Cluster.Consensus;
-using SimGraph.Runtime;
+using SimGraph.Properties.Consensus;
+using SimGraph.Simulation.Exploration;
 using Xunit;
 
 namespace SimGraph.Tests.Cluster;
 
-/// <summary>The whole protocol under random schedules with every fault of a toy network and crashes at every stage.</summary>
+/// <summary>The whole protocol under random schedules with every fault of the network and crashes at every stage.</summary>
 public sealed class ConsensusProtocolTests
 {
-    private const int Schedules = 2100;
+    private const int Schedules = 3000;
     private const int StepsPerSchedule = 3000;
-    private const int HealingRoundsMax = 300;
-
-    private static readonly string[] ExpectedProbes =
-    [
-        "raft.append-rejected",
-        "raft.appends-pipelined",
-        "raft.campaign-at-request",
-        "raft.election-timed-out-split-vote",
-        "raft.leader-elected",
-        "raft.leader-removed-itself",
-        "raft.leader-stepped-down-without-quorum",
-        "raft.membership-rolled-back",
-        "raft.pre-vote-rejected",
-        "raft.proposal-refused-uncommitted-full",
-        "raft.snapshot-already-in-log",
-        "raft.snapshot-installed",
-        "raft.snapshot-needed",
-        "raft.snapshot-stale",
-        "raft.stale-term-message",
-        "raft.suffix-truncated",
-        "raft.transfer-begun",
-        "raft.transfer-timed-out",
-        "raft.vote-request-ignored",
-        "raft.yielded-to-priority",
-    ];
 
     [Fact]
     public void Safety_holds_in_every_schedule_and_progress_returns_when_the_faults_end()
     {
-        SortedDictionary<string, int> hits = new(StringComparer.Ordinal);
-        ulong committed = 0;
-        int readsConfirmed = 0;
-        int readsFailed = 0;
-        int changes = 0;
-        for (int seed = 0; seed < Schedules; seed++)
-        {
-            ToyCluster cluster = new(seed);
-            try
-            {
-                cluster.RunWithFaults(StepsPerSchedule);
-                cluster.RunUntilHealed(HealingRoundsMax);
-            }
-            catch (Exception failure) when (failure is ProtocolViolationException or InvariantViolationException or ArgumentException)
-            {
-                Assert.Fail($"seed {seed}: {failure}");
-            }
-
-            committed += cluster.Checker.CommittedIndex;
-            readsConfirmed += cluster.Checker.ReadsConfirmed;
-            readsFailed += cluster.Checker.ReadsFailed;
-            changes += cluster.Checker.MembershipChanges;
-            foreach ((string name, int count) in cluster.Probes.Hits)
-            {
-                hits[name] = hits.GetValueOrDefault(name) + count;
-            }
-        }
+        CampaignReport report = new Explorer(new ConsensusCoresScenario(), new ExplorerOptions { Seeds = Schedules, Jobs = 1 })
+            .Run(TestContext.Current.CancellationToken);
+        Assert.Empty(report.Violations);
 
         // Schedules in which nothing happens prove nothing.
-        string report = string.Join(", ", hits.Select(h => $"{h.Key} {h.Value}"));
-        TestContext.Current.TestOutputHelper?.WriteLine(
-            $"committed {committed}, {changes} of them changes of the membership, reads {readsConfirmed} + {readsFailed} failed; "
-                + $"{report}");
-        Assert.True(committed > Schedules * 5, $"only {committed} entries were committed");
-        Assert.True(changes > Schedules, $"only {changes} changes of the membership were committed");
-        Assert.True(readsConfirmed > Schedules && readsFailed > 0, $"{readsConfirmed} reads confirmed, {readsFailed} failed");
-        foreach (string name in ExpectedProbes)
-        {
-            Assert.True(hits.ContainsKey(name), $"{name} was never reached; reached: {report}");
-        }
+        Assert.Empty(report.RequiredProbesMissed);
+        Assert.InRange(report.Counters["cluster.commits"], Schedules * 5, long.MaxValue);
+        Assert.InRange(report.Counters["consensus.membership-changes"], Schedules, long.MaxValue);
+        Assert.InRange(report.Counters["consensus.reads"], Schedules, long.MaxValue);
+        Assert.InRange(report.Counters["consensus.reads-failed"], 1, long.MaxValue);
     }
 
     [Property(MaxTest = 200)]
     public void No_lease_read_is_stale_while_clocks_keep_to_the_bound(int seed, byte drift)
     {
         double bound = drift / 255.0;
-        ToyCluster cluster = new(seed & int.MaxValue, new ToyClocks(bound, Spread: bound));
+        CoreCluster cluster = ClusterOf(seed & int.MaxValue, new CoreClocks(bound, Spread: bound));
         cluster.RunWithFaults(StepsPerSchedule);
-        cluster.RunUntilHealed(HealingRoundsMax);
+        cluster.RunUntilHealed(ConsensusCoresScenario.HealingRoundsMax);
     }
 
     [Fact]
@@ -97,7 +42,7 @@ public sealed class ConsensusProtocolTests
         int stale = 0;
         for (int seed = 0; seed < 300; seed++)
         {
-            ToyCluster cluster = new(seed, new ToyClocks(Bound: 0.1, Spread: 4));
+            CoreCluster cluster = ClusterOf(seed, new CoreClocks(Bound: 0.1, Spread: 4));
             try
             {
                 cluster.RunWithFaults(StepsPerSchedule);
@@ -124,9 +69,13 @@ public sealed class ConsensusProtocolTests
 
         static string Run()
         {
-            ToyCluster cluster = new(32);
-            cluster.RunWithFaults(4000);
-            return $"{cluster.Checker.CommittedIndex} {cluster.Checker.ReadsConfirmed} " + string.Join(",", cluster.Probes.Hits);
+            List<string> lines = [];
+            new CoreCluster(32, founders: 5, new CountingProbes(static () => false), clocks: null, lines.Add).RunWithFaults(4000);
+            Assert.NotEmpty(lines);
+            return string.Join('\n', lines);
         }
     }
+
+    private static CoreCluster ClusterOf(int seed, CoreClocks clocks) =>
+        new(seed, founders: 1 + (seed % 7), new CountingProbes(static () => false), clocks);
 }

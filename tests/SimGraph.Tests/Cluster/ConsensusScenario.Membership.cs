@@ -1,8 +1,10 @@
 using System.Globalization;
 using System.Text;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Consensus;
 using SimGraph.Storage.Log;
 using Xunit;
+using static SimGraph.Properties.Consensus.ConsensusText;
 
 namespace SimGraph.Tests.Cluster;
 
@@ -17,22 +19,22 @@ internal sealed partial class ConsensusScenario
             Members = Membership.Empty,
             Incarnation = shape.Incarnation == 0 ? 0 : (ulong)(id * 100) + 1,
         };
-        _nodes[id] = new ToyNode(new NodeId(id));
+        _nodes[id] = new CoreNode(new NodeId(id));
         Start(_nodes[id]);
     }
 
-    private void Wipe(ToyNode node)
+    private void Wipe(CoreNode node)
     {
         node.Crash();
         ConsensusOptions options = _options[node.Id.Value];
         _options[node.Id.Value] = options with { Incarnation = options.Incarnation + 1, NewClusterUid = options.NewClusterUid + 100 };
-        _nodes[node.Id.Value] = new ToyNode(node.Id);
+        _nodes[node.Id.Value] = new CoreNode(node.Id);
         Start(_nodes[node.Id.Value]);
     }
 
     private void Identities()
     {
-        foreach (ToyNode node in _nodes.Values)
+        foreach (CoreNode node in _nodes.Values)
         {
             Membership membership = node.Core!.Membership;
             IEnumerable<string> folders = membership.Voters.Concat(membership.Learners)
@@ -58,7 +60,7 @@ internal sealed partial class ConsensusScenario
 
     private void Members()
     {
-        foreach (ToyNode node in _nodes.Values)
+        foreach (CoreNode node in _nodes.Values)
         {
             Say(node.Core is { } core ? $"{node.Id} {core.Membership} since {core.MembershipIndex}" : $"{node.Id} down");
         }
@@ -66,7 +68,7 @@ internal sealed partial class ConsensusScenario
 
     private void Seed(string[] words)
     {
-        ToyNode node = Node(words[1]);
+        CoreNode node = Node(words[1]);
         string? log = Text(words, "log");
         ulong index = 0;
         IEnumerable<LogEntry> entries = (log is null ? [] : log.Split(','))

@@ -19,8 +19,10 @@
 using System.Globalization;
 using System.Text;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Consensus;
 using SimGraph.Storage.Log;
 using Xunit;
+using static SimGraph.Properties.Consensus.ConsensusText;
 
 namespace SimGraph.Tests.Cluster;
 
@@ -31,7 +33,7 @@ internal sealed partial class ConsensusScenario
     private readonly List<(ConsensusMessage Message, ulong Incarnation)> _held = [];
     private readonly HashSet<(NodeId From, NodeId To)> _cut = [];
     private readonly SortedDictionary<int, ConsensusOptions> _options = [];
-    private readonly SortedDictionary<int, ToyNode> _nodes = [];
+    private readonly SortedDictionary<int, CoreNode> _nodes = [];
     private readonly CountingProbes _probes = new(() => false);
 
     public string Run(string command)
@@ -161,23 +163,23 @@ internal sealed partial class ConsensusScenario
                 Incarnation = words.Contains("folders") ? (ulong)(id.Value * 100) + 1 : 0,
                 NewClusterUid = words.Contains("folders") ? (ulong)id.Value : 0,
             };
-            _nodes[id.Value] = new ToyNode(id);
+            _nodes[id.Value] = new CoreNode(id);
             Start(_nodes[id.Value]);
         }
     }
 
-    private void LeaseRead(ToyNode node)
+    private void LeaseRead(CoreNode node)
     {
         node.ShowClock();
         Say(node.Core!.TryLeaseRead(out ulong index) ? $"{node.Id} reads at {index} by its lease" : $"{node.Id} has no lease");
     }
 
-    private void Start(ToyNode node) => node.Start(_options[node.Id.Value], new ScriptedJitter(node.Id.Value - 1), _probes);
+    private void Start(CoreNode node) => node.Start(_options[node.Id.Value], new ScriptedJitter(node.Id.Value - 1), _probes);
 
     private void Tick(string[] words)
     {
         int count = words.Length > 2 ? int.Parse(words[2], CultureInfo.InvariantCulture) : 1;
-        foreach (ToyNode node in words[1] == "all" ? _nodes.Values : (IEnumerable<ToyNode>)[Node(words[1])])
+        foreach (CoreNode node in words[1] == "all" ? _nodes.Values : (IEnumerable<CoreNode>)[Node(words[1])])
         {
             for (int i = 0; i < count; i++)
             {
@@ -188,7 +190,7 @@ internal sealed partial class ConsensusScenario
         }
     }
 
-    private void Campaign(ToyNode node)
+    private void Campaign(CoreNode node)
     {
         int ticks = 0;
         ulong term = node.Core!.Term;
@@ -203,7 +205,7 @@ internal sealed partial class ConsensusScenario
         Say($"{node.Id} is {node.Core.Role} after {ticks} ticks, term {term} -> {node.Core.Term}");
     }
 
-    private bool Work(ToyNode node)
+    private bool Work(CoreNode node)
     {
         bool worked = false;
         for (int rounds = 0; node.Core is { } core && (node.Stage != 0 || core.HasReady); rounds++)
@@ -222,7 +224,7 @@ internal sealed partial class ConsensusScenario
         return worked;
     }
 
-    private void Persist(ToyNode node)
+    private void Persist(CoreNode node)
     {
         Ready ready = node.Taken!;
         node.Persist();
@@ -243,7 +245,7 @@ internal sealed partial class ConsensusScenario
         }
     }
 
-    private void Finish(ToyNode node)
+    private void Finish(CoreNode node)
     {
         Ready ready = node.Taken!;
         foreach (ConsensusMessage sent in ready.Messages)
@@ -289,7 +291,7 @@ internal sealed partial class ConsensusScenario
         _transit.RemoveAll(due.Contains);
         foreach ((ConsensusMessage message, ulong incarnation) in due)
         {
-            if (!_nodes.TryGetValue(message.To.Value, out ToyNode? receiver) || IsRefused(message))
+            if (!_nodes.TryGetValue(message.To.Value, out CoreNode? receiver) || IsRefused(message))
             {
                 continue;
             }
@@ -312,7 +314,7 @@ internal sealed partial class ConsensusScenario
         for (int rounds = 0; rounds < 1000; rounds++)
         {
             bool worked = false;
-            foreach (ToyNode node in _nodes.Values)
+            foreach (CoreNode node in _nodes.Values)
             {
                 worked |= Work(node);
             }
@@ -331,17 +333,17 @@ internal sealed partial class ConsensusScenario
     private void Cut(string[] words)
     {
         NodeId one = Node(words[1]).Id;
-        foreach (ToyNode other in words.Length > 2 ? [Node(words[2])] : _nodes.Values.Where(n => n.Id != one))
+        foreach (CoreNode other in words.Length > 2 ? [Node(words[2])] : _nodes.Values.Where(n => n.Id != one))
         {
             _cut.Add((one, other.Id));
             _cut.Add((other.Id, one));
         }
     }
 
-    private static void Compact(ToyNode node, ulong index) =>
+    private static void Compact(CoreNode node, ulong index) =>
         node.TakeSnapshot(node.HandedAt(node.AppliedIndex)!.Term, node.AppliedIndex - index);
 
     private void Say(string line) => _output.Append(line.TrimEnd()).Append('\n');
 
-    private ToyNode Node(string word) => _nodes[int.Parse(word, CultureInfo.InvariantCulture)];
+    private CoreNode Node(string word) => _nodes[int.Parse(word, CultureInfo.InvariantCulture)];
 }

@@ -1,4 +1,4 @@
-// One member of a toy cluster: a core, and the disk that it would have. A crash loses the core and keeps what was persisted; work in
+// One member of a cluster of cores: a core, and the disk that it would have. A crash loses the core and keeps what was persisted; work in
 // progress (a Ready that was taken) is carried out in stages, so that a crash, a message or a tick can come between any two of them.
 
 using System.Collections.Immutable;
@@ -6,9 +6,9 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Log;
 
-namespace SimGraph.Tests.Cluster;
+namespace SimGraph.Properties.Consensus;
 
-internal sealed class ToyNode(NodeId id)
+internal sealed class CoreNode(NodeId id)
 {
     private readonly List<LogEntry> _disk = [];
     private readonly Dictionary<LogPosition, Membership?> _offered = [];

@@ -1,17 +1,19 @@
-// What Raft promises (dissertation figure 3.2), checked after every step of a toy cluster, and the promises of a Ready to its owner.
+// What Raft promises (dissertation figure 3.2), checked after every step of a cluster of cores, and the promises of a Ready to its owner.
 
 using System.Buffers.Binary;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
 
-namespace SimGraph.Tests.Cluster;
+namespace SimGraph.Properties.Consensus;
 
-internal sealed class ProtocolChecker(ToyNode[] nodes)
+internal sealed class ProtocolChecker(CoreNode[] nodes)
 {
     private readonly Dictionary<ulong, NodeId> _leaders = [];
     private readonly Dictionary<(NodeId Voter, ulong Term), NodeId> _votes = [];
     private readonly Dictionary<(ulong Index, ulong Term), (ulong Payload, ulong PreviousTerm)> _entries = [];
     private readonly List<LogEntry> _committed = [];
+    private readonly List<ulong> _commitTerms = [];
 
     public ulong CommittedIndex => (ulong)_committed.Count;
 
@@ -26,7 +28,7 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
     public LogEntry Committed(ulong index) => _committed[(int)index - 1];
 
     /// <summary>After anything happened to a node's core.</summary>
-    public void OnStep(ToyNode node)
+    public void OnStep(CoreNode node)
     {
         ConsensusCore core = node.Core!;
         Require(core.Term >= node.SeenTerm, node, "a term went back");
@@ -37,7 +39,8 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
         }
         else if (core.Role == ConsensusRole.Leader)
         {
-            for (ulong i = node.CompactedTo + 1; i <= CommittedIndex; i++)
+            // Late votes can elect a leader whose term is over. It need not have what later terms have committed (figure 3.2).
+            for (ulong i = node.CompactedTo + 1; i <= CommittedIndex && _commitTerms[(int)i - 1] <= core.Term; i++)
             {
                 Require(
                     i <= node.Snapshot.Index || node.HandedAt(i)?.Term == Committed(i).Term, node, "a new leader lacks a committed entry");
@@ -73,7 +76,7 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
     }
 
     /// <summary>After a Ready was taken.</summary>
-    public void OnTaken(ToyNode node, ulong lastBefore)
+    public void OnTaken(CoreNode node, ulong lastBefore)
     {
         Ready ready = node.Taken!;
         for (int i = 0; i < ready.Committed.Count; i++)
@@ -103,7 +106,7 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
     }
 
     /// <summary>Before a message goes out: everything that it promises is durable.</summary>
-    public void OnSend(ToyNode node, ConsensusMessage message)
+    public void OnSend(CoreNode node, ConsensusMessage message)
     {
         Require(
             message.Kind == MessageKind.PreVoteResponse || message.Kind == MessageKind.PreVoteRequest
@@ -131,7 +134,7 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
     }
 
     /// <summary>When a node applies what a Ready says.</summary>
-    public void OnApply(ToyNode node)
+    public void OnApply(CoreNode node)
     {
         Ready ready = node.Taken!;
         for (int i = 0; i < ready.Committed.Count; i++)
@@ -159,7 +162,7 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
     }
 
     /// <summary>A lease read was granted.</summary>
-    public void OnLeaseRead(ToyNode node, ulong index)
+    public void OnLeaseRead(CoreNode node, ulong index)
     {
         LeaseReads++;
         Require(index >= CommittedIndex, node, "a stale lease read");
@@ -180,10 +183,10 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
     }
 
     /// <summary>When a node has nothing more to do.</summary>
-    public static void OnIdle(ToyNode node) =>
+    public static void OnIdle(CoreNode node) =>
         Require(node.Core!.Role == ConsensusRole.Leader || node.PendingReads.Count == 0, node, "a read was forgotten at a step-down");
 
-    private void ObserveCommit(ToyNode leader, ulong commit)
+    private void ObserveCommit(CoreNode leader, ulong commit)
     {
         while (CommittedIndex < commit)
         {
@@ -192,7 +195,7 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
             Require(entry is not null, leader, "a leader commits an entry that it never handed out");
             int holders = 0;
             int voters = 0;
-            foreach (ToyNode node in nodes)
+            foreach (CoreNode node in nodes)
             {
                 if (leader.Core!.Membership.IsVoter(node.Id))
                 {
@@ -204,6 +207,7 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
             Require(holders > voters / 2, leader, "an entry is committed that no quorum of the voters holds durably");
             RequireOneStep(leader, entry!);
             _committed.Add(entry!);
+            _commitTerms.Add(leader.Core!.Term);
         }
 
         for (ulong i = leader.SeenCommit + 1; i <= commit; i++)
@@ -216,7 +220,7 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
     }
 
     /// <summary>Two memberships that follow each other differ by one voter at most, so that their quorums share a voter.</summary>
-    private void RequireOneStep(ToyNode leader, LogEntry entry)
+    private void RequireOneStep(CoreNode leader, LogEntry entry)
     {
         if (entry.Kind == LogEntryKind.Membership && MembershipAt(CommittedIndex) is { } before)
         {
@@ -227,17 +231,17 @@ internal sealed class ProtocolChecker(ToyNode[] nodes)
         }
     }
 
-    private static void RequireSame(ToyNode node, LogEntry entry, LogEntry committed) =>
+    private static void RequireSame(CoreNode node, LogEntry entry, LogEntry committed) =>
         Require(entry.Term == committed.Term && PayloadOf(entry) == PayloadOf(committed), node, "a committed entry changed");
 
     private static ulong PayloadOf(LogEntry entry) =>
         entry.Payload.Length == 0 ? 0 : BinaryPrimitives.ReadUInt64LittleEndian(entry.Payload.Span);
 
-    private static void Require(bool condition, ToyNode node, string what)
+    private static void Require(bool condition, CoreNode node, string what)
     {
         if (!condition)
         {
-            throw new ProtocolViolationException($"node {node.Id}, term {node.Core?.Term}: {what}");
+            throw new ProtocolViolationException(ViolationClass.Safety, what, $"node {node.Id}, term {node.Core?.Term}");
         }
     }
 }

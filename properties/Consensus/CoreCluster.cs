@@ -2,44 +2,45 @@
 // reordered, links are cut, nodes crash between any two stages of a Ready and come back with what was persisted. Everything is checked
 // after every step.
 
-using System.Buffers.Binary;
 using System.Collections.Immutable;
+using System.Globalization;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Runtime.Probes;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
 
-namespace SimGraph.Tests.Cluster;
+namespace SimGraph.Properties.Consensus;
 
-internal sealed partial class ToyCluster
+internal sealed partial class CoreCluster
 {
-    private readonly Random _random;
-    private readonly CountingProbes _probes;
-    private readonly ToyNode[] _nodes;
+    private readonly ScheduleRandom _random;
+    private readonly IProbes _probes;
+    private readonly Action<string>? _log;
+    private readonly CoreNode[] _nodes;
     private readonly ConsensusOptions[] _options;
     private readonly ProtocolChecker _checker;
-    private readonly ToyNetwork _network;
+    private readonly CoreNetwork _network;
 
     // Each schedule draws its own intensities, so that some are rough, some are calm, and some lack a kind of fault altogether.
     private readonly int[] _weights;
     private readonly int[] _speed;
-    private readonly ToyClocks? _clocks;
+    private readonly CoreClocks? _clocks;
     private readonly double[] _rates;
     private readonly bool[] _tickDue;
     private ulong _payloads;
     private ulong _contexts;
 
-    /// <param name="seed">Everything follows from it.</param>
-    /// <param name="clocks">How far apart the clocks run, in a schedule with leases; null for clocks that run as they like, without
-    /// leases.</param>
-    public ToyCluster(int seed, ToyClocks? clocks = null)
+    /// <summary>Without clocks there are no leases, and nodes tick as they like. The log gets a line for each fault and message.</summary>
+    public CoreCluster(int seed, int founders, IProbes probes, CoreClocks? clocks, Action<string>? log = null)
     {
-        _random = new Random(seed);
+        _random = new ScheduleRandom(seed);
         _clocks = clocks;
-        _probes = new CountingProbes(() => _random.Next(8) == 0);
-        int founders = 1 + (seed % 7);
+        _probes = probes;
+        _log = log;
 
         // Those who never belonged to the cluster wait to be added.
         int size = founders + 2;
-        _nodes = new ToyNode[size];
+        _nodes = new CoreNode[size];
         _options = new ConsensusOptions[size];
         _rates = new double[size];
         _tickDue = new bool[size];
@@ -62,14 +63,14 @@ internal sealed partial class ToyCluster
         _checker = new ProtocolChecker(_nodes);
         for (int i = 0; i < size; i++)
         {
-            _nodes[i] = new ToyNode(ids[i]);
+            _nodes[i] = new CoreNode(ids[i]);
             _options[i] = shape with { Self = ids[i], Members = i < founders ? members : Membership.Empty };
-            _rates[i] = clocks is null ? 0 : 1 + (clocks.Spread * _random.NextDouble());
+            _rates[i] = clocks is null ? 0 : 1 + (clocks.Spread * Pick(0, 1, _random.NextDouble()));
             Start(i);
         }
 
-        _network = new ToyNetwork(
-            _random, _nodes, _checker, new ToyNetworkFaults(Pick(0, 0.02, 0.1, 0.3), Pick(0, 0.05, 0.2), Pick(0, 0.1, 0.5, 1)));
+        _network = new CoreNetwork(
+            _random, _nodes, _checker, new CoreNetworkFaults(Pick(0, 0.02, 0.1, 0.3), Pick(0, 0.05, 0.2), Pick(0, 0.1, 0.5, 1)), log);
         int crash = (int)Pick(0, 1, 3, 10);
         _weights =
         [
@@ -80,8 +81,6 @@ internal sealed partial class ToyCluster
         _speed = new int[size];
         Repace();
     }
-
-    public CountingProbes Probes => _probes;
 
     public ProtocolChecker Checker => _checker;
 
@@ -108,7 +107,7 @@ internal sealed partial class ToyCluster
     /// </summary>
     public void RunUntilHealed(int roundsMax)
     {
-        _network.Mend();
+        _network.Heal();
         for (int i = 0; i < _nodes.Length; i++)
         {
             if (_nodes[i].Core is null)
@@ -129,7 +128,7 @@ internal sealed partial class ToyCluster
             }
 
             Drain();
-            ToyNode? leader = _nodes.Where(n => n.Core!.Role == ConsensusRole.Leader).MaxBy(n => n.Core!.Term);
+            CoreNode? leader = _nodes.Where(n => n.Core!.Role == ConsensusRole.Leader).MaxBy(n => n.Core!.Term);
             if (leader is not null && written is { } position && _checker.CommittedIndex >= position.Index
                 && _checker.ReadsConfirmed > confirmedBefore)
             {
@@ -152,14 +151,14 @@ internal sealed partial class ToyCluster
         }
 
         throw new ProtocolViolationException(
-            $"no progress within {roundsMax} rounds after the faults ended: committed {_checker.CommittedIndex}, " +
+            ViolationClass.Liveness, "no progress", $"{roundsMax} rounds after the faults ended, committed {_checker.CommittedIndex}, " +
             string.Join(", ", _nodes.Select(n => $"{n.Id}: {n.Core!.Role} term {n.Core.Term} commit {n.Core.CommitIndex} last "
                 + $"{n.Core.Last.Index} applied {n.AppliedIndex} {n.Core.Membership}")));
     }
 
     private void Act(int action, int target)
     {
-        ToyNode node = _nodes[target];
+        CoreNode node = _nodes[target];
         switch (action)
         {
             case 0 when _clocks is not null:
@@ -219,11 +218,11 @@ internal sealed partial class ToyCluster
     }
 
     /// <summary>The first node from the given one on that believes to lead, deposed or not; else the given one.</summary>
-    private ToyNode PreferLeader(ToyNode node)
+    private CoreNode PreferLeader(CoreNode node)
     {
         for (int i = 0; i < _nodes.Length; i++)
         {
-            ToyNode other = _nodes[(node.Id.Value + i) % _nodes.Length];
+            CoreNode other = _nodes[(node.Id.Value + i) % _nodes.Length];
             if (other.Core is { Role: ConsensusRole.Leader })
             {
                 return other;
@@ -235,7 +234,8 @@ internal sealed partial class ToyCluster
 
     private void Start(int target)
     {
-        _nodes[target].Start(_options[target], new Random(_random.Next()), _probes);
+        _log?.Invoke($"start {_nodes[target].Id}");
+        _nodes[target].Start(_options[target], _random, _probes);
         _checker.OnStep(_nodes[target]);
     }
 
@@ -243,21 +243,23 @@ internal sealed partial class ToyCluster
     {
         if (_nodes[target].Core is { } core)
         {
+            _log?.Invoke($"tick {_nodes[target].Id}");
             core.Tick();
             _checker.OnStep(_nodes[target]);
         }
     }
 
-    private LogPosition? Propose(ToyNode node)
+    private LogPosition? Propose(CoreNode node)
     {
         byte[] payload = new byte[8 + _random.Next(24)];
-        BinaryPrimitives.WriteUInt64LittleEndian(payload, ++_payloads);
+        Array.Fill(payload, (byte)'.');
+        _ = (++_payloads).TryFormat(payload, out _, provider: CultureInfo.InvariantCulture);
         bool accepted = node.Core!.TryPropose(LogEntryKind.Command, payload, out LogPosition position);
         _checker.OnStep(node);
         return accepted ? position : null;
     }
 
-    private void Read(ToyNode node)
+    private void Read(CoreNode node)
     {
         if (node.Core!.TryRequestRead(++_contexts))
         {
@@ -265,13 +267,14 @@ internal sealed partial class ToyCluster
         }
     }
 
-    private void ChangeMembership(ToyNode leader, int target)
+    private void ChangeMembership(CoreNode leader, int target)
     {
         NodeId id = _nodes[target].Id;
         Membership now = leader.Core!.Membership;
         MembershipChange change = !now.Contains(id) ? MembershipChange.Add(new Member(id, $"n{id}", (byte)_random.Next(2)))
             : now.IsVoter(id) ? MembershipChange.Remove(id)
             : _random.Next(8) == 0 ? MembershipChange.Remove(id) : MembershipChange.Promote(id);
+        _log?.Invoke($"change at {leader.Id}: {change}");
         leader.Core.TryChangeMembership(change, out _);
         _checker.OnStep(leader);
     }
@@ -279,7 +282,7 @@ internal sealed partial class ToyCluster
     /// <summary>Everyone that believes to lead is asked, deposed or not.</summary>
     private void LeaseReads()
     {
-        foreach (ToyNode node in _nodes)
+        foreach (CoreNode node in _nodes)
         {
             node.ShowClock();
             if (node.Core is { Role: ConsensusRole.Leader } core && core.TryLeaseRead(out ulong index))
@@ -297,7 +300,7 @@ internal sealed partial class ToyCluster
     {
         for (int i = 0; i < _nodes.Length; i++)
         {
-            ToyNode node = _nodes[i];
+            CoreNode node = _nodes[i];
             double before = node.Clock;
             node.Clock += 0.2 * _rates[i];
             _tickDue[i] |= Math.Floor(node.Clock) > Math.Floor(before);
@@ -314,7 +317,7 @@ internal sealed partial class ToyCluster
     {
         for (int i = 0; i < _nodes.Length; i++)
         {
-            ToyNode node = _nodes[(first + i) % _nodes.Length];
+            CoreNode node = _nodes[(first + i) % _nodes.Length];
             if (node.Stage != 0 || node.Core is { HasReady: true })
             {
                 // Mostly all of it at once, so that the schedule gets somewhere; now and then one stage, so that anything can come between
@@ -330,7 +333,7 @@ internal sealed partial class ToyCluster
     }
 
     /// <summary>Carries the work of a node one stage further.</summary>
-    private void Work(ToyNode node)
+    private void Work(CoreNode node)
     {
         switch (node.Stage)
         {
@@ -367,7 +370,7 @@ internal sealed partial class ToyCluster
         for (int i = 0; i < 10_000; i++)
         {
             bool worked = false;
-            foreach (ToyNode node in _nodes)
+            foreach (CoreNode node in _nodes)
             {
                 worked |= node.Stage != 0 || node.Core!.HasReady;
                 Work(node);
@@ -379,7 +382,7 @@ internal sealed partial class ToyCluster
             }
         }
 
-        throw new ProtocolViolationException("messages go round without end");
+        throw new ProtocolViolationException(ViolationClass.Liveness, "endless messages", "nodes answer each other without a tick");
     }
 
     private double Pick(params double[] values) => values[_random.Next(values.Length)];

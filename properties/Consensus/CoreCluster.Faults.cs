@@ -1,13 +1,10 @@
-using System.Buffers.Binary;
-using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Storage.Log;
 
-namespace SimGraph.Tests.Cluster;
+namespace SimGraph.Properties.Consensus;
 
-internal sealed partial class ToyCluster
+internal sealed partial class CoreCluster
 {
-    private void Crash(ToyNode node)
+    private void Crash(CoreNode node)
     {
         if (node.Stage == 1)
         {
@@ -18,6 +15,7 @@ internal sealed partial class ToyCluster
             _network.Send(node, _random.Next(4));
         }
 
+        _log?.Invoke($"crash {node.Id}");
         node.Crash();
     }
 
@@ -44,7 +42,7 @@ internal sealed partial class ToyCluster
     /// <summary>
     /// A leader is cut off, and all else works well, for about as long as the others need to elect another one and to commit something.
     /// </summary>
-    private void Depose(ToyNode leader)
+    private void Depose(CoreNode leader)
     {
         _network.Isolate(leader);
         Array.Fill(_speed, 4);

@@ -1,9 +1,9 @@
 using SimGraph.Cluster.Consensus;
 
-namespace SimGraph.Tests.Cluster;
+namespace SimGraph.Properties.Consensus;
 
-/// <summary>Messages under way between the nodes of a toy cluster: late, lost, repeated, reordered, or stopped by a cut link.</summary>
-internal sealed class ToyNetwork(Random random, ToyNode[] nodes, ProtocolChecker checker, ToyNetworkFaults faults)
+/// <summary>Messages under way between the nodes of a cluster of cores: late, lost, repeated, reordered, or stopped by a cut link.</summary>
+internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolChecker checker, CoreNetworkFaults faults, Action<string>? log)
 {
     private const int InTransitMax = 400;
 
@@ -11,7 +11,7 @@ internal sealed class ToyNetwork(Random random, ToyNode[] nodes, ProtocolChecker
     private readonly bool[,] _cut = new bool[nodes.Length, nodes.Length];
 
     /// <summary>Takes up to so many of the messages that a node wants sent.</summary>
-    public void Send(ToyNode node, int messagesMax)
+    public void Send(CoreNode node, int messagesMax)
     {
         Ready ready = node.Taken!;
         for (int i = 0; i < ready.Messages.Count && i < messagesMax; i++)
@@ -83,12 +83,12 @@ internal sealed class ToyNetwork(Random random, ToyNode[] nodes, ProtocolChecker
     }
 
     /// <summary>Every link works.</summary>
-    public void Mend() => Array.Clear(_cut);
+    public void Heal() => Array.Clear(_cut);
 
-    /// <summary>Cuts all links of one node and mends all others.</summary>
-    public void Isolate(ToyNode node)
+    /// <summary>Cuts all links of one node and heals all others.</summary>
+    public void Isolate(CoreNode node)
     {
-        Mend();
+        Heal();
         for (int i = 0; i < nodes.Length; i++)
         {
             _cut[node.Id.Value - 1, i] = true;
@@ -97,7 +97,7 @@ internal sealed class ToyNetwork(Random random, ToyNode[] nodes, ProtocolChecker
     }
 
     /// <summary>Draws the broken links anew: none, one-way cuts at random, two camps, or a minority with a leader in it.</summary>
-    public void Recut(Func<ToyNode> drawLeader)
+    public void Recut(Func<CoreNode> drawLeader)
     {
         Array.Clear(_cut);
         int kind = random.Next(4);
@@ -129,7 +129,8 @@ internal sealed class ToyNetwork(Random random, ToyNode[] nodes, ProtocolChecker
 
     private void Deliver(ConsensusMessage message)
     {
-        ToyNode receiver = nodes[message.To.Value - 1];
+        CoreNode receiver = nodes[message.To.Value - 1];
+        log?.Invoke($"deliver {ConsensusText.Show(message)}");
         receiver.Receive(message);
         if (message.Kind == MessageKind.InstallSnapshot)
         {
@@ -146,6 +147,7 @@ internal sealed class ToyNetwork(Random random, ToyNode[] nodes, ProtocolChecker
     {
         ConsensusMessage message = _transit[index];
         _transit.RemoveAt(index);
+        log?.Invoke($"lose {ConsensusText.Show(message)}");
         ConsensusCore? sender = nodes[message.From.Value - 1].Core;
         if (message.Kind == MessageKind.InstallSnapshot)
         {

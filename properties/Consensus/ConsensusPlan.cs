@@ -1,0 +1,9 @@
+namespace SimGraph.Properties.Consensus;
+
+/// <summary>One schedule of consensus cores.</summary>
+/// <param name="Schedule">The seed of its options and steps.</param>
+/// <param name="Founders">Voters at the start. Two more nodes wait to be added.</param>
+/// <param name="Steps">Steps with faults, after which the cluster must recover.</param>
+/// <param name="HasLeases">Whether leaders answer reads by lease. Without leases, clocks run at any speed.</param>
+/// <param name="DriftPercent">With leases: how much faster than the slowest clock the fastest may run.</param>
+public sealed record ConsensusPlan(int Schedule, int Founders, int Steps, bool HasLeases, int DriftPercent);

@@ -1,0 +1,13 @@
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Consensus;
+
+/// <summary>A promise of the protocol was broken in a cluster of cores.</summary>
+internal sealed class ProtocolViolationException(ViolationClass violationClass, string what, string details)
+    : Exception($"{what}: {details}")
+{
+    public ViolationClass Class => violationClass;
+
+    /// <summary>The name of the check.</summary>
+    public string Name { get; } = $"consensus.{string.Join('-', what.Split([' ', ',', '\''], StringSplitOptions.RemoveEmptyEntries))}";
+}
