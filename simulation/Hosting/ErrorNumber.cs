@@ -7,6 +7,8 @@ internal static class ErrorNumber
     public const int InputOutput = 5;
     public const int BadDescriptor = 9;
     public const int TryAgain = 11;
+    public const int NoMemory = 12;
+    public const int AccessDenied = 13;
     public const int FileExists = 17;
     public const int NotDirectory = 20;
     public const int IsDirectory = 21;
@@ -15,8 +17,12 @@ internal static class ErrorNumber
     public const int ReadOnlyFileSystem = 30;
     public const int BrokenPipe = 32;
     public const int DirectoryNotEmpty = 39;
+    public const int DestinationRequired = 89;
+    public const int MessageTooLong = 90;
+    public const int NotSupported = 95;
     public const int FamilyNotSupported = 97;
     public const int AddressInUse = 98;
+    public const int AddressNotAvailable = 99;
     public const int ConnectionReset = 104;
     public const int NotConnected = 107;
     public const int TimedOut = 110;

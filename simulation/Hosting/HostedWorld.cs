@@ -17,7 +17,7 @@ public sealed class HostedWorld
     private readonly List<string> _machines = [];
     private readonly List<string> _unreliable = [];
 
-    /// <summary>What goes wrong in the network: one of <see cref="Profiles"/>.</summary>
+    /// <summary>What goes wrong in the network and with clocks: one of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
     /// <summary>

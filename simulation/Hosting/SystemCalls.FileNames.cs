@@ -41,10 +41,10 @@ internal static unsafe partial class SystemCalls
     }
 
     public static int FStat(nint descriptor, FileStatus* status, ref bool real) =>
-        File(descriptor, ref real) is { } file ? Tell(Caller!.Machine, file.Path, status) : 0;
+        File(descriptor, ref real) is { } file ? Tell(Caller!.Machine, file.Inode, status) : 0;
 
     public static int Stat(byte* path, FileStatus* status, ref bool real) =>
-        Here(path, ref real) is { } place ? Tell(Caller!.Machine, place, status) : 0;
+        Here(path, ref real) is { } place ? Tell(Caller!.Machine, MachineFiles.Find(Caller.Machine, place), status) : 0;
 
     public static int LStat(byte* path, FileStatus* status, ref bool real) => Stat(path, status, ref real);
 
@@ -63,9 +63,21 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        return MachineFiles.Exists(Caller!.Machine, place) || IsReal(Marshal.PtrToStringUTF8((nint)path)!) ? Fail(ErrorNumber.FileExists)
-            : Caller.Disk.Wait((disk, token) => disk.CreateDirectoryAsync(place, token)) is var error and not 0 ? Fail(error)
-            : 0;
+        // The disk creates missing parents too. Only the outermost new folder can be in one that is watched.
+        string outermost = place;
+        while (Path.GetDirectoryName(outermost) is { } parent && !Exists(parent))
+        {
+            outermost = parent;
+        }
+
+        int error = Exists(place) ? ErrorNumber.FileExists : Caller!.Disk.Wait((disk, token) => disk.CreateDirectoryAsync(place, token));
+        if (error != 0)
+        {
+            return Fail(error);
+        }
+
+        Notify(outermost, FileChanges.Created | FileChanges.IsFolder);
+        return 0;
     }
 
     public static int Unlink(byte* path, ref bool real)
@@ -75,9 +87,15 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        return MachineFiles.Find(Caller!.Machine, place) is null ? Fail(Lacks(path))
-            : Caller.Disk.Wait((disk, token) => disk.DeleteAsync(place, token)) is var error and not 0 ? Fail(error)
-            : 0;
+        int error = MachineFiles.Find(Caller!.Machine, place) is null ? Lacks(path)
+            : Caller.Disk.Wait((disk, token) => disk.DeleteAsync(place, token));
+        if (error != 0)
+        {
+            return Fail(error);
+        }
+
+        Notify(place, FileChanges.Deleted);
+        return 0;
     }
 
     public static int Rename(byte* oldPath, byte* newPath, ref bool real)
@@ -88,33 +106,43 @@ internal static unsafe partial class SystemCalls
         }
 
         string target = MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)newPath)!);
-        return MachineFiles.Find(Caller!.Machine, source) is null ? Fail(Lacks(oldPath))
-            : Caller.Disk.Wait((disk, token) => disk.RenameAsync(source, target, token)) is var error and not 0 ? Fail(error)
-            : 0;
+        int error = MachineFiles.Find(Caller!.Machine, source) is null ? Lacks(oldPath)
+            : Caller.Disk.Wait((disk, token) => disk.RenameAsync(source, target, token));
+        if (error != 0)
+        {
+            return Fail(error);
+        }
+
+        // The cookie pairs the two events. No two renames end in the same step.
+        int cookie = (int)Caller.Machine.World.Scheduler.Steps;
+        Notify(source, FileChanges.MovedFrom, cookie);
+        Notify(target, FileChanges.MovedTo, cookie);
+        return 0;
     }
 
     public static nint OpenDir(byte* path, ref bool real)
     {
-        if (Here(path, ref real) is not { } place)
+        bool isRoot = Caller is not null && MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!).Length == 0;
+        if ((isRoot ? string.Empty : Here(path, ref real)) is not { } place)
         {
             return 0;
         }
 
         HostedProcess process = Caller!;
-        if (!MachineFiles.IsFolder(process.Machine, place))
+        if (!isRoot && !MachineFiles.IsFolder(process.Machine, place))
         {
             Fail(ErrorNumber.NotDirectory);
             return 0;
         }
 
         return process.Descriptors.Add(
-            new FolderListing(MachineFiles.List(process.Machine, place), (nint)NativeMemory.Alloc(LongestName)));
+            new FolderListing(MachineFiles.List(process.Machine, place, RealNames($"/{place}")), (nint)NativeMemory.Alloc(LongestName)));
     }
 
     public static int ReadDir(nint listing, DirectoryEntry* entry, ref bool real)
     {
-        const int Folder = 4;
-        const int RegularFile = 8;
+        // The framework then asks lstat, which knows both file systems.
+        const int UnknownType = 0;
         if (Caller?.Descriptors.Listing(listing) is not { } found)
         {
             real = true;
@@ -122,7 +150,7 @@ internal static unsafe partial class SystemCalls
         }
 
         *entry = default;
-        if (!found.TryTake(out string name, out bool isFolder))
+        if (!found.TryTake(out string name))
         {
             return -1;
         }
@@ -132,7 +160,7 @@ internal static unsafe partial class SystemCalls
         {
             Name = (byte*)found.NameBuffer,
             NameLength = System.Text.Encoding.UTF8.GetByteCount(name),
-            InodeType = isFolder ? Folder : RegularFile,
+            InodeType = UnknownType,
         };
         return 0;
     }
@@ -149,6 +177,22 @@ internal static unsafe partial class SystemCalls
         NativeMemory.Free((void*)found.NameBuffer);
         return 0;
     }
+
+    private static string[] RealNames(string folder)
+    {
+        t_readsRealFiles = true;
+        try
+        {
+            var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
+            return Directory.Exists(folder) ? [.. new DirectoryInfo(folder).GetFileSystemInfos("*", all).Select(entry => entry.Name)] : [];
+        }
+        finally
+        {
+            t_readsRealFiles = false;
+        }
+    }
+
+    private static bool Exists(string place) => MachineFiles.Exists(Caller!.Machine, place) || IsReal($"/{place}");
 
     /// <summary>The place of a path that is on the simulated disk; null if the real file system is to answer.</summary>
     private static string? Here(byte* path, ref bool real)
@@ -174,12 +218,11 @@ internal static unsafe partial class SystemCalls
     private static int Lacks(byte* path) =>
         IsReal(Marshal.PtrToStringUTF8((nint)path)!) ? ErrorNumber.ReadOnlyFileSystem : ErrorNumber.NoSuchFile;
 
-    private static int Tell(Machine machine, string path, FileStatus* status)
+    private static int Tell(Machine machine, DiskInode? file, FileStatus* status)
     {
         const int HasBirthTime = 1;
         const int FolderMode = 0x41FF;
         const int FileMode = 0x81B6;
-        DiskInode? file = MachineFiles.Find(machine, path);
 
         // The disk model keeps no times: all of them are the beginning of the run.
         long time = World.Epoch.ToUnixTimeSeconds();

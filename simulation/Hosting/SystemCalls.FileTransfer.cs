@@ -8,6 +8,11 @@ internal static unsafe partial class SystemCalls
 {
     public static int Read(nint descriptor, byte* buffer, int count, ref bool real)
     {
+        if (Caller?.Descriptors.Watcher(descriptor) is { } watcher)
+        {
+            return ReadChanges(watcher, new Span<byte>(buffer, count));
+        }
+
         if (File(descriptor, ref real) is not { } file)
         {
             // Nobody types: the end of the input.
@@ -46,18 +51,6 @@ internal static unsafe partial class SystemCalls
         }
 
         real = true;
-        return 0;
-    }
-
-    // The runtime maps the symbols of a program for the text of an exception.
-    public static nint MMap(nint address, ulong length, int protection, int flags, nint descriptor, long offset, ref bool real)
-    {
-        real = true;
-        if (Caller?.Descriptors.File(descriptor) is not null)
-        {
-            Refuse("SystemNative_MMap of a file that the program has written");
-        }
-
         return 0;
     }
 
@@ -121,6 +114,11 @@ internal static unsafe partial class SystemCalls
         byte[] bytes = new byte[count];
         int error = Caller!.Disk.Read(file, offset, bytes, out int read);
         bytes.AsSpan(0, read).CopyTo(new Span<byte>(buffer, count));
+        if (read > 0)
+        {
+            Notify(open, FileChanges.Accessed);
+        }
+
         return error != 0 ? Fail(error) : read;
     }
 
@@ -133,6 +131,12 @@ internal static unsafe partial class SystemCalls
 
         byte[] bytes = new ReadOnlySpan<byte>(buffer, count).ToArray();
         int error = Caller!.Disk.Wait((_, token) => file.WriteAsync(offset, bytes, token));
-        return error != 0 ? Fail(error) : count;
+        if (error != 0)
+        {
+            return Fail(error);
+        }
+
+        Notify(open, FileChanges.Modified);
+        return count;
     }
 }

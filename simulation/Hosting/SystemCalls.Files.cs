@@ -7,6 +7,7 @@ namespace SimGraph.Hosting;
 
 internal static unsafe partial class SystemCalls
 {
+    private const int WriteOnly = 1;
     private const int Created = 0x20;
     private const int CreatedNew = 0x40;
     private const int Truncated = 0x80;
@@ -21,14 +22,20 @@ internal static unsafe partial class SystemCalls
         }
 
         string asked = Marshal.PtrToStringUTF8((nint)path)!;
-        string place = MachineFiles.PathOf(asked);
-        bool isHere = MachineFiles.Exists(process.Machine, place);
+        bool isHere = MachineFiles.Exists(process.Machine, MachineFiles.PathOf(asked));
         if (!isHere && (asked.StartsWith("/dev/", StringComparison.Ordinal) || IsReal(asked)))
         {
             real = (flags & AccessMode) == 0 || asked.StartsWith("/dev/", StringComparison.Ordinal);
             return real ? 0 : Fail(ErrorNumber.ReadOnlyFileSystem);
         }
 
+        return OpenSimulated(process, asked, flags);
+    }
+
+    private static nint OpenSimulated(HostedProcess process, string asked, int flags)
+    {
+        string place = MachineFiles.PathOf(asked);
+        bool isHere = MachineFiles.Exists(process.Machine, place);
         if (!isHere && (flags & Created) == 0)
         {
             return Fail(ErrorNumber.NoSuchFile);
@@ -42,9 +49,19 @@ internal static unsafe partial class SystemCalls
         FileOpenMode how = (flags & CreatedNew) != 0 ? FileOpenMode.CreateNew
             : (flags & Created) != 0 ? FileOpenMode.OpenOrCreate
             : FileOpenMode.Existing;
-        bool isFolderReal = !isHere && IsReal(Path.GetDirectoryName(asked) ?? "/");
+        bool isFolderReal = !isHere && IsReal(Path.GetDirectoryName($"/{place}") ?? "/");
         int error = process.Disk.Open(place, how, (flags & Truncated) != 0, isFolderReal, out IFile? file);
-        return error != 0 ? Fail(error) : process.Descriptors.Add(new HostedFile(place, file, MachineFiles.Find(process.Machine, place)));
+        if (error != 0)
+        {
+            return Fail(error);
+        }
+
+        if (!isHere || (flags & Truncated) != 0)
+        {
+            Notify(place, isHere ? FileChanges.Modified : FileChanges.Created);
+        }
+
+        return process.Descriptors.Add(new HostedFile(place, file, MachineFiles.Find(process.Machine, place)));
     }
 
     public static int Close(nint descriptor, ref bool real)
@@ -60,9 +77,12 @@ internal static unsafe partial class SystemCalls
             case Sockets.HostedSocket socket:
                 socket.Close();
                 break;
-            case HostedFile { File: { } file, Inode: { } inode } open:
+            case FileWatcher watcher:
+                process.Descriptors.Watchers.Remove(watcher);
+                break;
+            case HostedFile { File: not null, Inode: { } inode } open:
                 process.Descriptors.Locks.Release(open, inode);
-                return process.Disk.Close(file) is var error and not 0 ? Fail(error) : 0;
+                return Release(open);
         }
 
         return 0;
@@ -75,6 +95,14 @@ internal static unsafe partial class SystemCalls
             return real ? 0 : Fail(ErrorNumber.BadDescriptor);
         }
 
+        return Flush(open);
+    }
+
+    private static int Release(HostedFile open) =>
+        --open.References == 0 && Caller!.Disk.Close(open.File!) is var error and not 0 ? Fail(error) : 0;
+
+    private static int Flush(HostedFile open)
+    {
         int error = Caller!.Disk.Wait(
             (disk, token) => open.File is { } file ? file.FlushAsync(token) : disk.FlushDirectoryAsync(open.Path, token));
         if (error == 0 && open is { File: { } written, HasDurableName: false })
@@ -88,13 +116,19 @@ internal static unsafe partial class SystemCalls
 
     public static int FTruncate(nint descriptor, long length, ref bool real)
     {
-        if (File(descriptor, ref real) is not { File: { } file })
+        if (File(descriptor, ref real) is not { File: { } file } open)
         {
             return real ? 0 : Fail(ErrorNumber.BadDescriptor);
         }
 
         int error = Caller!.Disk.Wait((_, token) => file.SetLengthAsync(length, token));
-        return error != 0 ? Fail(error) : 0;
+        if (error != 0)
+        {
+            return Fail(error);
+        }
+
+        Notify(open, FileChanges.Modified);
+        return 0;
     }
 
     public static long LSeek(nint descriptor, long offset, int whence, ref bool real)

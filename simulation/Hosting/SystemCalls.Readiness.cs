@@ -28,7 +28,8 @@ internal static unsafe partial class SystemCalls
 
     public static int Poll(PollEvent* events, uint count, int milliseconds, uint* triggered, ref bool real)
     {
-        if (Caller is not { } process || count == 0 || process.Descriptors.Socket(events[0].FileDescriptor) is null)
+        if (Caller is not { } process || count == 0
+            || (process.Descriptors.Socket(events->FileDescriptor) is null && process.Descriptors.Watcher(events->FileDescriptor) is null))
         {
             real = true;
             return 0;
@@ -95,6 +96,11 @@ internal static unsafe partial class SystemCalls
             {
                 int ready = (socket.CanRead ? PollIn : 0) | (socket.CanWrite ? PollOut : 0);
                 events[i].TriggeredEvents = (short)((events[i].Events & ready) | (socket.Error != 0 ? PollError : 0));
+                triggered += events[i].TriggeredEvents != 0 ? 1u : 0;
+            }
+            else if (process.Descriptors.Watcher(events[i].FileDescriptor) is { } watcher)
+            {
+                events[i].TriggeredEvents = (short)(watcher.HasEvents ? events[i].Events & PollIn : 0);
                 triggered += events[i].TriggeredEvents != 0 ? 1u : 0;
             }
         }

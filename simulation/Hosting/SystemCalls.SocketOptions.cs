@@ -1,8 +1,14 @@
+using SimGraph.Hosting.Sockets;
+
 namespace SimGraph.Hosting;
 
 /// <summary>Options are accepted, and nearly all have no effect: the simulated network has none of them.</summary>
 internal static unsafe partial class SystemCalls
 {
+    private const int SocketLevel = 0xFFFF;
+    private const int ReuseAddress = 4;
+    private const int Broadcast = 0x20;
+
     public static int GetSocketErrorOption(nint socket, int* error, ref bool real)
     {
         if (Find(socket, ref real) is not { } found)
@@ -27,20 +33,28 @@ internal static unsafe partial class SystemCalls
 
     public static int GetSocketType(nint socket, int* addressFamily, int* socketType, int* protocolType, int* isListening, ref bool real)
     {
-        const int Tcp = 6;
         if (Find(socket, ref real) is not { } found)
         {
             return Missing(real);
         }
 
-        *addressFamily = found.IsV6 ? InterNetworkV6 : InterNetwork;
-        *socketType = Stream;
-        *protocolType = Tcp;
-        *isListening = found.IsListening ? 1 : 0;
+        *addressFamily = found is UnixSocket ? Unix : found.IsV6 ? InterNetworkV6 : InterNetwork;
+        *socketType = found is UdpSocket ? Dgram : Stream;
+        *protocolType = found is UnixSocket ? 0 : found is UdpSocket ? Udp : Tcp;
+        *isListening = found is StreamSocket { IsListening: true } ? 1 : 0;
         return 0;
     }
 
-    public static int SetSockOpt(nint socket, int level, int name, byte* value, int length, ref bool real) => Accept(socket, ref real);
+    public static int SetSockOpt(nint socket, int level, int name, byte* value, int length, ref bool real)
+    {
+        if (Find(socket, ref real) is UdpSocket udp && level == SocketLevel && length == sizeof(int))
+        {
+            udp.ReusesAddress = name == ReuseAddress ? *(int*)value != 0 : udp.ReusesAddress;
+            udp.AllowsBroadcast = name == Broadcast ? *(int*)value != 0 : udp.AllowsBroadcast;
+        }
+
+        return Accept(socket, ref real);
+    }
 
     public static int SetRawSockOpt(nint socket, int level, int name, byte* value, int length, ref bool real) => Accept(socket, ref real);
 
@@ -48,12 +62,24 @@ internal static unsafe partial class SystemCalls
 
     public static int SetSendTimeout(nint socket, int milliseconds, ref bool real) => Accept(socket, ref real);
 
-    public static int SetReceiveTimeout(nint socket, int milliseconds, ref bool real) => Accept(socket, ref real);
+    public static int SetReceiveTimeout(nint socket, int milliseconds, ref bool real)
+    {
+        Find(socket, ref real)?.ReceiveTimeout = milliseconds > 0 ? milliseconds : Timeout.Infinite;
+        return Accept(socket, ref real);
+    }
 
     public static int Disconnect(nint socket, ref bool real) => Accept(socket, ref real);
 
-    public static int GetSockOpt(nint socket, int level, int name, byte* value, int* length, ref bool real) =>
-        Zero(socket, value, *length, ref real);
+    public static int GetSockOpt(nint socket, int level, int name, byte* value, int* length, ref bool real)
+    {
+        if (Find(socket, ref real) is UdpSocket udp && level == SocketLevel && *length == sizeof(int))
+        {
+            *(int*)value = (name == ReuseAddress && udp.ReusesAddress) || (name == Broadcast && udp.AllowsBroadcast) ? 1 : 0;
+            return 0;
+        }
+
+        return Zero(socket, value, *length, ref real);
+    }
 
     public static int GetRawSockOpt(nint socket, int level, int name, byte* value, int* length, ref bool real) =>
         Zero(socket, value, *length, ref real);

@@ -7,9 +7,13 @@ namespace SimGraph.Hosting;
 internal static unsafe partial class SystemCalls
 {
     // Address families and socket types of the framework.
+    private const int Unix = 1;
     private const int InterNetwork = 2;
     private const int InterNetworkV6 = 23;
     private const int Stream = 1;
+    private const int Dgram = 2;
+    private const int Tcp = 6;
+    private const int Udp = 17;
 
     public static int Socket(int addressFamily, int socketType, int protocolType, nint* socket, ref bool real)
     {
@@ -20,22 +24,32 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        if (addressFamily is not (InterNetwork or InterNetworkV6) || socketType != Stream)
+        HostedSocket? created = (addressFamily, socketType, protocolType) switch
+        {
+            (InterNetwork or InterNetworkV6, Stream, _) => new TcpSocket(process, addressFamily == InterNetworkV6),
+            (InterNetwork or InterNetworkV6, Dgram, 0 or Udp) => new UdpSocket(process, addressFamily == InterNetworkV6),
+            (Unix, _, _) => new UnixSocket(process) { IsStream = socketType == Stream },
+            _ => null,
+        };
+        if (created is null)
         {
             return Pal(ErrorNumber.FamilyNotSupported);
         }
 
-        *socket = process.Descriptors.Add(new HostedSocket(process, addressFamily == InterNetworkV6));
+        *socket = process.Descriptors.Add(created);
         return 0;
     }
 
-    public static int Bind(nint socket, int protocolType, byte* address, int length, ref bool real)
+    public static int Bind(nint socket, int protocolType, byte* address, int length, ref bool real) => Find(socket, ref real) switch
     {
-        if (Find(socket, ref real) is not { } found)
-        {
-            return Missing(real);
-        }
+        TcpSocket tcp => BindTcp(tcp, address),
+        UdpSocket udp => BindUdp(udp, address),
+        UnixSocket unix => BindUnix(unix, SocketAddress.ReadUnix(address, length)),
+        _ => Missing(real),
+    };
 
+    private static int BindTcp(TcpSocket found, byte* address)
+    {
         (found.LocalAddress, found.LocalPort) = SocketAddress.Read(address);
         if (found.LocalPort == 0)
         {
@@ -45,13 +59,16 @@ internal static unsafe partial class SystemCalls
         return Caller!.Descriptors.Ports.TryBind(found) ? 0 : Pal(ErrorNumber.AddressInUse);
     }
 
-    public static int Listen(nint socket, int backlog, ref bool real)
+    public static int Listen(nint socket, int backlog, ref bool real) => Find(socket, ref real) switch
     {
-        if (Find(socket, ref real) is not { } found)
-        {
-            return Missing(real);
-        }
+        TcpSocket tcp => ListenTcp(tcp),
+        UdpSocket => Pal(ErrorNumber.NotSupported),
+        UnixSocket unix => ListenUnix(unix, backlog),
+        _ => Missing(real),
+    };
 
+    private static int ListenTcp(TcpSocket found)
+    {
         if (found.IsListening)
         {
             return 0;
@@ -80,7 +97,7 @@ internal static unsafe partial class SystemCalls
     public static int Accept(nint socket, byte* address, int* length, nint* accepted, ref bool real)
     {
         *accepted = -1;
-        if (Find(socket, ref real) is not { } found)
+        if (Find(socket, ref real) is not StreamSocket found)
         {
             return Missing(real);
         }
@@ -90,14 +107,14 @@ internal static unsafe partial class SystemCalls
             return Pal(ErrorNumber.InvalidArgument);
         }
 
-        if (!found.TryAccept(out HostedSocket? next))
+        if (!found.TryAccept(out StreamSocket? next))
         {
             if (found.IsNonBlocking)
             {
                 return Pal(ErrorNumber.TryAgain);
             }
 
-            WaitFor(() => found.TryAccept(out next) || found.IsClosed, "a connection");
+            WaitFor(() => found.TryAccept(out next) || found.IsClosed || !found.IsListening, "a connection");
             if (next is null)
             {
                 return Pal(ErrorNumber.InvalidArgument);
@@ -105,24 +122,27 @@ internal static unsafe partial class SystemCalls
         }
 
         *accepted = Caller!.Descriptors.Add(next!);
-        SocketAddress.Write(next!.IsV6, next.RemoteAddress, next.RemotePort, address, length);
+        SocketAddress.Write(next!, ofPeer: true, address, length);
         return 0;
     }
 
-    public static int Connect(nint socket, byte* address, int length, ref bool real)
+    public static int Connect(nint socket, byte* address, int length, ref bool real) => Find(socket, ref real) switch
     {
-        if (Find(socket, ref real) is not { } found)
-        {
-            return Missing(real);
-        }
+        TcpSocket tcp => ConnectTcp(tcp, address),
+        UdpSocket udp => ConnectUdp(udp, address),
+        UnixSocket unix => ConnectUnix(unix, SocketAddress.ReadUnix(address, length)),
+        _ => Missing(real),
+    };
 
+    private static int ConnectTcp(TcpSocket found, byte* address)
+    {
         (uint host, int port) = SocketAddress.Read(address);
         if (MachineAddresses.Find(Caller!.Machine, host, port) is not { } target)
         {
             return Pal(ErrorNumber.HostUnreachable);
         }
 
-        found.LocalAddress = host >> 24 == MachineAddresses.Loopback >> 24 ? host : MachineAddresses.Of(Caller.Machine);
+        found.LocalAddress = MachineAddresses.IsLoopback(host) ? host : MachineAddresses.Of(Caller.Machine);
         found.Connect(host, port, target);
         if (found.IsNonBlocking)
         {
@@ -142,7 +162,8 @@ internal static unsafe partial class SystemCalls
             return Missing(real);
         }
 
-        if (!found.IsConnected)
+        // Dispose wakes blocked calls in this way, also those of sockets without a peer.
+        if (found is TcpSocket { IsConnected: false })
         {
             return Pal(ErrorNumber.NotConnected);
         }
@@ -167,7 +188,7 @@ internal static unsafe partial class SystemCalls
             return Missing(real);
         }
 
-        SocketAddress.Write(found.IsV6, found.LocalAddress, found.LocalPort, address, length);
+        SocketAddress.Write(found, ofPeer: false, address, length);
         return 0;
     }
 
@@ -183,7 +204,7 @@ internal static unsafe partial class SystemCalls
             return Pal(ErrorNumber.NotConnected);
         }
 
-        SocketAddress.Write(found.IsV6, found.RemoteAddress, found.RemotePort, address, length);
+        SocketAddress.Write(found, ofPeer: true, address, length);
         return 0;
     }
 

@@ -28,22 +28,31 @@ internal static unsafe partial class SystemCalls
 
     public static int Send(nint socket, byte* buffer, int count, int flags, int* sent, ref bool real)
     {
-        *sent = 0;
-        return Find(socket, ref real) is { } found ? Send(found, new ReadOnlySpan<byte>(buffer, count), out *sent) : Missing(real);
+        var part = new IOVector { Base = buffer, Count = (nuint)count };
+        var message = new MessageHeader { IOVectors = &part, IOVectorCount = 1 };
+        long total;
+        int error = SendMessage(socket, &message, flags, &total, ref real);
+        *sent = (int)total;
+        return error;
     }
 
     public static int Receive(nint socket, byte* buffer, int count, int flags, int* received, ref bool real)
     {
-        *received = 0;
-        return Find(socket, ref real) is { } found ? Receive(found, new Span<byte>(buffer, count), flags, out *received) : Missing(real);
+        var part = new IOVector { Base = buffer, Count = (nuint)count };
+        var message = new MessageHeader { IOVectors = &part, IOVectorCount = 1 };
+        long total;
+        int error = ReceiveMessage(socket, &message, flags, &total, ref real);
+        *received = (int)total;
+        return error;
     }
 
     public static int SendMessage(nint socket, MessageHeader* message, int flags, long* sent, ref bool real)
     {
         *sent = 0;
-        if (Find(socket, ref real) is not { } found)
+        HostedSocket? any = Find(socket, ref real);
+        if (any is not StreamSocket found)
         {
-            return Missing(real);
+            return any is UdpSocket udp ? SendDatagram(udp, message, sent) : Missing(real);
         }
 
         for (int i = 0; i < message->IOVectorCount; i++)
@@ -68,9 +77,10 @@ internal static unsafe partial class SystemCalls
     public static int ReceiveMessage(nint socket, MessageHeader* message, int flags, long* received, ref bool real)
     {
         *received = 0;
-        if (Find(socket, ref real) is not { } found)
+        HostedSocket? any = Find(socket, ref real);
+        if (any is not StreamSocket found)
         {
-            return Missing(real);
+            return any is UdpSocket udp ? ReceiveDatagram(udp, message, flags, received) : Missing(real);
         }
 
         message->Flags = 0;
@@ -89,9 +99,10 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    private static int Send(HostedSocket socket, ReadOnlySpan<byte> bytes, out int sent)
+    private static int Send(StreamSocket socket, ReadOnlySpan<byte> bytes, out int sent)
     {
         sent = 0;
+        RequireStream(socket);
         if (socket.Error != 0)
         {
             return TakeError(socket);
@@ -112,26 +123,26 @@ internal static unsafe partial class SystemCalls
             WaitFor(() => socket.CanWrite || socket.IsClosed, "a peer to read");
         }
 
+        if (socket.IsBroken)
+        {
+            return Pal(ErrorNumber.BrokenPipe);
+        }
+
         sent = socket.Send(bytes);
         return 0;
     }
 
-    private static int Receive(HostedSocket socket, Span<byte> target, int flags, out int received)
+    private static int Receive(StreamSocket socket, Span<byte> target, int flags, out int received)
     {
         received = 0;
-        if (!socket.CanRead)
+        if (!socket.CanRead && !socket.IsConnected)
         {
-            if (!socket.IsConnected)
-            {
-                return Pal(ErrorNumber.NotConnected);
-            }
+            return Pal(ErrorNumber.NotConnected);
+        }
 
-            if (socket.IsNonBlocking || (flags & DontWait) != 0)
-            {
-                return Pal(ErrorNumber.TryAgain);
-            }
-
-            WaitFor(() => socket.CanRead || socket.IsClosed, "a peer to write");
+        if (!WaitUntilReadable(socket, flags))
+        {
+            return Pal(ErrorNumber.TryAgain);
         }
 
         if (socket.Available == 0 && socket.Error != 0)
@@ -141,5 +152,21 @@ internal static unsafe partial class SystemCalls
 
         received = socket.Receive(target, (flags & Peek) != 0);
         return 0;
+    }
+
+    /// <summary>False if the call must not block, or has timed out.</summary>
+    private static bool WaitUntilReadable(HostedSocket socket, int flags)
+    {
+        // Another thread may take the data before this one runs again.
+        while (!socket.CanRead && !socket.IsClosed)
+        {
+            if (socket.IsNonBlocking || (flags & DontWait) != 0
+                || !s_threads!.Wait(() => socket.CanRead || socket.IsClosed, socket.ReceiveTimeout, "a peer to write"))
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 }

@@ -16,6 +16,10 @@ internal static unsafe partial class SystemCalls
     [ThreadStatic]
     private static int t_error;
 
+    // Set while a handler itself reads the real file system through the framework.
+    [ThreadStatic]
+    private static bool t_readsRealFiles;
+
     private static ThreadControl? s_threads;
 
     /// <summary>The error of the last file call of this thread, which the framework asks for next.</summary>
@@ -26,7 +30,7 @@ internal static unsafe partial class SystemCalls
     }
 
     /// <summary>Who asks; null for the simulator itself and threads of the runtime.</summary>
-    private static HostedProcess? Caller => ThreadControl.Self is null ? null : s_threads?.Current;
+    private static HostedProcess? Caller => ThreadControl.Self is null || t_readsRealFiles ? null : s_threads?.Current;
 
     internal static void Begin(ThreadControl threads) => s_threads = threads;
 

@@ -3,6 +3,18 @@ namespace SimGraph.HostedPrograms;
 /// <summary>Ordinary use of files.</summary>
 internal static class Files
 {
+    public static int List(string folder)
+    {
+        File.WriteAllText(Path.Join(folder, "written"), "text");
+        File.WriteAllText(Path.Join(folder, "both", "written"), "text");
+        foreach (string path in Directory.GetFileSystemEntries(folder, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
+        {
+            Console.WriteLine(Path.GetRelativePath(folder, path));
+        }
+
+        return 0;
+    }
+
     public static int WriteAndRead(string folder)
     {
         Directory.CreateDirectory(folder);

@@ -27,6 +27,11 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
     /// <summary>Which ports its sockets are bound to.</summary>
     public BoundPorts Ports { get; } = new();
 
+    /// <summary>Bound Unix sockets, by inode or abstract name.</summary>
+    public Dictionary<object, UnixSocket> UnixSockets { get; } = [];
+
+    public List<FileWatcher> Watchers { get; } = [];
+
     /// <summary>Which files are locked.</summary>
     public FileLocks Locks { get; } = new();
 
@@ -51,12 +56,15 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
         {
             HostedSocket socket => $"{socket}",
             HostedFile file => $"file /{file.Path}",
+            FileWatcher { Folder: { } folder } => $"watcher of /{folder}",
             _ => null,
         }
         where what is not null
         select (what, _origins.GetValueOrDefault(open.Key));
 
     public HostedSocket? Socket(nint number) => _open.GetValueOrDefault(number) as HostedSocket;
+
+    public FileWatcher? Watcher(nint number) => _open.GetValueOrDefault(number) as FileWatcher;
 
     public FolderListing? Listing(nint number) => _open.GetValueOrDefault(number) as FolderListing;
 

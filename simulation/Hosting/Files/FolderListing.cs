@@ -1,17 +1,17 @@
 namespace SimGraph.Hosting.Files;
 
 /// <summary>What a program has yet to read of a folder.</summary>
-internal sealed class FolderListing(List<(string Name, bool IsFolder)> entries, nint nameBuffer)
+internal sealed class FolderListing(List<string> entries, nint nameBuffer)
 {
     private int _next;
 
     /// <summary>Native memory that holds the name that was read last.</summary>
     public nint NameBuffer => nameBuffer;
 
-    public bool TryTake(out string name, out bool isFolder)
+    public bool TryTake(out string name)
     {
         bool any = _next < entries.Count;
-        (name, isFolder) = any ? entries[_next++] : (string.Empty, false);
+        name = any ? entries[_next++] : string.Empty;
         return any;
     }
 }

@@ -15,6 +15,9 @@ internal sealed class HostedFile(string path, IFile? file, DiskInode? inode)
 
     public DiskInode? Inode => inode;
 
+    /// <summary>Its descriptor and its mapped views. The last of them closes the file.</summary>
+    public int References { get; set; } = 1;
+
     public long Position { get; set; }
 
     /// <summary>

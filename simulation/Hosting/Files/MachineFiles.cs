@@ -19,7 +19,11 @@ internal static class MachineFiles
 
     public static bool Exists(Machine machine, string path) => Find(machine, path) is not null || IsFolder(machine, path);
 
-    /// <summary>Names in a folder, in order, and whether each is a folder itself.</summary>
-    public static List<(string Name, bool IsFolder)> List(Machine machine, string path) =>
-        [.. machine.Disk.Image.FindDirectory(path)!.Visible.Select(static entry => (entry.Key, entry.Value is DiskDirectory))];
+    /// <summary>The path of an open file, which may have been renamed; null if it was deleted.</summary>
+    public static string? CurrentPathOf(Machine machine, HostedFile file) =>
+        Find(machine, file.Path) == file.Inode ? file.Path : machine.Disk.Image.Files().Find(other => other.Inode == file.Inode).Path;
+
+    /// <summary>The simulated and the real names in a folder, each once and in order.</summary>
+    public static List<string> List(Machine machine, string path, IEnumerable<string> real) =>
+        [.. machine.Disk.Image.FindDirectory(path)!.Visible.Select(static entry => entry.Key).Union(real).Order(StringComparer.Ordinal)];
 }

@@ -11,7 +11,7 @@ internal static class HarmlessCalls
     private static readonly FrozenSet<string> Names = FrozenSet.ToFrozenSet(
     [
         // Memory.
-        "AlignedAlloc", "AlignedFree", "AlignedRealloc", "Calloc", "Free", "Malloc", "Realloc", "MAdvise", "MUnmap",
+        "AlignedAlloc", "AlignedFree", "AlignedRealloc", "Calloc", "Free", "Malloc", "Realloc", "MAdvise",
 
         // Errors and texts.
         "ConvertErrorPalToPlatform", "ConvertErrorPlatformToPal", "GetErrNo", "SetErrNo", "StrErrorR", "SNPrintF_1I", "SNPrintF_1S",

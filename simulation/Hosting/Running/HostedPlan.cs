@@ -25,6 +25,9 @@ internal sealed record HostedPlan
     [KeptInShrinking]
     public bool FindsRaces { get; init; }
 
+    /// <summary>Whether the clocks of all machines drift, and their wall clocks jump.</summary>
+    public bool HasClockFaults { get; init; }
+
     /// <summary>What happens in the network.</summary>
     public NetworkFaultOptions Network { get; init; } = NetworkFaultOptions.None;
 }

@@ -13,7 +13,7 @@ using SimGraph.Simulation.Network;
 namespace SimGraph.Hosting.Running;
 
 /// <summary>Runs of .NET programs as they were built.</summary>
-/// <param name="plan">What to run. The profile of a request sets the faults of the network.</param>
+/// <param name="plan">What to run. The profile of a request sets the faults of network and clocks.</param>
 internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IPlannedScenario
 {
     public const string ScenarioName = "host";
@@ -98,6 +98,7 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
 
     protected override HostedPlan Draw(PlanChoices choices, string profile) => plan with
     {
+        HasClockFaults = profile == Profiles.Brutal,
         Network = profile switch
         {
             Profiles.Performance => NetworkFaultOptions.None,

@@ -123,7 +123,7 @@ internal sealed class RunProcess(PrivateRuntime runtime, IReadOnlyList<string> m
         info.Environment["DOTNET_TieredPGO"] = "0";
         info.Environment["DOTNET_EnableDiagnostics"] = "0";
 
-        // A watched folder would be a real one.
+        // Real configuration files cannot change in a run, and watching them would list every folder below the content root.
         info.Environment["DOTNET_hostBuilder__reloadConfigOnChange"] = "false";
         foreach (string proxy in (string[])["http_proxy", "https_proxy", "all_proxy", "no_proxy"])
         {

@@ -6,19 +6,19 @@ namespace SimGraph.Hosting.Sockets;
 /// </summary>
 internal sealed class BoundPorts
 {
-    private readonly Dictionary<(int Port, bool IsV6), HostedSocket> _bound = [];
+    private readonly Dictionary<(int Port, bool IsV6), TcpSocket> _bound = [];
 
     /// <summary>Binds a socket to its port; false if another one of its family has it.</summary>
-    public bool TryBind(HostedSocket socket) =>
+    public bool TryBind(TcpSocket socket) =>
         _bound.TryAdd((socket.LocalPort, socket.IsV6), socket) || _bound[(socket.LocalPort, socket.IsV6)] == socket;
 
     /// <summary>Whether the socket's counterpart of the other family listens.</summary>
-    public bool HasListener(HostedSocket socket) =>
-        _bound.TryGetValue((socket.LocalPort, !socket.IsV6), out HostedSocket? other) && other.IsListening;
+    public bool HasListener(TcpSocket socket) =>
+        _bound.TryGetValue((socket.LocalPort, !socket.IsV6), out TcpSocket? other) && other.IsListening;
 
-    public void Release(HostedSocket socket)
+    public void Release(TcpSocket socket)
     {
-        if (_bound.TryGetValue((socket.LocalPort, socket.IsV6), out HostedSocket? bound) && bound == socket)
+        if (_bound.TryGetValue((socket.LocalPort, socket.IsV6), out TcpSocket? bound) && bound == socket)
         {
             _bound.Remove((socket.LocalPort, socket.IsV6));
         }

@@ -1,159 +1,53 @@
-// A TCP socket of a hosted program, over a connection of the simulated network. Calls of the program read and fill buffers; tasks of the
-// machine's kernel move the bytes. So all faults of the network reach the program, as errors that Linux has for them.
-
 using SimGraph.Hosting.Processes;
-using SimGraph.Runtime.Concurrency;
-using SimGraph.Runtime.Network;
 
 namespace SimGraph.Hosting.Sockets;
 
-/// <summary>One socket. Used by who holds the baton only.</summary>
-internal sealed class HostedSocket(HostedProcess process, bool isV6)
+/// <summary>What all sockets have: readiness, blocking mode and a pending error. Only the running thread uses it.</summary>
+internal abstract class HostedSocket(HostedProcess process, bool isV6)
 {
-    private const int BufferBytes = 64 * 1024;
-
-    private readonly ReceivedBytes _received = new();
-    private readonly ReceivedBytes _sending = new();
-    private readonly AsyncSignal _hasRoom = new();
-    private readonly AsyncSignal _hasBytes = new();
-    private IListener? _listener;
-    private Queue<HostedSocket>? _backlog;
-    private Action? _stopReading;
-    private bool _hasEnded;
-    private bool _isClosed;
-    private bool _writesCompleted;
+    public HostedProcess Process => process;
 
     public bool IsV6 => isV6;
 
     public bool IsNonBlocking { get; set; }
 
+    /// <summary>Of blocking calls, in milliseconds.</summary>
+    public int ReceiveTimeout { get; set; } = Timeout.Infinite;
+
     public uint LocalAddress { get; set; }
 
     public int LocalPort { get; set; }
 
-    public uint RemoteAddress { get; private set; }
+    public uint RemoteAddress { get; protected set; }
 
-    public int RemotePort { get; private set; }
+    public int RemotePort { get; protected set; }
 
-    public bool IsConnected { get; private set; }
+    public bool IsConnected { get; protected set; }
 
-    public bool IsConnecting { get; private set; }
+    public bool IsClosed { get; protected set; }
 
-    public bool IsListening => _backlog is not null;
+    /// <summary>The error of the next call; 0 for none.</summary>
+    public int Error { get; protected set; }
 
-    /// <summary>What the next call is told; 0 for nothing.</summary>
-    public int Error { get; private set; }
-
-    /// <summary>What the event port tells with an event of this socket; null while it is not watched.</summary>
+    /// <summary>What the event port reports with an event of this socket; null while it is not watched.</summary>
     public nint? Watch { get; set; }
 
-    public int Available => _received.Length;
+    public abstract int Available { get; }
 
-    public bool CanRead => _received.Length > 0 || _hasEnded || Error != 0 || _backlog?.Count > 0;
+    public abstract bool CanRead { get; }
 
-    public bool CanWrite => Error != 0 || (IsConnected && _sending.Length < BufferBytes);
+    public abstract bool CanWrite { get; }
 
-    public bool IsClosed => _isClosed;
+    /// <summary>What the socket is ready for now, for whoever begins to watch it.</summary>
+    public SocketEvents Ready => (CanRead ? SocketEvents.Read : SocketEvents.None) | (CanWrite ? SocketEvents.Write : SocketEvents.None);
 
-    public override string ToString() => IsListening ? $"listening socket of port {LocalPort}"
-        : $"socket of port {LocalPort}, connected to port {RemotePort}";
-
-    /// <summary>Takes the error, which is told once.</summary>
+    /// <summary>Takes the error, which is reported once.</summary>
     public int TakeError()
     {
         int error = Error;
         Error = 0;
         return error;
     }
-
-    /// <summary>Accepts connections from now on.</summary>
-    public void Listen(IListener listener)
-    {
-        _listener = listener;
-        _backlog = new Queue<HostedSocket>();
-        process.Kernel.Run("accept", AcceptAsync);
-    }
-
-    /// <summary>Another socket gets the connections to its port.</summary>
-    public void ListenForNobody() => _backlog = new Queue<HostedSocket>();
-
-    public bool TryAccept(out HostedSocket? accepted)
-    {
-        accepted = null;
-        return _backlog?.TryDequeue(out accepted) == true;
-    }
-
-    /// <summary>Begins to connect; <see cref="IsConnecting"/> tells when that is over.</summary>
-    public void Connect(uint address, int port, NetworkAddress target)
-    {
-        RemoteAddress = address;
-        RemotePort = port;
-        IsConnecting = true;
-        process.Kernel.Run("connect", token => ConnectAsync(target, token));
-    }
-
-    public int Receive(Span<byte> target, bool peeks)
-    {
-        int count = _received.Take(target, peeks);
-        if (count > 0 && !peeks)
-        {
-            _hasRoom.Set();
-        }
-
-        return count;
-    }
-
-    /// <summary>Takes as many bytes as there is room for.</summary>
-    public int Send(ReadOnlySpan<byte> bytes)
-    {
-        ReadOnlySpan<byte> taken = bytes[..Math.Min(bytes.Length, Math.Max(0, BufferBytes - _sending.Length))];
-        if (!taken.IsEmpty)
-        {
-            _sending.Add(taken);
-            _hasBytes.Set();
-        }
-
-        return taken.Length;
-    }
-
-    public void CompleteWrites()
-    {
-        _writesCompleted = true;
-        _hasBytes.Set();
-    }
-
-    /// <summary>The program reads no more.</summary>
-    public void EndReading()
-    {
-        _hasEnded = true;
-        Tell(SocketEvents.Read | SocketEvents.ReadClosed);
-    }
-
-    /// <summary>The program has let go of it. What it has written is still sent.</summary>
-    public void Close()
-    {
-        if (_isClosed)
-        {
-            return;
-        }
-
-        _isClosed = true;
-        Watch = null;
-        process.Descriptors.Ports.Release(this);
-        _stopReading?.Invoke();
-        CompleteWrites();
-        if (_listener is { } listener)
-        {
-            process.Kernel.Run("close", async _ => await listener.DisposeAsync());
-            foreach (HostedSocket waiting in _backlog!)
-            {
-                waiting.Close();
-            }
-        }
-    }
-
-    /// <summary>What the socket is ready for now, for whoever begins to watch it.</summary>
-    public SocketEvents Ready => (CanRead ? SocketEvents.Read : SocketEvents.None) | (CanWrite ? SocketEvents.Write : SocketEvents.None);
 
     public void Tell(SocketEvents events)
     {
@@ -165,158 +59,12 @@ internal sealed class HostedSocket(HostedProcess process, bool isV6)
         process.CheckWaits();
     }
 
-    private async Task AcceptAsync(CancellationToken cancellationToken)
-    {
-        while (!_isClosed)
-        {
-            IConnection connection;
-            try
-            {
-                connection = await _listener!.AcceptAsync(cancellationToken);
-            }
-            catch (ObjectDisposedException)
-            {
-                return;
-            }
-            catch (NetworkException)
-            {
-                // As accept(2) has it: the next one may succeed.
-                continue;
-            }
+    /// <summary>Shuts down the sending direction.</summary>
+    public abstract void CompleteWrites();
 
-            var accepted = new HostedSocket(process, isV6) { LocalAddress = LocalAddress, LocalPort = LocalPort };
-            accepted.RemoteAddress = MachineAddresses.Of(process.Machine.World, connection.RemoteAddress.Host) ?? 0;
-            accepted.RemotePort = connection.RemoteAddress.Port;
-            accepted.Enter(connection);
-            _backlog!.Enqueue(accepted);
-            Tell(SocketEvents.Read);
-        }
-    }
+    /// <summary>Shuts down the receiving direction.</summary>
+    public abstract void EndReading();
 
-    private async Task ConnectAsync(NetworkAddress target, CancellationToken cancellationToken)
-    {
-        try
-        {
-            IConnection connection = await process.Platform.Network.ConnectAsync(target, cancellationToken);
-            LocalPort = connection.LocalAddress.Port;
-            Enter(connection);
-            Tell(SocketEvents.Write);
-        }
-        catch (NetworkException failure)
-        {
-            IsConnecting = false;
-            Break(ErrorOf(failure.Error));
-        }
-    }
-
-    private void Enter(IConnection connection)
-    {
-        IsConnecting = false;
-        IsConnected = true;
-        process.Kernel.Run("socket", token => ServeAsync(connection, token));
-    }
-
-    private async Task ServeAsync(IConnection connection, CancellationToken cancellationToken)
-    {
-        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        _stopReading = stopping.Cancel;
-        if (_isClosed)
-        {
-            stopping.Cancel();
-        }
-
-        Task reading = ReadAsync(connection, stopping.Token);
-        await WriteAsync(connection, cancellationToken);
-        await reading;
-        _stopReading = null;
-        if (_isClosed && _received.Length > 0)
-        {
-            // Bytes that nobody will read: the peer hears of it by a reset.
-            connection.Abort();
-        }
-
-        await connection.DisposeAsync();
-    }
-
-    private async Task ReadAsync(IConnection connection, CancellationToken cancellationToken)
-    {
-        byte[] buffer = new byte[BufferBytes];
-        try
-        {
-            while (true)
-            {
-                int count = await connection.ReadAsync(buffer, cancellationToken);
-                if (count == 0)
-                {
-                    EndReading();
-                    return;
-                }
-
-                _received.Add(buffer.AsSpan(0, count));
-                Tell(SocketEvents.Read);
-                while (_received.Length >= BufferBytes)
-                {
-                    await _hasRoom.WaitAsync(cancellationToken);
-                }
-            }
-        }
-        catch (NetworkException failure)
-        {
-            Break(ErrorOf(failure.Error));
-        }
-        catch (OperationCanceledException)
-        {
-            // The socket is closed.
-        }
-    }
-
-    private async Task WriteAsync(IConnection connection, CancellationToken cancellationToken)
-    {
-        byte[] buffer = new byte[BufferBytes];
-        try
-        {
-            while (true)
-            {
-                int count = _sending.Take(buffer);
-                if (count > 0)
-                {
-                    await connection.WriteAsync(buffer.AsMemory(0, count), cancellationToken);
-                    Tell(SocketEvents.Write);
-                }
-                else if (_writesCompleted)
-                {
-                    connection.CompleteWrites();
-                    return;
-                }
-                else
-                {
-                    await _hasBytes.WaitAsync(cancellationToken);
-                }
-            }
-        }
-        catch (NetworkException failure)
-        {
-            Break(ErrorOf(failure.Error));
-        }
-    }
-
-    private void Break(int error)
-    {
-        if (_isClosed)
-        {
-            return;
-        }
-
-        Error = error;
-        _hasEnded = true;
-        Tell(SocketEvents.Read | SocketEvents.Write | SocketEvents.Error | SocketEvents.Close);
-    }
-
-    private static int ErrorOf(NetworkError error) => error switch
-    {
-        NetworkError.Refused => ErrorNumber.ConnectionRefused,
-        NetworkError.Unreachable => ErrorNumber.HostUnreachable,
-        NetworkError.AddressInUse => ErrorNumber.AddressInUse,
-        _ => ErrorNumber.ConnectionReset,
-    };
+    /// <summary>What the program has written is still sent.</summary>
+    public abstract void Close();
 }

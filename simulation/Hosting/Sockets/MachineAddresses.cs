@@ -9,7 +9,10 @@ namespace SimGraph.Hosting.Sockets;
 internal static class MachineAddresses
 {
     public const uint Loopback = 0x7F000001;
+    public const uint Broadcast = 0xFFFFFFFF;
     private const uint Network = 0x0A000000;
+
+    public static bool IsLoopback(uint address) => address >> 24 == Loopback >> 24;
 
     public static uint Of(Machine machine) => Network + (uint)machine.Index;
 
@@ -35,7 +38,7 @@ internal static class MachineAddresses
     /// <summary>Where an address leads from a machine; null if nobody has it.</summary>
     public static NetworkAddress? Find(Machine from, uint address, int port)
     {
-        if (address >> 24 == Loopback >> 24 || address == 0)
+        if (IsLoopback(address) || address == 0)
         {
             return new NetworkAddress(from.Name, port);
         }

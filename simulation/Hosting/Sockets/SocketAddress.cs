@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Text;
 
 namespace SimGraph.Hosting.Sockets;
 
@@ -8,6 +9,7 @@ namespace SimGraph.Hosting.Sockets;
 /// </summary>
 internal static unsafe class SocketAddress
 {
+    private const byte FamilyUnix = 1;
     private const byte FamilyV4 = 2;
     private const byte FamilyV6 = 10;
     private const int LengthV4 = 16;
@@ -20,6 +22,29 @@ internal static unsafe class SocketAddress
         uint address = BinaryPrimitives.ReadUInt32BigEndian(new ReadOnlySpan<byte>(bytes + (isV4 ? 4 : MappedAt), 4));
         int port = BinaryPrimitives.ReadUInt16BigEndian(new ReadOnlySpan<byte>(bytes + 2, 2));
         return (!isV4 && address == 1 ? MachineAddresses.Loopback : address, port);
+    }
+
+    /// <summary>The path in a <c>sockaddr_un</c>, or the abstract name with its leading zero.</summary>
+    public static string ReadUnix(byte* bytes, int length)
+    {
+        string name = Encoding.UTF8.GetString(bytes + 2, length - 2);
+        return name.StartsWith('\0') ? name : name.Split('\0')[0];
+    }
+
+    /// <summary>Writes the address of a socket, or that of its peer.</summary>
+    public static void Write(HostedSocket socket, bool ofPeer, byte* bytes, int* length)
+    {
+        if (socket is not UnixSocket unix)
+        {
+            (uint address, int port) = ofPeer ? (socket.RemoteAddress, socket.RemotePort) : (socket.LocalAddress, socket.LocalPort);
+            Write(socket.IsV6, address, port, bytes, length);
+            return;
+        }
+
+        string name = ofPeer ? unix.Peer!.Name : unix.Name;
+        byte[] whole = [FamilyUnix, 0, .. Encoding.UTF8.GetBytes(name is [] or ['\0', ..] ? name : name + '\0')];
+        *length = Math.Min(*length, whole.Length);
+        whole.AsSpan(0, *length).CopyTo(new Span<byte>(bytes, *length));
     }
 
     public static void Write(bool isV6, uint address, int port, byte* bytes, int* length)

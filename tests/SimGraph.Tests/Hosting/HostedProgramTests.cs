@@ -34,7 +34,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [Theory]
     [InlineData("exit 3", ViolationClass.Safety, "hosted.exit-code")]
     [InlineData("throw", ViolationClass.Unhandled, "unhandled.InvalidOperationException")]
-    [InlineData("map", ViolationClass.Harness, "hosted.unsupported-call")]
+    [InlineData("unsupported", ViolationClass.Harness, "hosted.unsupported-call")]
     public void A_program_that_does_not_end_well_is_a_violation(string command, ViolationClass violation, string name)
     {
         Violation found = Run(Seed, $"m={Programs} {command}").Result.Violation!;

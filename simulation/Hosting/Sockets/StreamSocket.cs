@@ -1,0 +1,19 @@
+using SimGraph.Hosting.Processes;
+
+namespace SimGraph.Hosting.Sockets;
+
+/// <summary>A socket that listens for connections, or carries a stream of bytes.</summary>
+internal abstract class StreamSocket(HostedProcess process, bool isV6) : HostedSocket(process, isV6)
+{
+    public abstract bool IsListening { get; }
+
+    /// <summary>Whether a send fails with EPIPE.</summary>
+    public virtual bool IsBroken => false;
+
+    public abstract bool TryAccept(out StreamSocket? accepted);
+
+    public abstract int Receive(Span<byte> target, bool peeks);
+
+    /// <summary>Takes as many bytes as there is room for.</summary>
+    public abstract int Send(ReadOnlySpan<byte> bytes);
+}

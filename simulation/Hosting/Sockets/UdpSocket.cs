@@ -1,0 +1,89 @@
+using SimGraph.Hosting.Processes;
+
+namespace SimGraph.Hosting.Sockets;
+
+/// <summary>A UDP socket. Sending never blocks; datagrams that do not fit into the receive buffer are dropped.</summary>
+internal sealed class UdpSocket(HostedProcess process, bool isV6) : HostedSocket(process, isV6)
+{
+    // As on Linux by default, the buffer holds 256 small datagrams.
+    private const int BufferBytes = 212_992;
+    private const int OverheadBytes = 832;
+
+    private readonly Queue<Datagram> _received = new();
+    private int _used;
+    private bool _hasEnded;
+
+    public bool AllowsBroadcast { get; set; }
+
+    public bool ReusesAddress { get; set; }
+
+    public bool WritesCompleted { get; private set; }
+
+    public override int Available => _received.TryPeek(out Datagram? next) ? next.Bytes.Length : 0;
+
+    public override bool CanRead => _received.Count > 0 || _hasEnded || Error != 0;
+
+    public override bool CanWrite => true;
+
+    public override string ToString() => $"UDP socket of port {LocalPort}";
+
+    public void Connect(uint address, int port)
+    {
+        (RemoteAddress, RemotePort, IsConnected) = (address == 0 ? MachineAddresses.Loopback : address, port, true);
+        LocalAddress = SourceFor(RemoteAddress);
+    }
+
+    public uint SourceFor(uint target) => LocalAddress != 0 ? LocalAddress
+        : MachineAddresses.IsLoopback(target) ? MachineAddresses.Loopback
+        : MachineAddresses.Of(Process.Machine);
+
+    public bool Accepts(Datagram datagram) => LocalPort == datagram.TargetPort
+        && (LocalAddress == 0 || LocalAddress == datagram.Target)
+        && (!IsConnected || (RemoteAddress == datagram.Source && RemotePort == datagram.SourcePort));
+
+    /// <summary>False if the buffer is full.</summary>
+    public bool TryDeliver(Datagram datagram)
+    {
+        if (_used >= BufferBytes)
+        {
+            return false;
+        }
+
+        _used += datagram.Bytes.Length + OverheadBytes;
+        _received.Enqueue(datagram);
+        Tell(SocketEvents.Read);
+        return true;
+    }
+
+    public Datagram? Take(bool peeks)
+    {
+        if (_received.TryPeek(out Datagram? next) && !peeks)
+        {
+            _used -= _received.Dequeue().Bytes.Length + OverheadBytes;
+        }
+
+        return next;
+    }
+
+    /// <summary>The peer has answered with the ICMP message "port unreachable".</summary>
+    public void ReportRefusal()
+    {
+        Error = ErrorNumber.ConnectionRefused;
+        Tell(SocketEvents.Read | SocketEvents.Error);
+    }
+
+    public override void CompleteWrites() => WritesCompleted = true;
+
+    public override void EndReading()
+    {
+        _hasEnded = true;
+        Tell(SocketEvents.Read);
+    }
+
+    public override void Close()
+    {
+        IsClosed = true;
+        Watch = null;
+        Process.Datagrams.Release(this);
+    }
+}

@@ -1,0 +1,119 @@
+using SimGraph.Hosting.Processes;
+
+namespace SimGraph.Hosting.Sockets;
+
+/// <summary>A Unix domain stream socket. It writes into the buffer of its peer, so no fault of the network reaches it.</summary>
+internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, isV6: false)
+{
+    // The defaults of Linux: net.core.wmem_default and net.core.somaxconn.
+    private const int BufferBytes = 212_992;
+    private const int BacklogMax = 4096;
+
+    private readonly ReceivedBytes _received = new();
+    private readonly Queue<StreamSocket> _backlog = new();
+    private int? _backlogLimit;
+    private object? _key;
+    private bool _hasEnded;
+
+    /// <summary>False for other types. The framework creates one to detect support, so only their use is refused.</summary>
+    public bool IsStream { get; init; } = true;
+
+    /// <summary>A path, an abstract name (which begins with a zero), or empty.</summary>
+    public string Name { get; private set; } = string.Empty;
+
+    public UnixSocket? Peer { get; private set; }
+
+    public bool IsBacklogFull => IsListening && _backlog.Count > _backlogLimit;
+
+    public override bool IsListening => _backlogLimit is not null && !_hasEnded;
+
+    public override bool IsBroken => Peer is { _hasEnded: true };
+
+    public override int Available => _received.Length;
+
+    public override bool CanRead => Available > 0 || _hasEnded || _backlog.Count > 0;
+
+    public override bool CanWrite => IsBroken || Peer?.Available < BufferBytes;
+
+    public override string ToString() => $"Unix socket {(Name.Length > 0 ? Name : Peer?.Name)}".Replace('\0', '@');
+
+    /// <param name="name">Its address.</param>
+    /// <param name="key">The inode of its file, or its abstract name.</param>
+    public bool TryBind(string name, object key)
+    {
+        if (!Process.Descriptors.UnixSockets.TryAdd(key, this))
+        {
+            return false;
+        }
+
+        (Name, _key) = (name, key);
+        return true;
+    }
+
+    public void Listen(int backlog) => _backlogLimit = (int)Math.Min((uint)backlog, BacklogMax);
+
+    public void Connect(UnixSocket listener)
+    {
+        Peer = new UnixSocket(Process) { Name = listener.Name, Peer = this, IsConnected = true };
+        IsConnected = true;
+        listener._backlog.Enqueue(Peer);
+        listener.Tell(SocketEvents.Read);
+    }
+
+    public override bool TryAccept(out StreamSocket? accepted) => _backlog.TryDequeue(out accepted);
+
+    public override int Receive(Span<byte> target, bool peeks)
+    {
+        bool wasFull = Available == BufferBytes;
+        int count = _received.Take(target, peeks);
+        if (wasFull)
+        {
+            Peer!.Tell(SocketEvents.Write);
+        }
+
+        return count;
+    }
+
+    public override int Send(ReadOnlySpan<byte> bytes)
+    {
+        int count = Math.Min(bytes.Length, BufferBytes - Peer!.Available);
+        if (count > 0)
+        {
+            Peer._received.Add(bytes[..count]);
+            Peer.Tell(SocketEvents.Read);
+        }
+
+        return count;
+    }
+
+    public override void CompleteWrites() => Peer?.EndReading();
+
+    public override void EndReading()
+    {
+        _hasEnded = true;
+        Tell(SocketEvents.Read | SocketEvents.ReadClosed);
+        Peer?.Tell(SocketEvents.Write);
+    }
+
+    public override void Close()
+    {
+        IsClosed = true;
+        Watch = null;
+        if (_key is not null)
+        {
+            Process.Descriptors.UnixSockets.Remove(_key);
+        }
+
+        if (Available > 0)
+        {
+            Peer!.Error = ErrorNumber.ConnectionReset;
+        }
+
+        EndReading();
+        CompleteWrites();
+        while (_backlog.TryDequeue(out StreamSocket? waiting))
+        {
+            waiting.Close();
+        }
+    }
+}

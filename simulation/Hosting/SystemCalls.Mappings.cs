@@ -1,0 +1,44 @@
+namespace SimGraph.Hosting;
+
+/// <summary>Real files are open for reading only, so the operating system can map them.</summary>
+internal static unsafe partial class SystemCalls
+{
+    public static nint MMap(nint address, ulong length, int protection, int flags, nint descriptor, long offset, ref bool real)
+    {
+        if (File(descriptor, ref real) is not { } file)
+        {
+            return 0;
+        }
+
+        nint view = file.Inode is null ? 0 : Caller!.Mappings.Map(file, offset, (long)length, protection, flags);
+        if (view == 0)
+        {
+            Fail(file.Inode is null ? ErrorNumber.BadDescriptor : ErrorNumber.NoMemory);
+        }
+
+        return view;
+    }
+
+    public static int MSync(nint address, ulong length, int flags, ref bool real)
+    {
+        if (Caller?.Mappings.Find(address) is not { IsShared: true } view)
+        {
+            real = true;
+            return 0;
+        }
+
+        return Flush(view.File);
+    }
+
+    public static int MUnmap(nint address, ulong length, ref bool real)
+    {
+        if (Caller?.Mappings.Find(address) is { } view)
+        {
+            Caller.Mappings.Remove(view);
+            _ = Release(view.File);
+        }
+
+        real = true;
+        return 0;
+    }
+}

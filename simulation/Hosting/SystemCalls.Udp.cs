@@ -1,0 +1,108 @@
+using System.Buffers.Binary;
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Sockets;
+
+namespace SimGraph.Hosting;
+
+internal static unsafe partial class SystemCalls
+{
+    private static int BindUdp(UdpSocket socket, byte* address)
+    {
+        (uint host, int port) = SocketAddress.Read(address);
+        bool isLocal = host == 0 || MachineAddresses.IsLoopback(host) || host == MachineAddresses.Of(socket.Process.Machine);
+        return socket.LocalPort != 0 ? Pal(ErrorNumber.InvalidArgument)
+            : !isLocal ? Pal(ErrorNumber.AddressNotAvailable)
+            : socket.Process.Datagrams.TryBind(socket, host, port) ? 0
+            : Pal(ErrorNumber.AddressInUse);
+    }
+
+    private static bool TryAutobind(UdpSocket socket) => socket.LocalPort != 0 || socket.Process.Datagrams.TryBind(socket, 0, 0);
+
+    private static int ConnectUdp(UdpSocket socket, byte* address)
+    {
+        if (!TryAutobind(socket))
+        {
+            return Pal(ErrorNumber.AddressNotAvailable);
+        }
+
+        (uint host, int port) = SocketAddress.Read(address);
+        socket.Connect(host, port);
+        return 0;
+    }
+
+    private static int SendDatagram(UdpSocket socket, MessageHeader* message, long* sent)
+    {
+        var parts = new ReadOnlySpan<IOVector>(message->IOVectors, message->IOVectorCount);
+        long length = 0;
+        foreach (IOVector part in parts)
+        {
+            length += (long)part.Count;
+        }
+
+        bool hasAddress = message->SocketAddressLength > 0;
+        (uint host, int port) = hasAddress ? SocketAddress.Read(message->SocketAddress) : (socket.RemoteAddress, socket.RemotePort);
+        int error = !hasAddress && !socket.IsConnected ? ErrorNumber.DestinationRequired
+            : port == 0 ? ErrorNumber.InvalidArgument
+            : length > Datagram.BytesMax ? ErrorNumber.MessageTooLong
+            : host == MachineAddresses.Broadcast && !socket.AllowsBroadcast ? ErrorNumber.AccessDenied
+            : socket.WritesCompleted ? ErrorNumber.BrokenPipe
+            : !TryAutobind(socket) ? ErrorNumber.AddressNotAvailable
+            : socket.TakeError();
+        if (error != 0)
+        {
+            return Pal(error);
+        }
+
+        byte[] bytes = new byte[length];
+        foreach (IOVector part in parts)
+        {
+            new ReadOnlySpan<byte>(part.Base, (int)part.Count).CopyTo(bytes.AsSpan((int)*sent));
+            *sent += (long)part.Count;
+        }
+
+        host = host == 0 ? MachineAddresses.Loopback : host;
+        socket.Process.Datagrams.Send(socket, new Datagram(socket.SourceFor(host), socket.LocalPort, host, port, bytes));
+        return 0;
+    }
+
+    private static int ReceiveDatagram(UdpSocket socket, MessageHeader* message, int flags, long* received)
+    {
+        const int WasTruncated = 0x100;
+        if (!WaitUntilReadable(socket, flags))
+        {
+            return Pal(ErrorNumber.TryAgain);
+        }
+
+        if (socket.Error != 0 || socket.Take((flags & Peek) != 0) is not { } datagram)
+        {
+            message->Flags = message->SocketAddressLength = message->ControlBufferLength = 0;
+            return TakeError(socket);
+        }
+
+        ReadOnlySpan<byte> rest = datagram.Bytes;
+        foreach (IOVector part in new ReadOnlySpan<IOVector>(message->IOVectors, message->IOVectorCount))
+        {
+            int count = Math.Min(rest.Length, (int)part.Count);
+            rest[..count].CopyTo(new Span<byte>(part.Base, count));
+            rest = rest[count..];
+            *received += count;
+        }
+
+        message->Flags = rest.IsEmpty ? 0 : WasTruncated;
+        SocketAddress.Write(socket.IsV6, datagram.Source, datagram.SourcePort, message->SocketAddress, &message->SocketAddressLength);
+        message->ControlBufferLength =
+            PutPacketInformation(socket.IsV6, datagram.Target, new Span<byte>(message->ControlBuffer, message->ControlBufferLength));
+        return 0;
+    }
+
+    /// <summary>Writes the control message IP_PKTINFO or IPV6_PKTINFO, and returns its length.</summary>
+    private static int PutPacketInformation(bool isV6, uint target, Span<byte> control)
+    {
+        int address = BinaryPrimitives.ReverseEndianness((int)target);
+        int device = MachineAddresses.IsLoopback(target) ? 1 : 2;
+
+        // A cmsghdr (length in two words, level, type), then an in6_pktinfo with a mapped address, or an in_pktinfo.
+        int[] words = isV6 ? [36, 0, 41, 50, 0, 0, ~0xFFFF, address, device] : [28, 0, 0, 8, device, address, address];
+        return MemoryMarshal.AsBytes(words.AsSpan()).TryCopyTo(control) ? words[0] : 0;
+    }
+}

@@ -1,0 +1,66 @@
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Files;
+using SimGraph.Hosting.Processes;
+
+namespace SimGraph.Hosting;
+
+/// <summary>Watchers see what the program changes on its simulated disk. Changes of real files are not part of a run.</summary>
+internal static unsafe partial class SystemCalls
+{
+    public static nint INotifyInit(ref bool real)
+    {
+        if (Caller is not { } process)
+        {
+            real = true;
+            return 0;
+        }
+
+        var watcher = new FileWatcher();
+        process.Descriptors.Watchers.Add(watcher);
+        return process.Descriptors.Add(watcher);
+    }
+
+    public static int INotifyAddWatch(nint descriptor, byte* path, uint mask, ref bool real)
+    {
+        if (Caller?.Descriptors.Watcher(descriptor) is not { } watcher)
+        {
+            real = true;
+            return 0;
+        }
+
+        string place = MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!);
+        return MachineFiles.Find(Caller.Machine, place) is not null ? Fail(ErrorNumber.NotDirectory)
+            : Exists(place) ? watcher.Add(place, (FileChanges)mask)
+            : Fail(ErrorNumber.NoSuchFile);
+    }
+
+    public static int INotifyRemoveWatch(nint descriptor, int watch, ref bool real)
+    {
+        FileWatcher? watcher = Caller?.Descriptors.Watcher(descriptor);
+        real = watcher is null;
+        return watcher is null || watcher.Remove(watch) ? 0 : Fail(ErrorNumber.InvalidArgument);
+    }
+
+    private static int ReadChanges(FileWatcher watcher, Span<byte> buffer)
+    {
+        WaitFor(() => watcher.HasEvents, "changes of files");
+        return watcher.Read(buffer) is var count and > 0 ? count : Fail(ErrorNumber.InvalidArgument);
+    }
+
+    private static void Notify(string path, FileChanges what, int cookie = 0)
+    {
+        foreach (FileWatcher watcher in Caller!.Descriptors.Watchers)
+        {
+            watcher.Notify(path, what, cookie);
+        }
+    }
+
+    private static void Notify(HostedFile file, FileChanges what)
+    {
+        HostedProcess process = Caller!;
+        if (process.Descriptors.Watchers.Count > 0 && MachineFiles.CurrentPathOf(process.Machine, file) is { } path)
+        {
+            Notify(path, what);
+        }
+    }
+}

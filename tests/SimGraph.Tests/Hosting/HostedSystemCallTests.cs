@@ -1,0 +1,132 @@
+using System.Globalization;
+using SimGraph.Hosting.Running;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Trace;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Sockets, files and clocks of hosted programs. Without faults, the expected output is what they print on Linux.</summary>
+[Collection(PrivateRuntimeCollection.Name)]
+public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
+{
+    // With this seed, the first machine is cut off, loses power and crashes within a minute, if it is unreliable.
+    private const ulong Seed = 3;
+
+    private static readonly string Programs = RepositoryFiles.Find(
+        "tests", "HostedPrograms", "bin", new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "net10.0",
+        "SimGraph.HostedPrograms.dll");
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-calls-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public void A_listing_has_real_and_written_files()
+    {
+        Directory.CreateDirectory(Path.Join(_folder, "both"));
+        File.WriteAllText(Path.Join(_folder, "both", "real"), "text");
+        File.WriteAllText(Path.Join(_folder, ".hidden"), "text");
+        AssertPrints("list", ".hidden", "both", "both/real", "both/written", "written");
+    }
+
+    [Fact]
+    public void Udp_works_with_and_without_a_peer() => AssertPrints(
+        "udp", "second bind: AddressAlreadyInUse", "silence: TimedOut", "too long: MessageSize", "peeked 3 of 3",
+        "3 and 0 bytes from 127.0.0.1:26002", "2 bytes to 127.0.0.1: Truncated", "connected: 7 bytes", "closed port: ConnectionRefused",
+        "dual mode: [::ffff:127.0.0.1]:26002", "disposed: Interrupted");
+
+    [Fact]
+    public void Unix_sockets_and_named_pipes_connect_within_a_machine() => AssertPrints(
+        "unix", "nobody: AddressNotAvailable", "second bind: AddressAlreadyInUse", "5 and 0 from socket", "closed peer: Shutdown",
+        "file is left: False", "nobody: ConnectionRefused", "second bind: AddressAlreadyInUse", "5 and 0 from socket",
+        "closed peer: Shutdown", "pipe is intact: True");
+
+    [Fact]
+    public void A_watcher_sees_changes_of_simulated_files() => AssertPrints(
+        "watch", "Created a", "Renamed a to inner/b", "Changed inner/b", "Deleted inner/b", "Created c", "Deleted c", "Created new");
+
+    [Fact]
+    public void Views_reads_and_writes_of_a_file_agree() =>
+        AssertPrints("map", "other view 1, read 1", "written 2, private 9", "after close 010203");
+
+    [Fact]
+    public void Datagrams_are_lost_duplicated_and_reordered()
+    {
+        var plan = new HostedPlan { Machines = [$"server={Programs} udp-print", $"m={Programs} udp-send server"] };
+        int[] numbers = [.. Run(plan, Profiles.Brutal).Select(Number)];
+        Assert.InRange(numbers.Distinct().Count(), 450, 499);
+        Assert.NotEqual(numbers.Length, numbers.Distinct().Count());
+        Assert.NotEqual(numbers.Distinct().Order(), numbers.Distinct());
+    }
+
+    [Fact]
+    public void Broadcasts_do_not_cross_a_partition()
+    {
+        var plan = new HostedPlan { Machines = [$"a={Programs} udp-print", $"m={Programs} udp-send 255.255.255.255"], Unreliable = ["a"] };
+        var events = new List<TraceRecord>();
+        Assert.InRange(Run(plan, Profiles.Performance, events.Add).Count, 300, 499);
+        TraceRecord[] cutOff =
+        [
+            .. events.SkipWhile(static happened => happened.Text != "network.partition.isolation")
+                .TakeWhile(static happened => happened.Kind != TraceKind.Partition),
+        ];
+        Assert.Contains(cutOff, static happened => happened.Kind == TraceKind.Send);
+        Assert.DoesNotContain(cutOff, static happened => happened.Kind == TraceKind.Deliver);
+    }
+
+    [Fact]
+    public void Clocks_drift_and_only_the_wall_clock_jumps()
+    {
+        long drift = 0;
+        int[][] seconds =
+        [
+            .. Run(new HostedPlan { Machines = [$"m={Programs} seconds"] }, Profiles.Brutal, Check)
+                .Select(static line => line.Split(' ').Select(Number).ToArray()),
+        ];
+        Assert.All(seconds, static second => Assert.Equal(1_000, second[0]));
+        Assert.Contains(seconds, static second => Math.Abs(second[1] - 1_000) > 1_000);
+        Assert.NotEqual(0, drift);
+
+        void Check(TraceRecord happened) => drift = happened.Kind == TraceKind.ClockDrift ? happened.First : drift;
+    }
+
+    [Fact]
+    public void Only_a_power_loss_loses_stores_to_a_view_and_only_unflushed_ones()
+    {
+        var plan = new HostedPlan { Machines = [$"db={Programs} map-starts {_folder}", $"m={Programs} seconds"], Unreliable = ["db"] };
+        var kinds = new List<TraceKind>();
+        string[][] starts =
+        [
+            .. Run(plan, Profiles.Performance, happened => kinds.Add(happened.Kind))
+                .Select(static line => line.Split(' ')).Where(static words => words[1] is "kept" or "lost"),
+        ];
+        Assert.Equal(Enumerable.Range(0, starts.Length), starts.Select(static words => Number(words[0])));
+        (TraceKind End, string Store)[] restarts =
+        [
+            .. kinds.Where(static kind => kind is TraceKind.Crash or TraceKind.PowerLoss or TraceKind.Exit)
+                .Zip(starts.Skip(1).Select(static words => words[1])),
+        ];
+        Assert.Contains((TraceKind.Crash, "kept"), restarts);
+        Assert.Equal(
+            [TraceKind.PowerLoss],
+            restarts.Where(static pair => pair.Store == "lost").Select(static pair => pair.End).Distinct());
+    }
+
+    private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
+
+    private void AssertPrints(string program, params string[] lines)
+    {
+        string[] before = Directory.GetFileSystemEntries(_folder, "*", SearchOption.AllDirectories);
+        Assert.Equal(lines, Run(new HostedPlan { Machines = [$"m={Programs} {program} {_folder}"], ChecksLeaks = true }, Profiles.Swarm));
+        Assert.Equal(before, Directory.GetFileSystemEntries(_folder, "*", SearchOption.AllDirectories));
+    }
+
+    private List<string> Run(HostedPlan plan, string profile, Action<TraceRecord>? listener = null)
+    {
+        var lines = new List<string>();
+        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
+        Assert.Null(scenario.Run(new ScenarioRequest { Seed = Seed, Profile = profile, TraceListener = listener }).Result.Violation);
+        return lines;
+    }
+}
