@@ -30,6 +30,9 @@ internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider cloc
 
     public string? Header(string name) => exchange.Header(name);
 
+    public ValueTask<ReadOnlyMemory<byte>> ReadBodyPartAsync(long offset, CancellationToken cancellationToken) =>
+        exchange.ReadBodyPartAsync(offset, cancellationToken);
+
     public ValueTask<ReadOnlyMemory<byte>?> ReadBodyAsync(int bytesMax, CancellationToken cancellationToken) =>
         exchange.ReadBodyAsync(bytesMax, cancellationToken);
 

@@ -107,7 +107,7 @@ internal sealed class HttpCall(
     /// client.</param>
     public async Task<T> ReadAsync<T>(Func<JsonElement, T> read)
     {
-        ReadOnlyMemory<byte> body = await ReceiveAsync();
+        ReadOnlyMemory<byte> body = await ReceiveAsync(ReadWholeAsync, Cancellation);
         JsonDocument document;
         try
         {
@@ -146,8 +146,9 @@ internal sealed class HttpCall(
         }
 
         body.Write("\n"u8);
-        await exchange.BeginAsync(new HttpHead(status, contentType, body.WrittenCount) { Headers = headers }, cancellation);
-        await exchange.WriteAsync(body.WrittenMemory, cancellation);
+        ReadOnlyMemory<byte> json = LargeIntegers.AsPreferred(exchange, body.WrittenMemory);
+        await exchange.BeginAsync(new HttpHead(status, contentType, json.Length) { Headers = headers }, cancellation);
+        await exchange.WriteAsync(json, cancellation);
     }
 
     /// <summary>Makes something whose parts came from the client; what exceeds a limit is told to him.</summary>
@@ -163,15 +164,25 @@ internal sealed class HttpCall(
         }
     }
 
-    private async Task<ReadOnlyMemory<byte>> ReceiveAsync()
+    /// <summary>Reads the next part of a long body, which must arrive before a deadline; nothing at its end.</summary>
+    public Task<ReadOnlyMemory<byte>> ReadPartAsync(long offset, CancellationToken deadline) =>
+        ReceiveAsync(token => Exchange.ReadBodyPartAsync(offset, token), deadline);
+
+    private async ValueTask<ReadOnlyMemory<byte>> ReadWholeAsync(CancellationToken token)
     {
-        using var either = new LinkedCancellation(Cancellation, closing);
+        ReadOnlyMemory<byte> body = await Exchange.ReadBodyAsync(bodyBytesMax, token)
+            ?? throw new HttpProblemException(413, "body-too-long", $"the body has more than {bodyBytesMax} bytes: split the command");
+        EscapedText.Check(body.Span);
+        return body;
+    }
+
+    private async Task<ReadOnlyMemory<byte>> ReceiveAsync(
+        Func<CancellationToken, ValueTask<ReadOnlyMemory<byte>>> read, CancellationToken deadline)
+    {
+        using var either = new LinkedCancellation(deadline, closing);
         try
         {
-            ReadOnlyMemory<byte> body = await Exchange.ReadBodyAsync(bodyBytesMax, either.Token)
-                ?? throw new HttpProblemException(413, "body-too-long", $"the body has more than {bodyBytesMax} bytes: split the command");
-            EscapedText.Check(body.Span);
-            return body;
+            return await read(either.Token);
         }
         catch (RequestBodyException exception)
         {

@@ -49,6 +49,18 @@ public sealed record HttpOptions
     /// </summary>
     public int ClientsMax { get; init; } = 32;
 
+    /// <summary>Imports at a time; more are told to come back. 2.</summary>
+    public int ImportsMax { get; init; } = 2;
+
+    /// <summary>Disk space for the body of one import, compressed and decompressed together. 2 GiB.</summary>
+    public long ImportBytesMax { get; init; } = 2L << 30;
+
+    /// <summary>Memory for the node ids of one import. 512 MiB, enough for five million short ones.</summary>
+    public long ImportIdBytesMax { get; init; } = 512L << 20;
+
+    /// <summary>Elements in one command of an import. Part of an import's identity, so all members need the same. 1024.</summary>
+    public int ImportBatchSize { get; init; } = 1024;
+
     /// <summary>Workers of parallel queries.</summary>
     public WorkerPoolOptions Workers { get; init; } = new();
 
@@ -70,6 +82,10 @@ public sealed record HttpOptions
         Require(DrainLimit > TimeSpan.Zero, "DrainLimit is not positive");
         Require(StopLimit > TimeSpan.Zero, "StopLimit is not positive");
         Require(BodyBytesMax >= 1, "BodyBytesMax is below 1");
+        Require(ImportsMax >= 1, "ImportsMax is below 1");
+        Require(ImportBytesMax >= 1, "ImportBytesMax is below 1");
+        Require(ImportIdBytesMax >= 1, "ImportIdBytesMax is below 1");
+        Require(ImportBatchSize is >= 1 and <= 1024, "ImportBatchSize is not from 1 to 1024");
         Require(ClientsMax >= 1, "ClientsMax is below 1");
     }
 

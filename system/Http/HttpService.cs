@@ -159,6 +159,8 @@ public sealed class HttpService
                 .. new QueryEndpoints(parts.Node, new GraphQueries(_scope, _options.Queries), pool, _platform.Clock).Routes,
                 .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
                 .. new AuditEndpoints(parts.Audit).Routes,
+                .. new ImportEndpoints(_platform, clients, _options).Routes,
+                .. new ExportEndpoints(() => parts.Node.Status.AppliedIndex, () => parts.Node.Graph, _platform.Clock, _options).Routes,
             ],
             isOfReadReplica: false);
     }

@@ -35,6 +35,18 @@ public interface IHttpExchange
     /// <exception cref="RequestBodyException">The body is malformed, or comes too slowly.</exception>
     ValueTask<ReadOnlyMemory<byte>?> ReadBodyAsync(int bytesMax, CancellationToken cancellationToken);
 
+    /// <summary>
+    /// Reads the next bytes of a body of any length, as they were sent; none at its end. They are valid until the next call. By default
+    /// the whole body is one part.
+    /// </summary>
+    /// <param name="offset">How many bytes earlier calls have returned.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <exception cref="OperationCanceledException">The token was cancelled, or the client is gone.</exception>
+    /// <exception cref="RequestBodyException">The body is malformed, or comes too slowly.</exception>
+    async ValueTask<ReadOnlyMemory<byte>> ReadBodyPartAsync(long offset, CancellationToken cancellationToken) => offset > 0
+        ? default
+        : await ReadBodyAsync(Array.MaxLength, cancellationToken) ?? throw new RequestBodyException("it is too long", isTooSlow: false);
+
     /// <summary>Begins the answer; once.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled, or the client is gone.</exception>
     ValueTask BeginAsync(HttpHead head, CancellationToken cancellationToken);

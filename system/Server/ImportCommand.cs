@@ -40,6 +40,8 @@ internal sealed class ImportCommand : Command
 
     private async Task RunAsync(ParseResult parsed, ILoggerFactory logging, CancellationToken cancellationToken)
     {
+        // Otherwise a truncated .gz file reads as a shorter one.
+        AppContext.SetSwitch("System.IO.Compression.UseStrictValidation", true);
         ImportFile[] files = [.. parsed.GetValue(_files)!.Select(FileOf)];
         var options = new ClientOptions
         {
@@ -60,6 +62,11 @@ internal sealed class ImportCommand : Command
         catch (OutcomeUnknownException exception)
         {
             throw new TimeoutException($"{exception.Message}; start the same import again to continue", exception);
+        }
+        catch (InvalidDataException exception)
+        {
+            string names = string.Join(" or ", files.Select(static file => file.Name).Where(FileFormats.IsCompressed));
+            throw new FormatException($"{names} is truncated, or not gzip: {exception.Message}", exception);
         }
         finally
         {

@@ -13,6 +13,8 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
     /// <summary>So much of a body is kept, and fits into a line whatever is in it.</summary>
     private const int BodyBytesMax = 4096;
 
+    private long _bodyBytes;
+
     private ReadOnlyMemory<byte> _body;
     private bool _isWritten;
 
@@ -29,10 +31,23 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
 
     public string? Header(string name) => exchange.Header(name);
 
+    public async ValueTask<ReadOnlyMemory<byte>> ReadBodyPartAsync(long offset, CancellationToken cancellationToken)
+    {
+        ReadOnlyMemory<byte> part = await exchange.ReadBodyPartAsync(offset, cancellationToken);
+        if (_body.Length < BodyBytesMax)
+        {
+            _body = (byte[])[.. _body.Span, .. part.Span[..Math.Min(part.Length, BodyBytesMax - _body.Length)]];
+        }
+
+        _bodyBytes += part.Length;
+        return part;
+    }
+
     public async ValueTask<ReadOnlyMemory<byte>?> ReadBodyAsync(int bytesMax, CancellationToken cancellationToken)
     {
         ReadOnlyMemory<byte>? body = await exchange.ReadBodyAsync(bytesMax, cancellationToken);
         _body = body ?? default;
+        _bodyBytes = _body.Length;
         return body;
     }
 
@@ -96,9 +111,9 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
         if (!_body.IsEmpty)
         {
             details.Add("request", Encoding.UTF8.GetString(_body.Span[..Math.Min(_body.Length, BodyBytesMax)]));
-            if (_body.Length > BodyBytesMax)
+            if (_bodyBytes > BodyBytesMax)
             {
-                details.Add("request-bytes", _body.Length.ToString(CultureInfo.InvariantCulture));
+                details.Add("request-bytes", _bodyBytes.ToString(CultureInfo.InvariantCulture));
             }
         }
 

@@ -22,6 +22,9 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
 
     public string? Header(string name) => exchange.Header(name);
 
+    public ValueTask<ReadOnlyMemory<byte>> ReadBodyPartAsync(long offset, CancellationToken cancellationToken) =>
+        exchange.ReadBodyPartAsync(offset, cancellationToken);
+
     public async ValueTask<ReadOnlyMemory<byte>?> ReadBodyAsync(int bytesMax, CancellationToken cancellationToken)
     {
         if (await exchange.ReadBodyAsync(bytesMax, cancellationToken) is not { } body)
@@ -29,8 +32,7 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
             return null;
         }
 
-        string[] encodings = (exchange.Header("Content-Encoding") ?? string.Empty)
-            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        string[] encodings = EncodingsOf(exchange);
         for (int i = encodings.Length - 1; i >= 0; i--)
         {
             if (Decompress(body, encodings[i], bytesMax) is not { } plain)
@@ -51,21 +53,28 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
 
     public void Cut() => exchange.Cut();
 
+    /// <summary>The encodings of a body, in the order in which they were applied.</summary>
+    public static string[] EncodingsOf(IHttpExchange exchange) => (exchange.Header("Content-Encoding") ?? string.Empty)
+        .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>A stream that undoes one encoding.</summary>
+    public static Stream Decompressor(Stream packed, string encoding) => encoding.ToUpperInvariant() switch
+    {
+        "IDENTITY" => packed,
+        "GZIP" or "X-GZIP" => new GZipStream(packed, CompressionMode.Decompress),
+        "DEFLATE" => new ZLibStream(packed, CompressionMode.Decompress),
+        "BR" => new BrotliStream(packed, CompressionMode.Decompress),
+        _ => throw new HttpProblemException(
+            415, "unknown-encoding",
+            $"Content-Encoding: {encoding} is not understood; gzip, deflate and br are, and no encoding at all"),
+    };
+
     /// <summary>Null when there are more bytes than that.</summary>
     [SuppressMessage("Performance", "CA1849", Justification = "Nothing waits: the stream is in memory.")]
     private static ReadOnlyMemory<byte>? Decompress(ReadOnlyMemory<byte> body, string encoding, int bytesMax)
     {
         using var packed = new MemoryStream(body.ToArray());
-        using Stream plain = encoding.ToUpperInvariant() switch
-        {
-            "IDENTITY" => packed,
-            "GZIP" or "X-GZIP" => new GZipStream(packed, CompressionMode.Decompress),
-            "DEFLATE" => new ZLibStream(packed, CompressionMode.Decompress),
-            "BR" => new BrotliStream(packed, CompressionMode.Decompress),
-            _ => throw new HttpProblemException(
-                415, "unknown-encoding",
-                $"Content-Encoding: {encoding} is not understood; gzip, deflate and br are, and no encoding at all"),
-        };
+        using Stream plain = Decompressor(packed, encoding);
         using var target = new MemoryStream();
         byte[] piece = new byte[PieceBytes];
         try

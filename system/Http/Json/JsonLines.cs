@@ -42,7 +42,7 @@ internal sealed class JsonLines(IHttpExchange exchange)
 
         if (_buffer.WrittenCount > 0)
         {
-            await exchange.WriteAsync(_buffer.WrittenMemory, cancellation);
+            await exchange.WriteAsync(LargeIntegers.AsPreferred(exchange, _buffer.WrittenMemory), cancellation);
             _buffer.ResetWrittenCount();
         }
     }

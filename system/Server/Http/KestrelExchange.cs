@@ -11,6 +11,8 @@ namespace SimGraph.Server.Http;
 internal sealed class KestrelExchange(HttpContext context) : IHttpExchange
 {
     private const int ReadBytes = 16 * 1024;
+    private const int PartBytes = 64 * 1024;
+    private byte[]? _part;
 
     public string Method => context.Request.Method;
 
@@ -30,22 +32,29 @@ internal sealed class KestrelExchange(HttpContext context) : IHttpExchange
         }
 
         var body = new ArrayBufferWriter<byte>();
+        while (await ReadAsync(body.GetMemory(ReadBytes), cancellationToken) is > 0 and int read)
+        {
+            body.Advance(read);
+            if (body.WrittenCount > bytesMax)
+            {
+                return null;
+            }
+        }
+
+        return body.WrittenMemory;
+    }
+
+    public async ValueTask<ReadOnlyMemory<byte>> ReadBodyPartAsync(long offset, CancellationToken cancellationToken)
+    {
+        _part ??= new byte[PartBytes];
+        return _part.AsMemory(0, await ReadAsync(_part, cancellationToken));
+    }
+
+    private async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken)
+    {
         try
         {
-            while (true)
-            {
-                int read = await context.Request.Body.ReadAsync(body.GetMemory(ReadBytes), cancellationToken);
-                if (read == 0)
-                {
-                    return body.WrittenMemory;
-                }
-
-                body.Advance(read);
-                if (body.WrittenCount > bytesMax)
-                {
-                    return null;
-                }
-            }
+            return await context.Request.Body.ReadAsync(buffer, cancellationToken);
         }
         catch (BadHttpRequestException exception)
         {

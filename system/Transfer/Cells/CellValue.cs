@@ -85,7 +85,7 @@ internal static class CellValue
         CellKind.Integer => PropertyValue.From(Integer(cell)),
         CellKind.Number => PropertyValue.From(Number(cell)),
         CellKind.Boolean => PropertyValue.From(Boolean(cell)),
-        CellKind.Time => Json($"{{\"timestamp\":{JsonSerializer.Serialize(cell)}}}"),
+        CellKind.Time => Json($"{{\"timestamp\":{JsonSerializer.Serialize(cell.Trim())}}}"),
         CellKind.Json => Json(cell),
         CellKind.Texts => PropertyValue.FromArray(cell.Split(Between)),
         CellKind.Integers => PropertyValue.FromArray([.. cell.Split(Between).Select(Integer)]),
@@ -93,12 +93,16 @@ internal static class CellValue
         _ => PropertyValue.FromArray([.. cell.Split(Between).Select(Boolean)]),
     };
 
-    private static long Integer(string text) => long.TryParse(text, NumberStyles.Integer, CultureInfo.InvariantCulture, out long value)
+    /// <summary>pandas writes 12.0 in a column with gaps. 12.000 is refused: it may mean twelve thousand.</summary>
+    private static long Integer(string text) =>
+        long.TryParse(text is [.. var whole, '.', '0'] ? whole : text, NumberStyles.Integer, CultureInfo.InvariantCulture, out long value)
         ? value
         : throw new FormatException($"'{text}' is not an integer of 64 bits");
 
     private static double Number(string text) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
-        ? value
+        ? double.IsInfinity(value) && text.Any(char.IsAsciiDigit)
+            ? throw new FormatException($"'{text}' does not fit into 64 bits")
+            : value
         : throw new FormatException($"'{text}' is not a number; decimals have a point, as in 1.5, and thousands have nothing");
 
     private static bool Boolean(string text) =>

@@ -47,11 +47,17 @@ internal sealed class CsvHeader
     {
         bool isExported = Array.Exists(cells, static cell => cell.EndsWith($"({FormulaText.Space})", StringComparison.Ordinal));
         CsvColumn[] columns = [.. cells.Select(cell => Column(isExported ? FormulaText.Read(cell) : cell.Trim()))];
-        if (Array.TrueForAll(columns, static column => column.Role == CsvRole.Property))
+        if (Array.TrueForAll(columns, static column => column.Role is CsvRole.Property or CsvRole.Unnamed))
         {
             bool hasEnds = Array.Exists(columns, static column => Is(column, "from"))
                 && Array.Exists(columns, static column => Is(column, "to"));
             columns = [.. columns.Select(column => Plain(column, hasEnds))];
+        }
+
+        if (columns is [{ Role: CsvRole.Unnamed }, _, ..])
+        {
+            // pandas and R number the rows there.
+            columns[0] = columns[0] with { Role = CsvRole.Ignored };
         }
 
         return new CsvHeader(columns);
@@ -76,7 +82,7 @@ internal sealed class CsvHeader
         if (colon < 0)
         {
             // A spreadsheet may have empty columns; their cells must be empty too.
-            return new CsvColumn(cell.Length == 0 ? CsvRole.Ignored : CsvRole.Property, cell);
+            return new CsvColumn(cell.Length == 0 ? CsvRole.Unnamed : CsvRole.Property, cell);
         }
 
         string key = name[..colon];

@@ -23,4 +23,7 @@ internal enum CsvRole
 
     /// <summary>Nothing that counts.</summary>
     Ignored,
+
+    /// <summary>The header has no name for it, so its cells must be empty.</summary>
+    Unnamed,
 }

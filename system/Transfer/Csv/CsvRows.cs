@@ -17,6 +17,9 @@ internal sealed class CsvRows(ImportFile file, CsvReaderOptions options) : IDisp
             HasHeader = false, TrackLineNumbers = true, MaxRecordSize = RowBytesMax, MalformedData = CsvMalformedDataHandling.Throw,
         });
 
+    /// <summary>Whether the header has a blank after each separator, as people type it. Null before it is read.</summary>
+    private bool? _isPadded;
+
     /// <summary>Where the row begins, from 1.</summary>
     public long Line { get; private set; }
 
@@ -24,7 +27,8 @@ internal sealed class CsvRows(ImportFile file, CsvReaderOptions options) : IDisp
     public int Count => _reader.FieldCount;
 
     /// <summary>The text of a cell.</summary>
-    public string this[int index] => _reader.GetString(index);
+    public string this[int index] =>
+        _isPadded is true && BeginsWithBlank(index) ? _reader.GetString(index).TrimStart(' ') : _reader.GetString(index);
 
     /// <summary>Goes to the next row that is not blank.</summary>
     /// <exception cref="ImportException">It is faulty.</exception>
@@ -39,14 +43,19 @@ internal sealed class CsvRows(ImportFile file, CsvReaderOptions options) : IDisp
         }
         while (IsBlank());
 
+        _isPadded ??= Count > 1 && Enumerable.Range(1, Count - 1).All(BeginsWithBlank);
         return true;
     }
 
     /// <summary>Whether a cell has nothing, not even quotes: these are an empty text.</summary>
-    public bool IsEmpty(int index) => _reader.GetRawSpan(index).IsEmpty;
+    public bool IsEmpty(int index) => _isPadded is true ? HasOnlyBlanks(index) : _reader.GetRawSpan(index).IsEmpty;
 
     /// <inheritdoc/>
     public void Dispose() => _reader.Dispose();
+
+    private bool BeginsWithBlank(int index) => _reader.GetRawSpan(index).StartsWith(" "u8);
+
+    private bool HasOnlyBlanks(int index) => !_reader.GetRawSpan(index).ContainsAnyExcept(" \t"u8);
 
     private bool TryRead()
     {
@@ -72,7 +81,7 @@ internal sealed class CsvRows(ImportFile file, CsvReaderOptions options) : IDisp
     {
         for (int i = 0; i < Count; i++)
         {
-            if (!IsEmpty(i))
+            if (!HasOnlyBlanks(i))
             {
                 return false;
             }

@@ -12,28 +12,23 @@ internal sealed class CsvSource(ImportFile file) : ImportSource(file)
     private static readonly CsvReaderOptions Options = new() { DetectSeparatorHint = true };
 
     private readonly List<(string Key, PropertyValue Value)> _properties = [];
-    private CsvHeader? _header;
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceNode> ReadNodes() => ReadRows(hasEdges: false, ReadNode);
+    protected override IEnumerable<SourceNode?> ReadNodes() => ReadRows(hasEdges: false, ReadNode);
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceEdge> ReadEdges() => ReadRows(hasEdges: true, ReadEdge);
+    protected override IEnumerable<SourceEdge?> ReadEdges() => ReadRows(hasEdges: true, ReadEdge);
 
-    private IEnumerable<T> ReadRows<T>(bool hasEdges, Func<CsvHeader, CsvRows, T> read)
+    private IEnumerable<T?> ReadRows<T>(bool hasEdges, Func<CsvHeader, CsvRows, T> read)
+        where T : struct
     {
-        if (_header is not null && _header.HasEdges != hasEdges)
-        {
-            yield break;
-        }
-
         using CsvRows rows = new(File, Options);
         if (!rows.Read())
         {
             throw new ImportException(File.Name, 1, "the file is empty: it needs a header");
         }
 
-        CsvHeader header = _header = Checked(rows.Line, () => CsvHeader.Of([.. Enumerable.Range(0, rows.Count).Select(i => rows[i])]));
+        CsvHeader header = Checked(rows.Line, () => CsvHeader.Of([.. Enumerable.Range(0, rows.Count).Select(i => rows[i])]));
         if (header.HasEdges != hasEdges)
         {
             yield break;
@@ -114,7 +109,14 @@ internal sealed class CsvSource(ImportFile file) : ImportSource(file)
 
             bool isText = header.IsExported && column.Kind is not (CellKind.Integer or CellKind.Number);
             string cell = isText ? FormulaText.Read(rows[i]) : rows[i];
-            if (column.Role != CsvRole.Property)
+            if (column.Role == CsvRole.Unnamed)
+            {
+                if (cell.Length > 0)
+                {
+                    throw new FormatException($"column {i + 1} has a value but no name: name it, or remove titles above the header");
+                }
+            }
+            else if (column.Role != CsvRole.Property)
             {
                 take(column, cell);
             }

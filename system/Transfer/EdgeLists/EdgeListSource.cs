@@ -9,10 +9,10 @@ internal sealed class EdgeListSource(ImportFile file) : ImportSource(file)
     private readonly string _type = GraphLimits.CheckedName(file.Tag ?? DefaultType, "type");
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceNode> ReadNodes() => [];
+    protected override IEnumerable<SourceNode?> ReadNodes() => [];
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceEdge> ReadEdges()
+    protected override IEnumerable<SourceEdge?> ReadEdges()
     {
         using NumberRows rows = new(File);
         while (rows.Read())

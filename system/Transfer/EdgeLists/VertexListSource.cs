@@ -9,7 +9,7 @@ internal sealed class VertexListSource(ImportFile file) : ImportSource(file)
     private readonly LabelSet _labels = file.Tag is { } tag ? LabelSet.Of(tag) : LabelSet.Empty;
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceNode> ReadNodes()
+    protected override IEnumerable<SourceNode?> ReadNodes()
     {
         using NumberRows rows = new(File);
         while (rows.Read())
@@ -25,5 +25,5 @@ internal sealed class VertexListSource(ImportFile file) : ImportSource(file)
     }
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceEdge> ReadEdges() => [];
+    protected override IEnumerable<SourceEdge?> ReadEdges() => [];
 }

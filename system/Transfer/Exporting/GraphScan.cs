@@ -7,7 +7,10 @@ using SimGraph.Transfer.Importing;
 namespace SimGraph.Transfer.Exporting;
 
 /// <summary>Writes one state of a graph store. Used once.</summary>
-internal sealed class GraphScan(GraphStore store, LsmSnapshot at)
+/// <param name="store">The graph.</param>
+/// <param name="at">Its state.</param>
+/// <param name="drain">Awaited after each element, to pass on what was written; null if the target blocks instead.</param>
+internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask>? drain = null)
 {
     private static readonly ElementId Last = new(ulong.MaxValue - 1);
     private readonly HashSet<ElementId> _records = [];
@@ -44,6 +47,7 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at)
 
                 count++;
                 take(node);
+                await (drain?.Invoke() ?? default);
             }
         }
         while (page.More);
@@ -66,6 +70,7 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at)
                 {
                     count++;
                     take(edge);
+                    await (drain?.Invoke() ?? default);
                 }
             }
         }

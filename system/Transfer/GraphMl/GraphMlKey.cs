@@ -27,6 +27,6 @@ internal sealed record GraphMlKey(string Name, CellKind Kind, bool IsForNodes, b
             element.Attribute(JsonMark) is null ? CellKinds.Of(name, type) : CellKind.Json,
             target is "node" or "all",
             target is "edge" or "all",
-            element.Elements().FirstOrDefault(static child => child.Name.LocalName == "default")?.Value);
+            element.Elements().FirstOrDefault(static child => child.Name.LocalName == "default" && !child.HasElements)?.Value);
     }
 }

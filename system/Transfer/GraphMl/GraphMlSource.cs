@@ -24,19 +24,20 @@ internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
     private readonly Dictionary<string, GraphMlKey> _keys = [];
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceNode> ReadNodes() => Read(NodeName, ReadNode);
+    protected override IEnumerable<SourceNode?> ReadNodes() => Read(NodeName, ReadNode);
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceEdge> ReadEdges() => Read(EdgeName, ReadEdge);
+    protected override IEnumerable<SourceEdge?> ReadEdges() => Read(EdgeName, ReadEdge);
 
     private static string Required(XElement element, string attribute) =>
         (string?)element.Attribute(attribute) ?? throw new FormatException($"the {element.Name.LocalName} has no {attribute}");
 
-    private IEnumerable<T> Read<T>(string wanted, Func<XElement, long, T> read)
+    private IEnumerable<T?> Read<T>(string wanted, Func<XElement, long, T> read)
+        where T : struct
     {
         _keys.Clear();
         using Stream stream = File.Open();
-        using XmlReader reader = XmlReader.Create(stream, Settings);
+        using XmlReader reader = Xml(() => XmlReader.Create(stream, Settings));
         IXmlLineInfo position = (IXmlLineInfo)reader;
         bool hasGraph = false;
         while (Next(reader))
@@ -60,9 +61,9 @@ internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
                 {
                     throw new ImportException(File.Name, line, "nested graphs and hyperedges cannot be imported");
                 }
-                else if (element.Name.LocalName == wanted)
+                else
                 {
-                    yield return Checked(line, () => read(element, line));
+                    yield return element.Name.LocalName == wanted ? Checked(line, () => read(element, line)) : null;
                 }
             }
         }

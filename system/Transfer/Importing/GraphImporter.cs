@@ -23,8 +23,12 @@ internal sealed class GraphImporter(
     private const int Version = 1;
 
     private const int Lanes = 8;
+    private const int HashBlockBytes = 4096;
     private long _nodes;
     private long _edges;
+
+    /// <summary>Memory for the ids of all nodes. Files that need more are refused.</summary>
+    public long IdBytesMax { get; init; } = long.MaxValue;
 
     /// <summary>Imports the files, or what is missing of them.</summary>
     /// <param name="files">In this order.</param>
@@ -35,12 +39,12 @@ internal sealed class GraphImporter(
         IReadOnlyList<ImportFile> files, string? name, CancellationToken cancellationToken)
     {
         ImportSource[] sources = [.. files.Select(ImportSource.Of)];
-        ImportPlan plan = ImportPlan.Read(sources, progress, cancellationToken);
-        ImportRecord record = await ImportRecord.OpenAsync(connections[0], NameOf(files, name), cancellationToken);
+        ImportPlan plan = await ImportPlan.ReadAsync(sources, IdBytesMax, progress, cancellationToken);
+        string recordName = await NameAsync(files, name, cancellationToken);
+        ImportRecord record = await ImportRecord.OpenAsync(connections[0], recordName, cancellationToken);
         if (record.IsDone)
         {
-            await record.CompleteAsync(cancellationToken);
-            return new ImportSummary(plan.Nodes, plan.Edges, 0, 0, WasDone: true);
+            return new ImportSummary(plan.Nodes, plan.Edges, 0, 0, WasDone: true, await record.CompleteAsync(cancellationToken));
         }
 
         foreach (IndexDefinition index in plan.Indexes)
@@ -70,23 +74,29 @@ internal sealed class GraphImporter(
                 throw;
             }
 
-            return new ImportSummary(plan.Nodes, plan.Edges, 0, 0, WasDone: true);
+            return new ImportSummary(plan.Nodes, plan.Edges, 0, 0, WasDone: true, await record.CompleteAsync(cancellationToken));
         }
 
-        await record.CompleteAsync(cancellationToken);
-        return new ImportSummary(plan.Nodes, plan.Edges, before, batches, WasDone: false);
+        return new ImportSummary(plan.Nodes, plan.Edges, before, batches, WasDone: false, await record.CompleteAsync(cancellationToken));
     }
 
     /// <summary>The name in the record: files with the same content have the same, wherever they are.</summary>
-    private string NameOf(IReadOnlyList<ImportFile> files, string? name)
+    private async Task<string> NameAsync(IReadOnlyList<ImportFile> files, string? name, CancellationToken cancellationToken)
     {
+        byte[] block = new byte[HashBlockBytes];
         XxHash128 hash = new();
         hash.Append(Encoding.UTF8.GetBytes($"{Version} {batchOperations} {name}"));
         foreach (ImportFile file in files)
         {
+            await file.RewindAsync(cancellationToken);
             using Stream stream = file.Open();
             XxHash128 content = new();
-            content.Append(stream);
+            while (stream.Read(block) is > 0 and int read)
+            {
+                content.Append(block.AsSpan(0, read));
+                await file.ReadAheadAsync(cancellationToken);
+            }
+
             hash.Append(Encoding.UTF8.GetBytes($"\0{file.Format} {file.Tag}\0"));
             hash.Append(content.GetCurrentHash());
         }
@@ -124,7 +134,7 @@ internal sealed class GraphImporter(
 
     private async Task WriteNodesAsync(ImportSource source, ImportPlan plan, ImportWriter writer, CancellationToken cancellationToken)
     {
-        foreach (SourceNode node in source.ReadNodes())
+        ValueTask WriteNodeAsync(SourceNode node)
         {
             if (_nodes == plan.Nodes || (node.Id is { } id && plan.NumberOf(source.File, id, node.Line) != _nodes))
             {
@@ -132,23 +142,25 @@ internal sealed class GraphImporter(
             }
 
             _nodes++;
-            await writer.AddAsync(source.File, node, cancellationToken);
+            return writer.AddAsync(source.File, node, cancellationToken);
         }
 
+        await source.ReadNodesAsync(WriteNodeAsync, cancellationToken);
         await writer.EndBatchAsync(cancellationToken);
     }
 
     private async Task WriteEdgesAsync(
         ImportSource source, ImportPlan plan, ElementId[] nodes, ImportWriter writer, CancellationToken cancellationToken)
     {
-        foreach (SourceEdge edge in source.ReadEdges())
+        ValueTask WriteEdgeAsync(SourceEdge edge)
         {
             _edges++;
             ElementId from = nodes[plan.NumberOf(source.File, edge.From, edge.Line)];
             ElementId to = nodes[plan.NumberOf(source.File, edge.To, edge.Line)];
-            await writer.AddAsync(source.File, edge, from, to, cancellationToken);
+            return writer.AddAsync(source.File, edge, from, to, cancellationToken);
         }
 
+        await source.ReadEdgesAsync(WriteEdgeAsync, cancellationToken);
         await writer.EndBatchAsync(cancellationToken);
     }
 

@@ -10,11 +10,18 @@ internal sealed class ImportPlan
 {
     private const int ReportInterval = 4096;
 
+    /// <summary>Memory for a node besides the characters of its id: a string, a dictionary entry and the new id.</summary>
+    private const int NodeBytes = 80;
+
     private readonly Dictionary<string, int> _numbers = [];
     private readonly List<IndexDefinition> _indexes = [];
+    private readonly IProgress<ImportProgress>? _progress;
+    private long _idBytesLeft;
 
-    private ImportPlan()
+    private ImportPlan(long idBytesMax, IProgress<ImportProgress>? progress)
     {
+        _idBytesLeft = idBytesMax;
+        _progress = progress;
     }
 
     /// <summary>The indexes to define.</summary>
@@ -28,27 +35,19 @@ internal sealed class ImportPlan
 
     /// <summary>Reads and checks all files.</summary>
     /// <exception cref="ImportException">What is wrong, and where.</exception>
-    public static ImportPlan Read(IReadOnlyList<ImportSource> sources, IProgress<ImportProgress>? progress, CancellationToken cancellation)
+    public static async Task<ImportPlan> ReadAsync(
+        IReadOnlyList<ImportSource> sources, long idBytesMax, IProgress<ImportProgress>? progress, CancellationToken cancellation)
     {
-        ImportPlan plan = new();
+        ImportPlan plan = new(idBytesMax, progress);
         foreach (ImportSource source in sources)
         {
-            plan._indexes.AddRange(source.ReadIndexes());
-            foreach (SourceNode node in source.ReadNodes())
-            {
-                plan.Add(source.File, node);
-                plan.Report(progress, cancellation);
-            }
+            plan._indexes.AddRange(await source.ReadIndexesAsync(cancellation));
+            await source.ReadNodesAsync(node => plan.AddAsync(source.File, node), cancellation);
         }
 
         foreach (ImportSource source in sources)
         {
-            foreach (SourceEdge edge in source.ReadEdges())
-            {
-                plan.Check(source.File, edge);
-                plan.Edges++;
-                plan.Report(progress, cancellation);
-            }
+            await source.ReadEdgesAsync(edge => plan.AddAsync(source.File, edge), cancellation);
         }
 
         return plan;
@@ -63,28 +62,38 @@ internal sealed class ImportPlan
     /// <summary>How messages show an id: an id space comes before it.</summary>
     public static string Shown(string id) => $"'{id.Replace(SourceIds.Separator, '/')}'";
 
-    private void Add(ImportFile file, SourceNode node)
+    private ValueTask AddAsync(ImportFile file, SourceNode node)
     {
         if (node.Id is { } id && !_numbers.TryAdd(id, Nodes))
         {
             throw new ImportException(file.Name, node.Line, $"node {Shown(id)} comes twice");
         }
 
+        _idBytesLeft -= NodeBytes + (sizeof(char) * (node.Id?.Length ?? 0));
+        if (_idBytesLeft < 0)
+        {
+            throw new ImportException(file.Name, node.Line, "the ids of so many nodes need too much memory: use simgraph-server import");
+        }
+
         Nodes = checked(Nodes + 1);
+        Report();
+        return default;
     }
 
-    private void Check(ImportFile file, SourceEdge edge)
+    private ValueTask AddAsync(ImportFile file, SourceEdge edge)
     {
         NumberOf(file, edge.From, edge.Line);
         NumberOf(file, edge.To, edge.Line);
+        Edges++;
+        Report();
+        return default;
     }
 
-    private void Report(IProgress<ImportProgress>? progress, CancellationToken cancellation)
+    private void Report()
     {
         if ((Nodes + Edges) % ReportInterval == 0)
         {
-            cancellation.ThrowIfCancellationRequested();
-            progress?.Report(new ImportProgress(IsChecking: true, Nodes, Edges, 0, 0));
+            _progress?.Report(new ImportProgress(IsChecking: true, Nodes, Edges, 0, 0));
         }
     }
 }

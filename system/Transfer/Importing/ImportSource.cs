@@ -1,5 +1,5 @@
 // Everything reads its file anew: an import checks the whole file before it changes anything, and then reads it again. Reading blocks, as a
-// file does; the requests to the cluster go on meanwhile.
+// file does; the requests to the cluster go on meanwhile. An upload is read ahead between two elements instead (SpoolReader).
 
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Csv;
@@ -28,17 +28,33 @@ internal abstract class ImportSource(ImportFile file)
         _ => new EdgeListSource(file),
     };
 
+    /// <inheritdoc cref="ReadIndexes"/>
+    public async Task<IndexDefinition[]> ReadIndexesAsync(CancellationToken cancellation)
+    {
+        using Stream? buffers = File.Spool;
+        await File.RewindAsync(cancellation);
+        return [.. ReadIndexes()];
+    }
+
+    /// <summary>Hands over each node.</summary>
+    public Task ReadNodesAsync(Func<SourceNode, ValueTask> take, CancellationToken cancellation) =>
+        ReadAsync(ReadNodes(), take, cancellation);
+
+    /// <summary>Hands over each edge.</summary>
+    public Task ReadEdgesAsync(Func<SourceEdge, ValueTask> take, CancellationToken cancellation) =>
+        ReadAsync(ReadEdges(), take, cancellation);
+
     /// <summary>The indexes that the file defines.</summary>
     /// <exception cref="ImportException">The file is faulty.</exception>
-    public virtual IEnumerable<IndexDefinition> ReadIndexes() => [];
+    protected virtual IEnumerable<IndexDefinition> ReadIndexes() => [];
 
-    /// <summary>The nodes.</summary>
+    /// <summary>The nodes, and null for each element that is skipped.</summary>
     /// <exception cref="ImportException">The file is faulty.</exception>
-    public abstract IEnumerable<SourceNode> ReadNodes();
+    protected abstract IEnumerable<SourceNode?> ReadNodes();
 
-    /// <summary>The edges.</summary>
+    /// <summary>The edges, and null for each element that is skipped.</summary>
     /// <exception cref="ImportException">The file is faulty.</exception>
-    public abstract IEnumerable<SourceEdge> ReadEdges();
+    protected abstract IEnumerable<SourceEdge?> ReadEdges();
 
     /// <summary>Calls a parser; what a wrong value can make it throw becomes one exception that names the line.</summary>
     protected T Checked<T>(long line, Func<T> parse)
@@ -51,6 +67,22 @@ internal abstract class ImportSource(ImportFile file)
             or KeyNotFoundException or OverflowException or System.Text.Json.JsonException)
         {
             throw new ImportException(File.Name, line, exception.Message.TrimEnd('.'), exception);
+        }
+    }
+
+    private async Task ReadAsync<T>(IEnumerable<T?> elements, Func<T, ValueTask> take, CancellationToken cancellation)
+        where T : struct
+    {
+        await File.RewindAsync(cancellation);
+        foreach (T? element in elements)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            if (element is { } wanted)
+            {
+                await take(wanted);
+            }
+
+            await File.ReadAheadAsync(cancellation);
         }
     }
 }

@@ -6,4 +6,5 @@ namespace SimGraph.Transfer.Importing;
 /// <param name="Before">Commands that an earlier attempt had applied.</param>
 /// <param name="Commands">Commands in all.</param>
 /// <param name="WasDone">True if an earlier import of the same files was complete, so that this one changed nothing.</param>
-internal sealed record ImportSummary(long Nodes, long Edges, long Before, long Commands, bool WasDone);
+/// <param name="Index">Log index from which on a state has all of it.</param>
+internal sealed record ImportSummary(long Nodes, long Edges, long Before, long Commands, bool WasDone, ulong Index);

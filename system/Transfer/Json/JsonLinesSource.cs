@@ -10,7 +10,7 @@ namespace SimGraph.Transfer.Json;
 internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
 {
     /// <inheritdoc/>
-    public override IEnumerable<IndexDefinition> ReadIndexes()
+    protected override IEnumerable<IndexDefinition> ReadIndexes()
     {
         foreach ((GraphOperation operation, _, _) in ReadLines(isWhole: false))
         {
@@ -24,7 +24,7 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
     }
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceNode> ReadNodes()
+    protected override IEnumerable<SourceNode?> ReadNodes()
     {
         foreach ((GraphOperation operation, ElementId id, long line) in ReadLines(isWhole: false))
         {
@@ -40,14 +40,13 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
     }
 
     /// <inheritdoc/>
-    public override IEnumerable<SourceEdge> ReadEdges()
+    protected override IEnumerable<SourceEdge?> ReadEdges()
     {
         foreach ((GraphOperation operation, _, long line) in ReadLines(isWhole: true))
         {
-            if (operation is CreateEdge edge)
-            {
-                yield return new SourceEdge(edge.From.Id.ToString(), edge.To.Id.ToString(), edge.Type, edge.Properties, line);
-            }
+            yield return operation is CreateEdge edge
+                ? new SourceEdge(edge.From.Id.ToString(), edge.To.Id.ToString(), edge.Type, edge.Properties, line)
+                : null;
         }
     }
 
@@ -64,7 +63,7 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
     /// <summary>Reads the lines behind the header; all of them if the file is to be whole.</summary>
     private IEnumerable<(GraphOperation Operation, ElementId Id, long Line)> ReadLines(bool isWhole)
     {
-        using Stream stream = File.Open();
+        using Stream stream = new Utf8LinesStream(File.Open());
         JsonLineReader lines = new(stream);
         ReadOnlyMemory<byte> first = Next(lines) ?? throw new ImportException(File.Name, 1, "the file is empty");
         (long nodes, long edges, long indexes) = Parse(lines.Line, WithoutMark(first), GraphLine.ReadHeader);
@@ -80,6 +79,11 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
 
             order = OrderOf(operation);
             counts[order]++;
+            if (counts[0] > GraphLimits.IndexesMax)
+            {
+                throw new ImportException(File.Name, lines.Line, $"a graph has at most {GraphLimits.IndexesMax} indexes");
+            }
+
             yield return (operation, id, lines.Line);
         }
 
@@ -97,7 +101,15 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
     {
         try
         {
-            return lines.Read();
+            while (lines.Read() is { } line)
+            {
+                if (line.Span.ContainsAnyExcept(" \t\r"u8))
+                {
+                    return line;
+                }
+            }
+
+            return default;
         }
         catch (GraphImportException exception)
         {

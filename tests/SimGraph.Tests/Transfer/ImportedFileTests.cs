@@ -8,6 +8,12 @@ namespace SimGraph.Tests.Transfer;
 /// <summary>Files as other programs write them, and wrong ones.</summary>
 public sealed class ImportedFileTests
 {
+    private const string TypedLines = """
+        {"format":"simgraph-graph","version":1,"nodes":1,"edges":0,"indexes":0}
+
+        {"node":"1","labels":[],"properties":{"n":12,"name":"Zoé"}}
+        """;
+
     private const string Header = "{\"format\":\"simgraph-graph\",\"version\":1,\"nodes\":2,\"edges\":1,\"indexes\":0}";
 
     public static TheoryData<string, string, string> Spreadsheets
@@ -117,6 +123,10 @@ public sealed class ImportedFileTests
     [InlineData("a.csv", "id:ID,name\n1,\"two\nlines\"\n1,b\n", "a.csv, line 4: node '1' comes twice")]
     [InlineData("a.csv", "id:ID,name\n,b\n", "a.csv, line 2: the node has no id")]
     [InlineData("a.csv", "id:ID,name\n1\n", "a.csv, line 2: the row has 1 cells, and the header 2")]
+    [InlineData("a.csv", "Report,\nid,name\n1,Ada\n", "a.csv, line 2: column 2 has a value but no name")]
+    [InlineData("a.csv", "from,to,\n1,2,\n", "a.csv, line 2: there is no node '1'")]
+    [InlineData("a.csv", "x:double\n1e400\n", "a.csv, line 2: property 'x': '1e400' does not fit")]
+    [InlineData("a.csv", "x:int\n12.000\n", "a.csv, line 2: property 'x': '12.000' is not an integer")]
     [InlineData("a.csv", "a:color\n1\n", "a.csv, line 1: column 'a:color': there is no type 'color'")]
     [InlineData("a.csv", "a,a\n1,2\n", "a.csv, line 2: Property 'a' comes twice")]
     [InlineData("a.csv", "a,b\n1,\"2\n3,4\n", "a.csv, line 2: ")]
@@ -141,6 +151,21 @@ public sealed class ImportedFileTests
 
         Assert.StartsWith(message, refusal.Message, StringComparison.Ordinal);
         Assert.Equal(0, store.Store.NodeCount);
+    }
+
+    [Theory]
+    [InlineData("a.csv", "utf-8", "n:int, name, city\n  \n12, Zoé, \n")]
+    [InlineData("a.csv", "utf-8", ",n:int,name\n0,12.0,Zoé\n")]
+    [InlineData("a.jsonl", "utf-8", TypedLines)]
+    [InlineData("a.jsonl", "utf-16", TypedLines)]
+    public async Task Files_are_read_as_people_and_their_tools_write_them(string name, string encoding, string content)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+
+        await TransferFiles.ImportAsync(store, TransferFiles.Of(name, Encode(encoding, content)));
+
+        string[] lines = await TransferFiles.ContentAsync(store);
+        Assert.EndsWith("""{"n":{"int64":12},"name":{"text":"Zo\u00E9"}}}""", lines[^1], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,0 +1,95 @@
+using System.Globalization;
+using SimGraph.Http.Json;
+using SimGraph.Http.Routing;
+using SimGraph.Runtime.Time;
+using SimGraph.Storage.Graph;
+using SimGraph.Storage.Lsm;
+using SimGraph.Transfer;
+using SimGraph.Transfer.Exporting;
+
+namespace SimGraph.Http.Endpoints;
+
+/// <summary>Streams one state of this node as a file. An export that fails midway breaks the connection off.</summary>
+internal sealed class ExportEndpoints(Func<ulong> appliedIndex, Func<GraphStore?> graph, TimeProvider clock, HttpOptions options)
+{
+    private const int SendBytes = 32 * 1024;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
+
+    public IEnumerable<Route> Routes =>
+        [new("GET", "/export", ExportAsync) { Parameters = ["format", "of", "at-least"], IsStream = true }];
+
+    /// <summary>The format that a request names.</summary>
+    public static FileFormat FormatOf(HttpCall call) =>
+        call.Choice("format", ("jsonl", FileFormat.JsonLines), ("csv", FileFormat.Csv), ("graphml", FileFormat.GraphMl));
+
+    private async Task ExportAsync(HttpCall call)
+    {
+        FileFormat format = FormatOf(call);
+        using var buffer = new MemoryStream();
+        Stream[] targets = (format, call.Text("of")) switch
+        {
+            (FileFormat.Csv, "nodes") => [buffer, Stream.Null],
+            (FileFormat.Csv, "edges") => [Stream.Null, buffer],
+            (not FileFormat.Csv, null) => [buffer],
+            _ => throw HttpProblemException.BadRequest("format=csv needs of=nodes or of=edges; the other formats take no 'of'"),
+        };
+        GraphStore store = await WaitForStateAsync(call);
+        using LsmSnapshot snapshot = store.TakeSnapshot();
+        bool hasBegun = false;
+
+        async ValueTask SendAsync(int bytesMin)
+        {
+            call.Cancellation.ThrowIfCancellationRequested();
+            if (buffer.Length < bytesMin)
+            {
+                return;
+            }
+
+            if (!hasBegun)
+            {
+                hasBegun = true;
+                await call.Exchange.BeginAsync(HeadOf(format, snapshot.Sequence), call.Cancellation);
+            }
+
+            ReadOnlyMemory<byte> bytes = buffer.GetBuffer().AsMemory(0, (int)buffer.Length);
+            await call.Exchange.WriteAsync(
+                format == FileFormat.JsonLines ? LargeIntegers.AsPreferred(call.Exchange, bytes) : bytes, call.Cancellation);
+            buffer.SetLength(0);
+        }
+
+        try
+        {
+            var scan = new GraphScan(store, snapshot, () => SendAsync(SendBytes));
+            await scan.WriteAsync(GraphFileWriter.Of(format, targets), call.Cancellation);
+        }
+        catch (ArgumentException exception) when (format == FileFormat.GraphMl)
+        {
+            throw new HttpProblemException(422, "refused", $"XML cannot hold a key or type of this graph, use jsonl: {exception.Message}");
+        }
+
+        await SendAsync(1);
+    }
+
+    private static HttpHead HeadOf(FileFormat format, ulong index)
+    {
+        string type = format switch
+        {
+            FileFormat.JsonLines => "application/x-ndjson",
+            FileFormat.Csv => "text/csv; charset=utf-8",
+            _ => "application/graphml+xml",
+        };
+        return new HttpHead(200, type, null) { Headers = [new("SimGraph-Index", index.ToString(CultureInfo.InvariantCulture))] };
+    }
+
+    private async Task<GraphStore> WaitForStateAsync(HttpCall call)
+    {
+        ulong index = (ulong)call.Number("at-least", 0, 0, long.MaxValue);
+        using Deadline deadline = Deadline.After(clock, options.RequestLimit, call.Cancellation);
+        while (appliedIndex() < index)
+        {
+            await clock.DelayAsync(PollInterval, deadline.Token);
+        }
+
+        return graph() ?? throw new HttpProblemException(503, "not-running", "this node does not run yet, or no more");
+    }
+}

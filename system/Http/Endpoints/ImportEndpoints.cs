@@ -1,0 +1,101 @@
+// The body goes to a temporary file first: the importer checks all of it before it changes anything, and recognizes a repeated request
+// by its hash. The answer comes at the end, so its status and its line in the audit log tell the outcome.
+
+using SimGraph.Http.Imports;
+using SimGraph.Http.Routing;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
+using SimGraph.Transfer;
+using SimGraph.Transfer.Importing;
+
+namespace SimGraph.Http.Endpoints;
+
+/// <summary>Imports uploaded files, and shows how far it is. Thread-safe.</summary>
+internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, HttpOptions options)
+{
+    private readonly RunningImport?[] _running = new RunningImport?[options.ImportsMax];
+
+    public IEnumerable<Route> Routes =>
+    [
+        new("POST", "/import", ImportAsync) { Parameters = ["format", "label", "name"], IsStream = true },
+        new("GET", "/imports", ListAsync),
+    ];
+
+    private async Task ImportAsync(HttpCall call)
+    {
+        FileFormat format = ExportEndpoints.FormatOf(call);
+        var running = new RunningImport(call.Text("name"));
+        var connection = new PooledConnection(clients);
+        int slot = TakeSlot(running);
+        try
+        {
+            ImportSummary summary;
+            await using (Upload upload = await Upload.CreateAsync(platform, options, slot, call.Cancellation))
+            {
+                ImportFile[] files = await upload.ReceiveAsync(call, format, running);
+                var importer = new GraphImporter([connection], running, options.ImportBatchSize) { IdBytesMax = options.ImportIdBytesMax };
+                summary = await importer.ImportAsync(files, call.Text("name"), call.Cancellation);
+            }
+
+            await RespondAsync(call, summary);
+        }
+        catch (ImportException exception)
+        {
+            throw new HttpProblemException(422, connection.HasWritten ? "import-refused" : "bad-file", exception.Message);
+        }
+        catch (Exception exception) when (connection.HasWritten
+            && (exception is OperationCanceledException || HttpProblemException.From(exception) is { Status: >= 500 }))
+        {
+            throw new HttpProblemException(
+                503, "unfinished", "the import was interrupted: repeat the request, here or on another node, to continue");
+        }
+        catch (DiskException exception)
+        {
+            throw new HttpProblemException(503, "disk-failed", $"this node cannot store the upload: {exception.Message}; ask another one");
+        }
+        finally
+        {
+            Volatile.Write(ref _running[slot], null);
+        }
+    }
+
+    private Task RespondAsync(HttpCall call, ImportSummary summary)
+    {
+        if (summary.Before > 0)
+        {
+            platform.Probes.Reachable("http.import-resumed");
+        }
+
+        return call.RespondAsync(200, writer =>
+        {
+            writer.WriteNumber("nodes", summary.Nodes);
+            writer.WriteNumber("edges", summary.Edges);
+            writer.WriteBoolean("repeated", summary.WasDone);
+            writer.WriteNumber("index", summary.Index);
+        });
+    }
+
+    private int TakeSlot(RunningImport running)
+    {
+        for (int slot = 0; slot < _running.Length; slot++)
+        {
+            if (Interlocked.CompareExchange(ref _running[slot], running, null) is null)
+            {
+                return slot;
+            }
+        }
+
+        throw new HttpProblemException(503, "busy", $"{_running.Length} imports are in progress: try again, or ask another node");
+    }
+
+    private Task ListAsync(HttpCall call) => call.RespondAsync(200, writer =>
+    {
+        writer.WriteStartArray("imports");
+        foreach (RunningImport? running in _running)
+        {
+            running?.Write(writer);
+        }
+
+        writer.WriteEndArray();
+    });
+}

@@ -1,0 +1,20 @@
+using SimGraph.Storage.Graph;
+using SimGraph.Transfer.Importing;
+
+namespace SimGraph.Http.Imports;
+
+/// <summary>Borrows a client for each request of an import, so that other requests get their turn. Thread-safe.</summary>
+internal sealed class PooledConnection(ClientPool clients) : IGraphConnection
+{
+    /// <summary>False while the import has certainly changed nothing.</summary>
+    public bool HasWritten { get; private set; }
+
+    public Task<GraphOutcome> WriteAsync(GraphCommand command, CancellationToken cancellationToken)
+    {
+        HasWritten = true;
+        return clients.UseAsync(client => client.WriteAsync(command, cancellationToken), cancellationToken);
+    }
+
+    public Task<GraphAnswer> ReadAsync(GraphQuery query, CancellationToken cancellationToken) =>
+        clients.AskAsync(query, cancellationToken);
+}

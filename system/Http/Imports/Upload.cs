@@ -1,0 +1,152 @@
+using System.Globalization;
+using System.IO.Compression;
+using SimGraph.Http.Json;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Time;
+using SimGraph.Storage.Graph;
+using SimGraph.Transfer;
+using SimGraph.Transfer.Importing;
+using SimGraph.Transfer.Spooling;
+
+namespace SimGraph.Http.Imports;
+
+/// <summary>The body of an import in a temporary file, which disposal deletes.</summary>
+internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file) : IAsyncDisposable
+{
+    private const string Folder = "uploads";
+    private const string BodyName = "body";
+
+    private static ReadOnlySpan<byte> EndMarker => "end of upload"u8;
+
+    /// <summary>Creates the file. Its name follows from the slot, so files that crashes leave behind do not accumulate.</summary>
+    public static async Task<Upload> CreateAsync(IPlatform platform, HttpOptions options, int slot, CancellationToken cancellation)
+    {
+        string path = DiskPath.Join(Folder, $"{slot}.tmp");
+        await platform.Disk.CreateDirectoryAsync(Folder, cancellation);
+        await platform.Disk.DeleteAsync(path, cancellation);
+        return new Upload(platform, options, await platform.Disk.OpenAsync(path, FileOpenMode.OpenOrCreate, cancellation));
+    }
+
+    /// <summary>Stores the body, and returns the files in it.</summary>
+    public async Task<ImportFile[]> ReceiveAsync(HttpCall call, FileFormat format, RunningImport running)
+    {
+        await StoreAsync(call, running);
+        long start = 0;
+        foreach (string encoding in Enumerable.Reverse(DecodedExchange.EncodingsOf(call.Exchange)))
+        {
+            start = await DecompressAsync(start, encoding, call.Cancellation);
+        }
+
+        IReadOnlyList<UploadPart> parts = MultipartBody.BoundaryOf(call.Exchange) is { } boundary
+            ? await MultipartBody.SplitAsync(file, start, boundary, call.Cancellation)
+            : [new UploadPart(BodyName, null, start, file.Length)];
+        return [.. parts.Select(part => FileOf(part, format, part.Tag ?? call.Text("label")))];
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await file.DisposeAsync();
+        await platform.Disk.DeleteAsync(file.Path, CancellationToken.None);
+    }
+
+    private ImportFile FileOf(UploadPart part, FileFormat format, string? tag)
+    {
+        string? name = tag is null ? null : HttpCall.Checked(() => LabelSet.Of(tag)[0]);
+        var reader = new SpoolReader(part.Name, file, part.Start, part.End);
+        return new ImportFile(part.Name, format, name, () => reader) { Spool = reader };
+    }
+
+    private async Task StoreAsync(HttpCall call, RunningImport running)
+    {
+        if (long.TryParse(call.Exchange.Header("Content-Length"), CultureInfo.InvariantCulture, out long announced))
+        {
+            CheckLength(announced);
+        }
+
+        while (true)
+        {
+            using Deadline deadline = Deadline.After(platform.Clock, options.RequestLimit, call.Cancellation);
+            ReadOnlyMemory<byte> part = await call.ReadPartAsync(file.Length, deadline.Token);
+            if (part.IsEmpty)
+            {
+                return;
+            }
+
+            await AppendAsync(part, call.Cancellation);
+            running.Received(file.Length);
+        }
+    }
+
+    /// <summary>Appends the decompressed form of the rest of the file, and returns where it begins.</summary>
+    private async Task<long> DecompressAsync(long start, string encoding, CancellationToken cancellation)
+    {
+        // The decompressors of .NET take truncated input for complete. It shows in that they ask for more. That of gzip always does,
+        // looking for another member, so it gets one, which comes out only if the body was complete.
+        bool isGzip = encoding.EndsWith("gzip", StringComparison.OrdinalIgnoreCase);
+        if (isGzip)
+        {
+            await AppendAsync(CompressedEndMarker(), cancellation);
+        }
+
+        long end = file.Length;
+        using var packed = new SpoolReader(BodyName, file, start, end);
+        using Stream plain = DecodedExchange.Decompressor(packed, encoding);
+        byte[] block = new byte[SpoolReader.BlockBytes];
+        await packed.RewindAsync(cancellation);
+        while (Read(plain, block, encoding) is > 0 and int read)
+        {
+            await AppendAsync(block.AsMemory(0, read), cancellation);
+            await packed.ReadAheadAsync(cancellation);
+        }
+
+        bool isComplete = isGzip ? await RemoveEndMarkerAsync(cancellation) : plain == packed || !packed.WasReadPastEnd;
+        return isComplete ? end : throw HttpProblemException.BadRequest($"the body is truncated {encoding}");
+    }
+
+    private static byte[] CompressedEndMarker()
+    {
+        using var member = new MemoryStream();
+        using (var gzip = new GZipStream(member, CompressionLevel.Fastest))
+        {
+            gzip.Write(EndMarker);
+        }
+
+        return member.ToArray();
+    }
+
+    private async Task<bool> RemoveEndMarkerAsync(CancellationToken cancellation)
+    {
+        byte[] last = new byte[EndMarker.Length];
+        await file.ReadAsync(file.Length - last.Length, last, cancellation);
+        await file.SetLengthAsync(file.Length - last.Length, cancellation);
+        return EndMarker.SequenceEqual(last);
+    }
+
+    private static int Read(Stream plain, byte[] block, string encoding)
+    {
+        try
+        {
+            return plain.Read(block);
+        }
+        catch (Exception exception) when (exception is InvalidDataException or InvalidOperationException or IOException)
+        {
+            throw HttpProblemException.BadRequest($"the body is truncated, or not {encoding}: {exception.Message}");
+        }
+    }
+
+    private ValueTask AppendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellation)
+    {
+        CheckLength(file.Length + bytes.Length);
+        return file.WriteAsync(file.Length, bytes, cancellation);
+    }
+
+    private void CheckLength(long bytes)
+    {
+        if (bytes > options.ImportBytesMax)
+        {
+            throw new HttpProblemException(
+                413, "body-too-long", $"the body has more than {options.ImportBytesMax} bytes: use simgraph-server import");
+        }
+    }
+}
