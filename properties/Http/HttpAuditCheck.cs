@@ -54,7 +54,7 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
     private static (string Node, long Request)? RequestOf(AuditRecord record)
     {
         string? body = record.Details.FirstOrDefault(static detail => detail.Key == "request").Value;
-        if (body is null || record.Details.Any(static detail => detail.Key == "request-bytes"))
+        if (body is null || record.Resource != "/commands" || record.Details.Any(static detail => detail.Key == "request-bytes"))
         {
             return null;
         }

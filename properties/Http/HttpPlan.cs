@@ -30,6 +30,9 @@ public sealed record HttpPlan
     /// <summary>True when members answer only requests with a token.</summary>
     public bool NeedsTokens { get; init; }
 
+    /// <summary>True when clients also import, export and search small graphs.</summary>
+    public bool Imports { get; init; }
+
     /// <summary>Requests that a member answers at a time.</summary>
     public int RequestsMax { get; init; } = 256;
 

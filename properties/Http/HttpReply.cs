@@ -12,6 +12,9 @@ internal sealed record HttpReply(bool WasSent, int Status, string Text, bool IsW
     /// <summary>The body of an answer in one piece.</summary>
     public JsonElement Json => JsonDocument.Parse(Text).RootElement;
 
+    /// <summary>True for what faults can make of any request.</summary>
+    public bool IsCausedByFault => !IsWhole || Status is 408 or 503 or 504;
+
     /// <summary>What an answer that says what is wrong calls it; null for another one.</summary>
     public string? Code => IsWhole && Status >= 400 && Json.TryGetProperty("code", out JsonElement code) ? code.GetString() : null;
 

@@ -12,6 +12,9 @@ internal sealed record HttpRequest(string Method, string Target, string Body = "
     /// <summary>Empty for none; null for that of an ordinary client, if members need tokens.</summary>
     public string? Token { get; init; }
 
+    /// <summary>When the client hangs up; null: as the plan says.</summary>
+    public TimeSpan? Patience { get; init; }
+
     /// <summary>True when the client stops in the middle of the body, and waits for an answer all the same.</summary>
     public bool IsHalfSent { get; init; }
 }

@@ -16,7 +16,7 @@ internal sealed class HttpRoleCheck(World world, string name, Func<HttpRequest, 
     [
         ("GET", "/", "none"), ("GET", "/health/live", "none"), ("GET", "/nodes/{node}", "read"), ("GET", "/labels", "read"),
         ("HEAD", "/changes", "read"), ("PUT", "/nodes/{node}/labels/visited", "write"), ("DELETE", "/edges/1", "write"),
-        ("GET", "/status", "operate"), ("GET", "/audit?limit=1", "operate"),
+        ("GET", "/status", "operate"), ("GET", "/audit?limit=1", "operate"), ("POST", "/import", "write"), ("HEAD", "/export", "read"),
     ];
 
     /// <summary>Sends one of them.</summary>

@@ -22,6 +22,7 @@ internal sealed class HttpVisitor(
     private HttpCaller? _caller;
     private HttpMisuse? _misuse;
     private HttpRoleCheck? _roles;
+    private HttpImportCheck? _imports;
 
     public Machine Machine => machine;
 
@@ -34,6 +35,7 @@ internal sealed class HttpVisitor(
         _caller = new HttpCaller(platform, plan);
         _misuse = new HttpMisuse(world, machine.Name, SendAsync);
         _roles = new HttpRoleCheck(world, machine.Name, SendAsync);
+        _imports ??= plan.Imports ? new HttpImportCheck(world, new ImportedGraph(machine.Name, _random), SendAsync) : null;
         try
         {
             while (true)
@@ -57,6 +59,7 @@ internal sealed class HttpVisitor(
 
         return _random!.Next(11) switch
         {
+            < 2 when _imports is not null => _imports.StepAsync(_random, stop),
             < 6 => IncrementAsync(node, stop),
             < 8 => ReadAsync(node, stop),
             8 => FollowAsync(stop),
@@ -222,7 +225,7 @@ internal sealed class HttpVisitor(
     private Task<HttpReply> SendAsync(HttpRequest request, CancellationToken stop)
     {
         bool isImpatient = _random!.Next(100) < plan.ImpatiencePercent;
-        return SendAsync(request, isImpatient ? TimeSpan.FromMilliseconds(1 + _random.Next(500)) : Patience, stop);
+        return SendAsync(request, isImpatient ? TimeSpan.FromMilliseconds(1 + _random.Next(500)) : request.Patience ?? Patience, stop);
     }
 
     private async Task<HttpReply> SendAsync(HttpRequest request, TimeSpan patience, CancellationToken stop)

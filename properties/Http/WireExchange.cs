@@ -65,7 +65,17 @@ internal sealed class WireExchange(IConnection connection, MessageConnection mes
         cancellationToken.ThrowIfCancellationRequested();
         Invariant.Check(!_hasBegun, "an answer begins once");
         _hasBegun = true;
-        await WriteAsync(Encoding.UTF8.GetBytes($"{head.Status}"), cancellationToken);
+        try
+        {
+            await WriteAsync(Encoding.UTF8.GetBytes($"{head.Status}"), cancellationToken);
+        }
+        catch (OperationCanceledException)
+        {
+            // A part of the status may be under way, so no other answer can follow.
+            Cut();
+            HangUp();
+            throw;
+        }
     }
 
     public async ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)

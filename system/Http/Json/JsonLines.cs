@@ -36,8 +36,8 @@ internal sealed class JsonLines(IHttpExchange exchange)
     {
         if (!HasBegun)
         {
-            HasBegun = true;
             await exchange.BeginAsync(new HttpHead(200, "application/x-ndjson", null), cancellation);
+            HasBegun = true;
         }
 
         if (_buffer.WrittenCount > 0)

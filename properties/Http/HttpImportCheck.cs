@@ -1,0 +1,139 @@
+// A client repeats one import until it is acknowledged, and sometimes after that. An export never has an element twice, and from the
+// index of the acknowledgement on, exports and searches show exactly the model.
+
+using System.Text.Json;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>Imports a graph, and compares exports and searches with it. Outlives the boots of its client.</summary>
+internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
+{
+    private readonly HttpValueCheck _values = new(world, ask);
+    private ulong _importedAt;
+    private bool _hasIndex;
+    private string[] _edges = [];
+
+    public Task StepAsync(Random random, CancellationToken stop) => random.Next(12) switch
+    {
+        0 => ExportAsync(stop),
+        var step when step == 1 || _importedAt == 0 => ImportAsync(random, stop),
+        _ when _edges.Length == 0 => ExportAsync(stop),
+        2 => ListEdgesAsync(stop),
+        3 or 4 when !_hasIndex => DefineIndexAsync(stop),
+        < 8 => SearchAsync(random, stop),
+        _ => _values.TryAsync(random, stop),
+    };
+
+    private async Task ImportAsync(Random random, CancellationToken stop)
+    {
+        // Faults alone rarely hit the short time in which an import writes.
+        TimeSpan? patience = random.Next(4) == 0 ? null : TimeSpan.FromMilliseconds(random.Next(5, 300));
+        if (await AskAsync(graph.Request with { Patience = patience }, stop) is not [var summary])
+        {
+            return;
+        }
+
+        world.Count("http.imports");
+        Require(_importedAt == 0 || summary.GetProperty("repeated").GetBoolean(), "http.imported-twice", $"a repetition says {summary}");
+        _importedAt = _importedAt == 0 ? summary.GetProperty("index").GetUInt64() : _importedAt;
+    }
+
+    private async Task ExportAsync(CancellationToken stop)
+    {
+        if (await AskAsync(new HttpRequest("GET", $"/export?at-least={_importedAt}"), stop) is not [var header, .. var lines]
+            || lines.Length < Count("nodes") + Count("edges") + Count("indexes"))
+        {
+            return;
+        }
+
+        Dictionary<string, int> positions = [];
+        List<string> found = [];
+        List<string> edges = [];
+        foreach (JsonElement line in lines)
+        {
+            if (line.TryGetProperty("labels", out JsonElement labels) && labels.GetArrayLength() > 0 && labels[0].ValueEquals(graph.Name))
+            {
+                JsonElement properties = line.GetProperty("properties");
+                JsonProperty number = properties.GetProperty(graph.Name).EnumerateObject().Single();
+                int position = positions[Text(line, "node")] = properties.GetProperty("at").GetProperty("int64").GetInt32();
+                found.Add(ImportedGraph.NodeLine(position, number.Name, number.Value.GetDecimal()));
+            }
+            else if (line.TryGetProperty("type", out JsonElement type) && type.ValueEquals(graph.Name))
+            {
+                edges.Add(Text(line, "edge"));
+                found.Add(ImportedGraph.EdgeLine(
+                    positions.GetValueOrDefault(Text(line, "from"), -1), positions.GetValueOrDefault(Text(line, "to"), -1)));
+            }
+        }
+
+        world.Count("http.exports");
+        string[] missing = [.. graph.Elements.Where(element => !found.Remove(element))];
+        Require(
+            found.Count == 0 && (_importedAt == 0 || missing.Length == 0), "http.export-differs",
+            $"an export has the surplus [{string.Join(", ", found)}], and lacks [{string.Join(", ", missing)}]");
+        _edges = _importedAt == 0 ? [] : [.. edges];
+
+        int Count(string kind) => header.GetProperty(kind).GetInt32();
+    }
+
+    private async Task ListEdgesAsync(CancellationToken stop)
+    {
+        if (await AskAsync(new HttpRequest("GET", "/edges"), stop) is [var page] && !page.TryGetProperty("next", out _))
+        {
+            world.Count("http.edge-lists");
+            IEnumerable<string> listed = page.GetProperty("edges").EnumerateArray().Select(static edge => edge.GetString()!);
+            Require(listed.Where(_edges.Contains).SequenceEqual(_edges), "http.edge-unlisted", $"{page} for {string.Join(", ", _edges)}");
+        }
+    }
+
+    private async Task DefineIndexAsync(CancellationToken stop)
+    {
+        string command = $$$"""{"operations":[{"define-index":{"of":"nodes","key":"{{{graph.Name}}}"}}]}""";
+        _hasIndex = await ask(new HttpRequest("POST", "/commands", command), stop) is { Status: 200 or 409 };
+    }
+
+    private async Task SearchAsync(Random random, CancellationToken stop)
+    {
+        // Two positions apart, because neighbours may have the same value.
+        int first = random.Next(ImportedGraph.Numbers.Length - 2);
+        string from = ImportedGraph.Numbers[first];
+        string to = ImportedGraph.Numbers[random.Next(first + 2, ImportedGraph.Numbers.Length)];
+        string query = $$"""{"nodes":{"label":"{{graph.Name}}","where":{"{{graph.Name}}":{"from":{{from}},"to":{{to}} } } } }""";
+        HttpRequest request = _hasIndex && random.Next(2) == 0
+            ? new HttpRequest("GET", $"/nodes?property={graph.Name}&from={from}&to={to}")
+            : new HttpRequest("POST", $"/query?at-least={_importedAt}", query);
+        int? count = await AskAsync(request, stop) switch
+        {
+            [var page] when request.Method == "GET" => page.GetProperty("nodes").GetArrayLength(),
+            [.. var nodes, var last] when last.TryGetProperty("end", out _) => nodes.Length,
+            _ => null,
+        };
+        if (count is not null)
+        {
+            world.Count("http.ranges");
+            int expected = graph.CountBetween(from, to);
+            Require(count == expected, "http.range-differs", $"{request.Target} finds {count} nodes from {from} to {to}, not {expected}");
+        }
+    }
+
+    private static string Text(JsonElement line, string member) => line.GetProperty(member).GetString()!;
+
+    /// <summary>The lines of a successful answer; none if a fault prevented it.</summary>
+    private async Task<JsonElement[]> AskAsync(HttpRequest request, CancellationToken stop)
+    {
+        HttpReply reply = await ask(request, stop);
+        Require(reply.Status == 200 || reply.IsCausedByFault, "http.unexpected-answer", $"{request.Target}: {reply.Status} {reply.Text}");
+        return reply is { IsWhole: true, Status: 200 }
+            ? [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(static line => JsonElement.Parse(line))]
+            : [];
+    }
+
+    private void Require(bool condition, string violation, string detail)
+    {
+        if (!condition)
+        {
+            world.Fail(ViolationClass.Safety, violation, $"graph {graph.Name}: {detail}");
+        }
+    }
+}

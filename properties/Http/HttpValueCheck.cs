@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>Writes a value in one of the forms of docs/json-values.md, and reads it back.</summary>
+internal sealed class HttpValueCheck(World world, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
+{
+    private const string Strings = "Prefer: large-integers=strings";
+
+    /// <summary>A value that must be refused has no returned form.</summary>
+    private static readonly ImmutableArray<(string Sent, string Headers, string? Returned)> Cases =
+    [
+        ("""{"int64":"9007199254740993"}""", "", """{"int64":9007199254740993}"""),
+        ("9007199254740993", Strings, """{"int64":"9007199254740993"}"""),
+        ("""{"int64s":[9007199254740991,-9007199254740993]}""", Strings, """{"int64s":[9007199254740991,"-9007199254740993"]}"""),
+        ("9007199254740992.0", Strings, """{"float64":9007199254740992}"""),
+        ("""{"timestamp":"2026-12-18T17:24:09.123Z"}""", "", """{"timestamp":"2026-12-18T17:24:09.1230000Z"}"""),
+        ("""{"timestamp":"2026-12-18T18:24:09+01:00"}""", "", """{"timestamp":"2026-12-18T17:24:09.0000000Z"}"""),
+        ("1e400", "", null),
+        ("9223372036854775808", "", null),
+        ("""1,"value":2""", "", null),
+    ];
+
+    public async Task TryAsync(Random random, CancellationToken stop)
+    {
+        (string sent, string headers, string? returned) = Cases[random.Next(Cases.Length)];
+        string byteOrderMark = random.Next(2) == 0 ? "\uFEFF" : string.Empty;
+        HttpReply reply = await ask(new HttpRequest("POST", "/nodes", $$"""{{byteOrderMark}}{"properties":{"value":{{sent}} } }"""), stop);
+        if (returned is not null && reply is { IsWhole: true, Status: 201, Text.Length: > 0 })
+        {
+            reply = await ask(new HttpRequest("GET", $"/nodes/{reply.Json.GetProperty("node")}") { Headers = headers }, stop);
+        }
+
+        if (reply.IsCausedByFault || reply.Text.Length == 0)
+        {
+            return;
+        }
+
+        world.Count("http.values");
+        if (returned is null ? reply.Status != 400 : reply.Status != 200 || !reply.Text.Contains(returned, StringComparison.Ordinal))
+        {
+            world.Fail(
+                ViolationClass.Safety, "http.value-differs", $"{sent} gave {reply.Status} {reply.Text}, not {returned ?? "a refusal"}");
+        }
+    }
+}

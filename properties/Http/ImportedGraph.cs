@@ -1,0 +1,84 @@
+using System.Collections.Immutable;
+using System.Globalization;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>
+/// The model of what one client imports: a chain of nodes, each with its position and a number. Label, edge type and the key of the
+/// number are <see cref="Name"/>.
+/// </summary>
+internal sealed class ImportedGraph
+{
+    /// <summary>In ascending order. A decimal holds each exactly, which a double does not.</summary>
+    public static readonly ImmutableArray<string> Numbers =
+        ["-9007199254740993", "-0.5", "5", "10", "10.0", "10.5", "15", "9007199254740992.0", "9007199254740993"];
+
+    private readonly string[] _numbers;
+
+    public ImportedGraph(string client, Random random)
+    {
+        Name = $"of-{client}";
+        _numbers = [.. Enumerable.Range(0, 2 + random.Next(6)).Select(_ => Numbers[random.Next(Numbers.Length)])];
+        Request = random.Next(3) switch { 0 => AsJsonLines(), 1 => AsCsv(), _ => AsGraphMl() };
+    }
+
+    public string Name { get; }
+
+    /// <summary>Imports it.</summary>
+    public HttpRequest Request { get; }
+
+    /// <summary>A line for each node and edge.</summary>
+    public IEnumerable<string> Elements => Nodes(i => NodeLine(i, KindOf(i), ValueOf(_numbers[i]))).Concat(Edges(i => EdgeLine(i, i + 1)));
+
+    public int EdgeCount => _numbers.Length - 1;
+
+    public static string NodeLine(int position, string kind, decimal value) =>
+        string.Create(CultureInfo.InvariantCulture, $"node {position} {kind} {value:0.0}");
+
+    public static string EdgeLine(int from, int to) => $"edge {from} {to}";
+
+    /// <summary>How many nodes have a number in the range, which excludes its upper bound.</summary>
+    public int CountBetween(string from, string to) =>
+        _numbers.Select(ValueOf).Count(value => value >= ValueOf(from) && value < ValueOf(to));
+
+    private static decimal ValueOf(string number) => decimal.Parse(number, CultureInfo.InvariantCulture);
+
+    private string KindOf(int position) => _numbers[position].Contains('.', StringComparison.Ordinal) ? "float64" : "int64";
+
+    private IEnumerable<string> Nodes(Func<int, string> write) => Enumerable.Range(0, _numbers.Length).Select(write);
+
+    private IEnumerable<string> Edges(Func<int, string> write) => Enumerable.Range(0, EdgeCount).Select(write);
+
+    private static HttpRequest Post(string format, IEnumerable<string> lines) =>
+        new("POST", $"/import?format={format}", $"{string.Join("\r\n", lines)}\r\n");
+
+    private HttpRequest AsJsonLines() => Post(
+        "jsonl",
+        [
+            $$"""{"format":"simgraph-graph","version":1,"nodes":{{_numbers.Length}},"edges":{{EdgeCount}},"indexes":0}""",
+            .. Nodes(i => $$"""{"node":"{{i + 1}}","labels":["{{Name}}"],"properties":{"at":{{i}},"{{Name}}":{{_numbers[i]}} } }"""),
+            .. Edges(i => $$"""{"edge":"{{i + 100}}","from":"{{i + 1}}","to":"{{i + 2}}","type":"{{Name}}","properties":{} }"""),
+        ]);
+
+    private HttpRequest AsCsv()
+    {
+        string part = $"--part\r\nContent-Disposition: form-data; name=\"{Name}\"\r\n";
+        string[] lines =
+        [
+            part, $":ID,at:int,{Name}:long,{Name}:double",
+            .. Nodes(i => KindOf(i) == "int64" ? $"{i},{i},{_numbers[i]}," : $"{i},{i},,{_numbers[i]}"),
+            part, "from;to", .. Edges(static i => $"{i};{i + 1}"), "--part--",
+        ];
+        return Post("csv", lines) with { Headers = "Content-Type: multipart/form-data; boundary=part" };
+    }
+
+    private HttpRequest AsGraphMl() => Post(
+        "graphml",
+        [
+            $"<graphml><key id='at' attr.type='int'/><key id='int64' attr.name='{Name}' attr.type='long'/>",
+            $"<key id='float64' attr.name='{Name}' attr.type='double'/><graph>",
+            .. Edges(i => $"<edge source='{i}' target='{i + 1}' label='{Name}'/>"),
+            .. Nodes(i => $"<node id='{i}' labels=':{Name}'><data key='at'>{i}</data><data key='{KindOf(i)}'>{_numbers[i]}</data></node>"),
+            "</graph></graphml>",
+        ]);
+}
