@@ -9,8 +9,8 @@ namespace SimGraph.Http.Changes;
 /// Writes a change in JSON: operations as in commands, but each element by its id, and each property with the value that it has now.
 /// </summary>
 /// <param name="writer">An object is open.</param>
-/// <param name="index">Of the log entry.</param>
-internal readonly struct ChangeWriter(Utf8JsonWriter writer, ulong index)
+/// <param name="results">Of the operations.</param>
+internal readonly struct ChangeWriter(Utf8JsonWriter writer, ImmutableArray<OperationResult> results)
 {
     /// <summary>Writes the members of a notice.</summary>
     public static void Write(Utf8JsonWriter writer, ChangeNotice notice)
@@ -23,13 +23,13 @@ internal readonly struct ChangeWriter(Utf8JsonWriter writer, ulong index)
         }
 
         ImmutableArray<GraphOperation> operations = notice.Command!.Operations;
-        var change = new ChangeWriter(writer, notice.Last);
+        var change = new ChangeWriter(writer, notice.Outcome!.Results);
         writer.WriteStartArray("operations");
         for (int i = 0; i < operations.Length; i++)
         {
             writer.WriteStartObject();
             writer.WriteStartObject(JsonNamingPolicy.KebabCaseLower.ConvertName(operations[i].Kind.ToString()));
-            change.Write(operations[i], notice.Outcome!.Results[i]);
+            change.Write(operations[i], notice.Outcome.Results[i]);
             writer.WriteEndObject();
             writer.WriteEndObject();
         }
@@ -47,7 +47,10 @@ internal readonly struct ChangeWriter(Utf8JsonWriter writer, ulong index)
             case CreateEdge create:
                 GraphJson.Write(
                     writer,
-                    new GraphEdge(result.Element, create.From.Resolve(index), create.To.Resolve(index), create.Type, create.Properties));
+                    new GraphEdge(result.Element, IdOf(create.From), IdOf(create.To), create.Type, create.Properties));
+                break;
+            case UpsertNode upsert:
+                WriteUpsert(upsert, result);
                 break;
             case DeleteNode delete:
                 WriteElement("node", delete.Node);
@@ -93,7 +96,17 @@ internal readonly struct ChangeWriter(Utf8JsonWriter writer, ulong index)
         }
     }
 
-    private void WriteElement(string kind, ElementReference element) => writer.WriteString(kind, element.Resolve(index).ToString());
+    private ElementId IdOf(ElementReference element) => element.Resolve(results.AsSpan());
+
+    private void WriteUpsert(UpsertNode upsert, OperationResult result)
+    {
+        bool isCreated = result.Kind == OperationResultKind.Element;
+        CreateNode create = upsert.ToCreateNode();
+        GraphJson.Write(writer, new GraphNode(result.Element, create.Labels, isCreated ? create.Properties : upsert.Properties));
+        writer.WriteBoolean("created", isCreated);
+    }
+
+    private void WriteElement(string kind, ElementReference element) => writer.WriteString(kind, IdOf(element).ToString());
 
     private void WriteLabel(ElementReference node, string label)
     {

@@ -67,6 +67,10 @@ internal sealed class WriteEndpoints(ClientPool clients)
             {
                 writer.WriteString("created", result.Element.ToString());
             }
+            else if (result.Kind == OperationResultKind.Updated)
+            {
+                writer.WriteString("updated", result.Element.ToString());
+            }
             else if (result.Kind == OperationResultKind.Value)
             {
                 writer.WriteNumber("value", result.Value);

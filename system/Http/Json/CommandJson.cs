@@ -8,7 +8,7 @@ internal static class CommandJson
 {
     private const string Operations =
         "create-node, delete-node, set-node-property, remove-node-property, increment-node-property, compare-and-set-node-property, "
-            + "add-label, remove-label, create-edge, "
+            + "upsert-node, add-label, remove-label, create-edge, "
         + "delete-edge, set-edge-property, remove-edge-property, define-index, drop-index";
 
     /// <summary>Reads a command.</summary>
@@ -71,6 +71,9 @@ internal static class CommandJson
         GraphOperation operation = kind switch
         {
             "create-node" => new CreateNode(members.Labels("labels"), members.Properties("properties")),
+            "upsert-node" => new UpsertNode(
+                members.Find("label") is null ? null : members.Text("label"), members.Text("key"), members.Value("value"),
+                members.Properties("properties")),
             "delete-node" => new DeleteNode(members.Reference("node")),
             "set-node-property" => new SetNodeProperty(members.Reference("node"), members.Text("key"), members.Value("value")),
             "remove-node-property" => new RemoveNodeProperty(members.Reference("node"), members.Text("key")),

@@ -123,7 +123,7 @@ public sealed class VectorIndex
                 return false;
             }
 
-            SortedDictionary<ElementId, PropertyValue?> changes = PropertyChanges.Of(notice.Last, command, outcome, _key);
+            SortedDictionary<ElementId, PropertyValue?> changes = PropertyChanges.Of(command, outcome, _key);
             CheckRoom(changes.Sum(change => (change.Value is null ? 0 : 1) - (Has(change.Key) ? 1 : 0)));
             foreach ((ElementId node, PropertyValue? value) in changes)
             {

@@ -32,4 +32,7 @@ public enum GraphError : byte
 
     /// <summary>There is an index on that property already.</summary>
     IndexExists = 9,
+
+    /// <summary>Several nodes match an upsert.</summary>
+    NotUnique = 10,
 }

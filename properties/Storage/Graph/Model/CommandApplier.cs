@@ -5,7 +5,7 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Properties.Storage.Graph.Model;
 
 /// <summary>Applies commands to the tables, each as a whole or not at all.</summary>
-internal sealed class CommandApplier(GraphTables tables, IProbes probes)
+internal sealed partial class CommandApplier(GraphTables tables, IProbes probes)
 {
     private readonly UndoLog _undo = new();
 
@@ -27,7 +27,7 @@ internal sealed class CommandApplier(GraphTables tables, IProbes probes)
         _logIndex = logIndex;
         for (int i = 0; i < operations.Length; i++)
         {
-            GraphError error = Apply(operations[i], logIndex, ElementId.Of(logIndex, i), out results[i]);
+            GraphError error = Apply(operations[i], results, ElementId.Of(logIndex, i), out results[i]);
             if (error != GraphError.None)
             {
                 _undo.RollBack(tables);
@@ -39,7 +39,7 @@ internal sealed class CommandApplier(GraphTables tables, IProbes probes)
         return GraphOutcome.Applied(results);
     }
 
-    private GraphError Apply(GraphOperation operation, ulong logIndex, ElementId newId, out OperationResult result)
+    private GraphError Apply(GraphOperation operation, OperationResult[] earlier, ElementId newId, out OperationResult result)
     {
         result = OperationResult.None;
         switch (operation)
@@ -48,20 +48,22 @@ internal sealed class CommandApplier(GraphTables tables, IProbes probes)
                 result = OperationResult.OfElement(newId);
                 return Create(create, newId);
             case IncrementNodeProperty increment:
-                return Increment(increment, tables.FindNode(increment.Node.Resolve(logIndex)), out result);
+                return Increment(increment, tables.FindNode(increment.Node.Resolve(earlier)), out result);
             case SetNodeProperty set:
-                return Replace(tables.FindNode(set.Node.Resolve(logIndex)), set.Key, set.Value);
+                return Replace(tables.FindNode(set.Node.Resolve(earlier)), set.Key, set.Value);
             case CreateEdge create:
                 result = OperationResult.OfElement(newId);
-                return CreateEdge(create, logIndex, newId);
+                return CreateEdge(create, earlier, newId);
             case SetEdgeProperty set:
-                return Replace(tables.FindEdge(set.Edge.Resolve(logIndex)), set.Key, set.Value);
+                return Replace(tables.FindEdge(set.Edge.Resolve(earlier)), set.Key, set.Value);
             case RemoveEdgeProperty remove:
-                return Replace(tables.FindEdge(remove.Edge.Resolve(logIndex)), remove.Key, value: null);
+                return Replace(tables.FindEdge(remove.Edge.Resolve(earlier)), remove.Key, value: null);
             case AddLabel add:
-                return Relabel(tables.FindNode(add.Node.Resolve(logIndex)), labels => labels.With(add.Label));
+                return Relabel(tables.FindNode(add.Node.Resolve(earlier)), labels => labels.With(add.Label));
             case RemoveLabel remove:
-                return Relabel(tables.FindNode(remove.Node.Resolve(logIndex)), labels => labels.Without(remove.Label));
+                return Relabel(tables.FindNode(remove.Node.Resolve(earlier)), labels => labels.Without(remove.Label));
+            case UpsertNode upsert:
+                return Upsert(upsert, newId, out result);
             case DefineIndex define:
                 return Define(new IndexDefinition(define.Target, define.Key));
             case BuildIndex build:
@@ -69,13 +71,13 @@ internal sealed class CommandApplier(GraphTables tables, IProbes probes)
             case DropIndex drop:
                 return Drop(new IndexDefinition(drop.Target, drop.Key));
             case CompareAndSetNodeProperty compareAndSet:
-                return CompareAndSet(compareAndSet, tables.FindNode(compareAndSet.Node.Resolve(logIndex)));
+                return CompareAndSet(compareAndSet, tables.FindNode(compareAndSet.Node.Resolve(earlier)));
             case RemoveNodeProperty remove:
-                return Replace(tables.FindNode(remove.Node.Resolve(logIndex)), remove.Key, value: null);
+                return Replace(tables.FindNode(remove.Node.Resolve(earlier)), remove.Key, value: null);
             case DeleteNode delete:
-                return Delete(tables.FindNode(delete.Node.Resolve(logIndex)));
+                return Delete(tables.FindNode(delete.Node.Resolve(earlier)));
             case DeleteEdge delete:
-                return Delete(tables.FindEdge(delete.Edge.Resolve(logIndex)));
+                return Delete(tables.FindEdge(delete.Edge.Resolve(earlier)));
             default:
                 throw new InvariantViolationException(
                     $"An operation of kind {operation.Kind} is not applied anywhere: CommandApplier misses it.");
@@ -93,10 +95,10 @@ internal sealed class CommandApplier(GraphTables tables, IProbes probes)
         return GraphError.None;
     }
 
-    private GraphError CreateEdge(CreateEdge create, ulong logIndex, ElementId newId)
+    private GraphError CreateEdge(CreateEdge create, OperationResult[] earlier, ElementId newId)
     {
-        NodeEntry? from = tables.FindNode(create.From.Resolve(logIndex));
-        NodeEntry? to = tables.FindNode(create.To.Resolve(logIndex));
+        NodeEntry? from = tables.FindNode(create.From.Resolve(earlier));
+        NodeEntry? to = tables.FindNode(create.To.Resolve(earlier));
         if (from is null || to is null)
         {
             return GraphError.NoSuchNode;

@@ -38,8 +38,11 @@ public readonly record struct ElementReference
         return new((ulong)ordinal, created: true);
     }
 
-    /// <summary>The id, once the index of the command's log entry is known.</summary>
+    /// <summary>The id, once the index of the command's log entry is known. Not for references to an upsert.</summary>
     public ElementId Resolve(ulong logIndex) => _created ? ElementId.Of(logIndex, (int)_value) : Id;
+
+    /// <summary>The id, once the results of the earlier operations are known.</summary>
+    public ElementId Resolve(ReadOnlySpan<OperationResult> results) => _created ? results[(int)_value].Element : Id;
 
     /// <inheritdoc/>
     public override string ToString() => _created ? $"#{_value}" : Id.ToString();

@@ -48,6 +48,11 @@ public sealed class GraphCommand
                 throw new ArgumentException(
                     $"Operation {i} refers to an operation that is not an earlier one that creates such an element.", nameof(operations));
             }
+
+            if (DeletesUpserted(_operations, i))
+            {
+                throw new ArgumentException($"Operation {i} deletes the node of an upsert: delete it by its id.", nameof(operations));
+            }
         }
 
         if (bytes > GraphLimits.CommandBytesMax)
@@ -94,7 +99,7 @@ public sealed class GraphCommand
                 reader.Fail("an operation that is a command of its own has others beside it");
             }
 
-            if (!ReferencesAreValid(operations, i))
+            if (!ReferencesAreValid(operations, i) || DeletesUpserted(operations, i))
             {
                 reader.Fail("an operation refers to one that is not an earlier one that creates such an element");
             }
@@ -159,6 +164,8 @@ public sealed class GraphCommand
                 return DropIndex.ReadBody(ref reader);
             case OperationKind.BuildIndex:
                 return BuildIndex.ReadBody(ref reader);
+            case OperationKind.UpsertNode:
+                return UpsertNode.ReadBody(ref reader);
             default:
                 reader.Fail("an operation is of no known kind");
                 return null!;
@@ -181,5 +188,12 @@ public sealed class GraphCommand
 
     private static bool IsCreated(
         ReadOnlySpan<GraphOperation> operations, int before, ElementReference? reference, OperationKind creator) =>
-        reference?.CreatedByOperation is not { } ordinal || (ordinal < before && operations[ordinal].Kind == creator);
+        reference?.CreatedByOperation is not { } ordinal || (ordinal < before && Creates(operations[ordinal].Kind, creator));
+
+    private static bool Creates(OperationKind kind, OperationKind creator) =>
+        kind == creator || (kind == OperationKind.UpsertNode && creator == OperationKind.CreateNode);
+
+    // The edges of a deleted node are loaded before the command is applied, when the node of an upsert is not known yet.
+    private static bool DeletesUpserted(ReadOnlySpan<GraphOperation> operations, int at) =>
+        operations[at] is DeleteNode { Node.CreatedByOperation: { } ordinal } && operations[ordinal] is UpsertNode;
 }

@@ -46,7 +46,7 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
         CanonicalReader reader = new(source, names: null);
         GraphError error = (GraphError)reader.ReadByte();
         int number = reader.ReadUInt16();
-        if (error > GraphError.IndexExists)
+        if (error > GraphError.NotUnique)
         {
             reader.Fail("the error is of no known kind");
         }

@@ -50,4 +50,7 @@ public enum OperationKind : byte
 
     /// <summary>See <see cref="Graph.BuildIndex"/>.</summary>
     BuildIndex = 15,
+
+    /// <summary>See <see cref="Graph.UpsertNode"/>.</summary>
+    UpsertNode = 16,
 }

@@ -16,8 +16,8 @@ public readonly record struct OperationResult
     /// <summary>Which of the properties below counts.</summary>
     public OperationResultKind Kind { get; }
 
-    /// <summary>The id of the created node or edge.</summary>
-    public ElementId Element => Kind == OperationResultKind.Element ? new ElementId(_bits) : throw Wrong();
+    /// <summary>The id of the created node or edge, or of the updated node.</summary>
+    public ElementId Element => Kind is OperationResultKind.Element or OperationResultKind.Updated ? new ElementId(_bits) : throw Wrong();
 
     /// <summary>The new value of an incremented property.</summary>
     public long Value => Kind == OperationResultKind.Value ? (long)_bits : throw Wrong();
@@ -28,6 +28,9 @@ public readonly record struct OperationResult
     /// <summary>It created this.</summary>
     public static OperationResult OfElement(ElementId id) => new(OperationResultKind.Element, id.Value);
 
+    /// <summary>It updated this existing node.</summary>
+    public static OperationResult OfUpdated(ElementId id) => new(OperationResultKind.Updated, id.Value);
+
     /// <summary>It made the property this.</summary>
     public static OperationResult OfValue(long value) => new(OperationResultKind.Value, (ulong)value);
 
@@ -36,6 +39,7 @@ public readonly record struct OperationResult
     {
         OperationResultKind.Element => Element.ToString(),
         OperationResultKind.Value => Value.ToString(CultureInfo.InvariantCulture),
+        OperationResultKind.Updated => $"updated {Element}",
         _ => "done",
     };
 
@@ -51,7 +55,7 @@ public readonly record struct OperationResult
     internal static OperationResult Read(ref CanonicalReader reader)
     {
         OperationResultKind kind = (OperationResultKind)reader.ReadByte();
-        if (kind > OperationResultKind.Value)
+        if (kind > OperationResultKind.Updated)
         {
             reader.Fail("an operation's result is of no known kind");
         }

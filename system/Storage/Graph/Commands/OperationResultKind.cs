@@ -11,4 +11,7 @@ public enum OperationResultKind : byte
 
     /// <summary>An integer.</summary>
     Value = 2,
+
+    /// <summary>The id of the existing node that an upsert matched.</summary>
+    Updated = 3,
 }

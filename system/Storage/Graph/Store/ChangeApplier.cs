@@ -7,21 +7,22 @@ using SimGraph.Runtime.Probes;
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Applies a command to <see cref="PendingChanges"/>.</summary>
-internal sealed class ChangeApplier(PendingChanges changes, NameTable names, IProbes probes)
+internal sealed partial class ChangeApplier(PendingChanges changes, NameTable names, IProbes probes)
 {
     private GraphCounters _before;
-    private ulong _logIndex;
+    private OperationResult[] _results = [];
     private long _sideEffects;
     private long _rewrittenBytes;
 
     public GraphOutcome Apply(GraphCommand command, ulong logIndex, int loaded, GraphCounters before)
     {
         _before = before;
-        _logIndex = logIndex;
+        _nodesByKey = null;
         _sideEffects = 0;
         _rewrittenBytes = 0;
         ReadOnlySpan<GraphOperation> operations = command.AsSpan();
         OperationResult[] results = new OperationResult[operations.Length];
+        _results = results;
         for (int i = 0; i < operations.Length; i++)
         {
             Invariant.Check(i < loaded, "a command that takes too much along is refused where loading stopped");
@@ -30,6 +31,8 @@ internal sealed class ChangeApplier(PendingChanges changes, NameTable names, IPr
             {
                 return GraphOutcome.Failed(error, i);
             }
+
+            TrackKeys(operations[i], results[i]);
         }
 
         return GraphOutcome.Applied(results);
@@ -70,6 +73,8 @@ internal sealed class ChangeApplier(PendingChanges changes, NameTable names, IPr
                 return FindNode(remove.Node) is { } labelled
                     ? Relabel(labelled, labelled.Current(names).Labels.Without(remove.Label))
                     : GraphError.NoSuchNode;
+            case UpsertNode upsert:
+                return Upsert(upsert, newId, out result);
             case DefineIndex define:
                 return Define(new IndexDefinition(define.Target, define.Key));
             case DropIndex drop:
@@ -81,10 +86,10 @@ internal sealed class ChangeApplier(PendingChanges changes, NameTable names, IPr
     }
 
     private PendingNode? FindNode(ElementReference reference) =>
-        changes.TryGetNode(reference.Resolve(_logIndex), out PendingNode? node) && node.Exists ? node : null;
+        changes.TryGetNode(reference.Resolve(_results), out PendingNode? node) && node.Exists ? node : null;
 
     private PendingEdge? FindEdge(ElementReference reference) =>
-        changes.TryGetEdge(reference.Resolve(_logIndex), out PendingEdge? edge) && edge.Exists ? edge : null;
+        changes.TryGetEdge(reference.Resolve(_results), out PendingEdge? edge) && edge.Exists ? edge : null;
 
     private GraphError Create(CreateNode create, ElementId newId)
     {

@@ -5,6 +5,7 @@
 // element once. Each of those counts as a side effect when it is applied, unless an operation of its own deletes it first. So when more
 // are loaded than the limit of side effects and one for each operation, the command is refused at this operation or before it: loading
 // stops, and applying arrives at the same refusal as if everything had been loaded.
+// The same holds for the nodes that have the key value of an upsert.
 
 using SimGraph.Storage.Lsm;
 
@@ -14,6 +15,7 @@ namespace SimGraph.Storage.Graph;
 internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
 {
     private readonly PairBuffer _key = new();
+    private readonly HashSet<(string Key, PropertyValue Value)> _upsertKeys = [];
     private int _takenAlong;
     private int _takenAlongMax;
     private bool _hasAllNodes;
@@ -26,6 +28,7 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
         _takenAlongMax = GraphLimits.SideEffectsPerCommandMax + command.Operations.Length;
         _hasAllNodes = false;
         _hasAllEdges = false;
+        _upsertKeys.Clear();
         int loaded = 0;
         while (loaded < command.Operations.Length && _takenAlong <= _takenAlongMax)
         {
@@ -47,6 +50,11 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
             if (IsById(operation.EdgeReference, logIndex, out ElementId edge))
             {
                 await LoadEdgeAsync(edge, cancellation);
+            }
+
+            if (operation is UpsertNode upsert)
+            {
+                await LoadMatchesAsync(upsert, cancellation);
             }
 
             if (operation is DefineIndex define)
@@ -77,6 +85,35 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
         {
             changes.Add(PendingNode.Stored(id, found.Value));
         }
+    }
+
+    private async ValueTask LoadMatchesAsync(UpsertNode upsert, CancellationToken cancellation)
+    {
+        if (!IndexDefinition.Accepts(upsert.Value) || !_upsertKeys.Add((upsert.Key, upsert.Value)))
+        {
+            return;
+        }
+
+        var reader = new GraphReader(tree, at: null);
+        PropertyPosition? after = null;
+        do
+        {
+            var query = new FindByProperty(ElementKind.Node, upsert.Key, PropertyCondition.Exactly(upsert.Value), after);
+            if (await reader.AskAsync(query, cancellation) is not ElementsAnswer page)
+            {
+                // The upsert is refused, unless this command defines the index, which loads all nodes.
+                return;
+            }
+
+            foreach (ElementId id in page.Elements)
+            {
+                _takenAlong += changes.TryGetNode(id, out _) ? 0 : 1;
+                await LoadNodeAsync(id, cancellation);
+            }
+
+            after = page.Next;
+        }
+        while (after is not null && _takenAlong <= _takenAlongMax);
     }
 
     private async ValueTask LoadEdgeAsync(ElementId id, CancellationToken cancellation)
