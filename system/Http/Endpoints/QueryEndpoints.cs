@@ -24,6 +24,7 @@ internal sealed class QueryEndpoints(ReplicaNode node, GraphQueries queries, Wor
         new("GET", "/nodes/{id}/traverse", TraverseAsync) { Parameters = ["depth", "direction", "type", AtLeast], IsStream = true },
         new("GET", "/scan", ScanAsync) { Parameters = ["label", AtLeast], IsStream = true },
         new("GET", "/labels", CountLabelsAsync) { Parameters = [AtLeast] },
+        new("GET", "/indexes", ListIndexesAsync) { Parameters = [AtLeast] },
         new("POST", "/query", SearchAsync) { Parameters = [AtLeast], Role = AccessRole.Read },
     ];
 
@@ -63,6 +64,33 @@ internal sealed class QueryEndpoints(ReplicaNode node, GraphQueries queries, Wor
             }
 
             writer.WriteEndObject();
+        });
+    }
+
+    private async Task ListIndexesAsync(HttpCall call)
+    {
+        using GraphView view = await ViewAsync(call);
+        IReadOnlyList<IndexStatus> indexes = await view.ListIndexesAsync(call.Cancellation);
+        await call.RespondAsync(200, writer =>
+        {
+            writer.WriteNumber("index", view.Index);
+            writer.WriteStartArray("indexes");
+            foreach (IndexStatus index in indexes)
+            {
+                writer.WriteStartObject();
+                writer.WriteString("of", index.Definition.Target == ElementKind.Node ? "nodes" : "edges");
+                writer.WriteString("key", index.Definition.Key);
+                writer.WriteNumber("entries", index.Entries);
+                writer.WriteBoolean("finished", index.BuiltTo is null);
+                if (index.BuiltTo is { } last)
+                {
+                    writer.WriteString("built-to", last.ToString());
+                }
+
+                writer.WriteEndObject();
+            }
+
+            writer.WriteEndArray();
         });
     }
 

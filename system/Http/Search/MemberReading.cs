@@ -1,5 +1,6 @@
 using System.Text.Json;
 using SimGraph.Http.Json;
+using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Search;
 
@@ -32,6 +33,10 @@ internal static class MemberReading
         && vector.GetArrayLength() > 0 && vector.EnumerateArray().All(static number => number.ValueKind == JsonValueKind.Number)
         ? [.. vector.EnumerateArray().Select(static number => number.GetSingle())]
         : throw new FormatException($"'{name}' is not an array of numbers");
+
+    /// <summary>The member 'direction'; outgoing when it is missing.</summary>
+    public static EdgeDirection Direction(this JsonMembers members, string owner) =>
+        members.Word("direction", owner, ("out", EdgeDirection.Outgoing), ("in", EdgeDirection.Incoming), ("both", EdgeDirection.Both));
 
     /// <summary>One of some words; the first one when the member is missing.</summary>
     public static T Word<T>(this JsonMembers members, string name, string owner, params ReadOnlySpan<(string Word, T Meaning)> words)

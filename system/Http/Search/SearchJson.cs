@@ -35,6 +35,7 @@ internal static class SearchJson
             Grouping = ReadGrouping(members),
             Sort = [.. members.Several("sort").Select(ReadSortKey)],
             Nearest = members.Find("nearest") is { } nearest ? ReadTarget(nearest) : null,
+            Algorithm = members.Find("algorithm") is { } algorithm ? AlgorithmJson.Read(algorithm) : null,
             Limit = members.Number("limit"),
         };
         bool isExplained = members.Truth("explain", Query);
@@ -50,8 +51,7 @@ internal static class SearchJson
         var read = new EdgeStep
         {
             Type = members.Find("type") is null ? null : members.Text("type"),
-            Direction = members.Word(
-                "direction", Follow, ("out", EdgeDirection.Outgoing), ("in", EdgeDirection.Incoming), ("both", EdgeDirection.Both)),
+            Direction = members.Direction(Follow),
             Properties = FilterJson.ReadConditions(members),
             Depth = members.Number("depth") ?? 1,
             To = members.Find("to") is { } to ? FilterJson.Read(to, "to", ElementKind.Node) : null,

@@ -28,6 +28,11 @@ internal static class SearchResultJson
             Write(writer, result.Group!, search.Grouping!);
         }
 
+        if (search.Algorithm is { } algorithm)
+        {
+            AlgorithmJson.Write(writer, algorithm, result.Value);
+        }
+
         if (result.Distance is { } distance)
         {
             writer.WriteNumber("distance", distance);

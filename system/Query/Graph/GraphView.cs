@@ -27,6 +27,10 @@ public sealed class GraphView : IDisposable
     public ValueTask<GraphAnswer> AskAsync(GraphQuery query, CancellationToken cancellation) =>
         _store.AskAsync(query, _snapshot, cancellation);
 
+    /// <summary>The indexes, including those that are still being built.</summary>
+    public Task<IReadOnlyList<IndexStatus>> ListIndexesAsync(CancellationToken cancellation) =>
+        _store.ListIndexesAsync(_snapshot, cancellation);
+
     /// <summary>Lets the state go. Idempotent; what still reads it fails.</summary>
     public void Dispose() => _snapshot.Dispose();
 

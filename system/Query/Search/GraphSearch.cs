@@ -33,6 +33,9 @@ public sealed record GraphSearch(ElementFilter Start)
     /// <summary>Returns the elements that have the nearest vectors first, in place of <see cref="Sort"/>.</summary>
     public VectorTarget? Nearest { get; init; }
 
+    /// <summary>Computes a value for each node that is found. Without <see cref="Sort"/> they have the order of their ids.</summary>
+    public GraphAlgorithm? Algorithm { get; init; }
+
     /// <summary>How many results are returned, at most; null: all.</summary>
     public int? Limit { get; init; }
 
@@ -63,6 +66,14 @@ public sealed record GraphSearch(ElementFilter Start)
             Nearest.Validate();
         }
 
+        if (Algorithm is not null)
+        {
+            Require(
+                Start.Kind == ElementKind.Node && Paths == PathSelection.None && Grouping is null && Nearest is null,
+                "'algorithm' does not go with 'edges', 'paths', 'count', 'sum', 'by' and 'nearest'");
+            Algorithm.Validate();
+        }
+
         if (Grouping is not null)
         {
             Require(AreDistinct(Grouping.By), "'by' has a property twice");
@@ -79,7 +90,7 @@ public sealed record GraphSearch(ElementFilter Start)
 
     private static bool AreDistinct(ImmutableArray<string> keys) => keys.Distinct().Count() == keys.Length;
 
-    private static void Require(bool condition, string message)
+    internal static void Require(bool condition, string message)
     {
         if (!condition)
         {

@@ -24,6 +24,11 @@ internal static class SearchPlan
             yield return new PlanStep(follow, step.Type is { } type ? [type] : []);
         }
 
+        if (search.Algorithm is { } algorithm)
+        {
+            yield return new PlanStep(algorithm.Name, algorithm.Type is { } type ? [type] : []);
+        }
+
         if (search.Grouping is { } grouping)
         {
             yield return new PlanStep("group", grouping.By);

@@ -14,6 +14,9 @@ public sealed record SearchResult
     /// <summary>How far the vector of the element is from that of <see cref="GraphSearch.Nearest"/>; null without one.</summary>
     public double? Distance { get; init; }
 
+    /// <summary>What <see cref="GraphSearch.Algorithm"/> computed for the node; null without one, or if no source reaches it.</summary>
+    public PropertyValue? Value { get; init; }
+
     /// <summary>A path.</summary>
     public SearchPath? Path { get; init; }
 

@@ -26,6 +26,12 @@ internal sealed class SearchRun(GraphView view, GraphSearch search, QueryOptions
         {
             await FindPathsAsync(async path => await WriteAsync(writer, new SearchResult { Path = await LoadAsync(path) }));
         }
+        else if (search.Algorithm is { } algorithm)
+        {
+            var run = new AlgorithmRun(_reader, search, algorithm, cancellation);
+            await FindAsync(run.AddAsync);
+            await run.WriteAsync(writer);
+        }
         else if (search.Grouping is { } grouping)
         {
             foreach (SearchGroup group in await GroupAsync(grouping))

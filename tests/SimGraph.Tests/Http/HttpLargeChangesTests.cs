@@ -58,11 +58,15 @@ public sealed class HttpLargeChangesTests
         lab.World.Network.CutAll(lab.Machines[1]);
         MemoryExchange interrupted = await asking;
         Assert.Equal((503, "unfinished"), (interrupted.Status, interrupted.Code));
+        Assert.Matches(
+            """{"of":"nodes","key":"number","entries":[1-9]\d+,"finished":false,"built-to":"\d+"}""",
+            (await lab.AskAsync(1, "GET", "/indexes")).Text);
 
         lab.World.Network.HealAll();
         await lab.UntilAsync(() => lab.Nodes.All(static node => node.Status.Leader is not null));
         Assert.Equal("no-such-index", (await lab.AskAsync(1, "GET", "/nodes?property=number&is=1")).Code);
         Assert.Equal(200, (await lab.AskAsync(1, "POST", "/commands", DefineIndex)).Status);
+        Assert.Contains("\"finished\":true}", (await lab.AskAsync(1, "GET", "/indexes")).Text, StringComparison.Ordinal);
         Assert.Equal(5, (await lab.AskAsync(1, "GET", "/nodes?property=number&is=1")).Json.GetProperty("nodes").GetArrayLength());
     });
 

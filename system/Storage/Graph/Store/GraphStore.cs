@@ -158,6 +158,14 @@ public sealed class GraphStore
     /// <summary>Pins the state after the last applied command. Dispose it: until then nothing that it can see is dropped.</summary>
     public LsmSnapshot TakeSnapshot() => _tree.TakeSnapshot();
 
+    /// <summary>The indexes of a state in order, including those that are still being built.</summary>
+    public async Task<IReadOnlyList<IndexStatus>> ListIndexesAsync(LsmSnapshot at, CancellationToken cancellation)
+    {
+        ArgumentNullException.ThrowIfNull(at);
+        IndexSet all = await new GraphReader(_tree, at).ReadIndexesAsync(cancellation);
+        return [.. Enumerable.Range(0, all.Count).Select(i => new IndexStatus(all[i].Definition, all[i].Entries, all[i].BuiltTo))];
+    }
+
     /// <summary>The nodes with ids from <paramref name="first"/> to <paramref name="last"/>, both in the range.</summary>
     /// <param name="first">The first id; to go on, the one behind the last node of the page before.</param>
     /// <param name="last">The last id.</param>

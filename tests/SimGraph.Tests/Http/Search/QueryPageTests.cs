@@ -11,7 +11,7 @@ public sealed partial class QueryPageTests
     {
         string page = File.ReadAllText(RepositoryFiles.Find("docs", "queries.md")).ReplaceLineEndings("\n");
         Match[] examples = Example().Matches(page).ToArray();
-        Assert.Equal(9, examples.Length);
+        Assert.Equal(11, examples.Length);
         HttpLab.Run(1, async lab =>
         {
             foreach (Match example in examples)
