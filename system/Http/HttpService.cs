@@ -160,7 +160,6 @@ public sealed class HttpService
                 .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
                 .. new AuditEndpoints(parts.Audit).Routes,
                 .. new ImportEndpoints(_platform, clients, _options).Routes,
-                .. new ExportEndpoints(() => parts.Node.Status.AppliedIndex, () => parts.Node.Graph, _platform.Clock, _options).Routes,
             ],
             isOfReadReplica: false);
     }
@@ -178,7 +177,8 @@ public sealed class HttpService
     private IEnumerable<Route> QueryRoutes(Func<ulong> appliedIndex, Func<GraphStore?> graph)
     {
         var pool = new WorkerPool(_platform, _scope, _options.Workers);
-        return new QueryEndpoints(appliedIndex, graph, new GraphQueries(_scope, _options.Queries), pool, _platform.Clock).Routes;
+        return new QueryEndpoints(appliedIndex, graph, new GraphQueries(_scope, _options.Queries), pool, _platform.Clock).Routes
+            .Concat(new ExportEndpoints(appliedIndex, graph, _platform.Clock, _options).Routes);
     }
 
     private async Task AnswerAsync(ServedRequest request, CancellationToken stopping)

@@ -43,7 +43,8 @@ def import_csv(**files):
 
 
 def query(index, **members):
-    with send(f"{NODE}/query?at-least={index}", members) as answer:
+    """Asks the read replica, which waits until it has applied the log up to the index."""
+    with send(f"{REPLICA}/query?at-least={index}", members) as answer:
         *results, last = map(json.loads, answer)
     if "end" not in last:
         raise RuntimeError(f"the answer is incomplete: {last}")
@@ -84,24 +85,16 @@ def register_customer():
         print("write with a read token:", json.load(refusal)["code"])
     print("upsert:", *change(customer), *change(customer))
     [person] = ask(f"{NODE}/nodes?label=person")["nodes"]
-    return person
-
-
-def read_replica():
-    with send(f"{REPLICA}/changes") as changes:
-        person = register_customer()
-        # Wait until the replica has the log entry that created the node.
-        next(line for line in changes if json.loads(line)["index"] >= int(person) // 4096)
-    print("card on the replica:", repr(ask(f"{REPLICA}/nodes/{person}")["properties"]["card"]["int64"]))
+    print("card:", repr(ask(f"{NODE}/nodes/{person}")["properties"]["card"]["int64"]))
 
 
 def export(index):
-    with send(f"{NODE}/export?format=csv&of=nodes&at-least={index}") as answer:
+    with send(f"{REPLICA}/export?format=csv&of=nodes&at-least={index}") as answer:
         rows = csv.DictReader(io.StringIO(answer.read().decode("utf-8-sig")))
     print("export:", ", ".join(row["title:string"] for row in rows if row[":LABEL"] == "book"))
 
 
 imported_at = load_catalog()
 explore(imported_at)
-read_replica()
+register_customer()
 export(imported_at)

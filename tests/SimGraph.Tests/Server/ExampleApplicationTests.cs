@@ -22,7 +22,7 @@ public sealed class ExampleApplicationTests : IDisposable
         highest rank: Odyssey
         write with a read token: role-missing
         upsert: created updated
-        card on the replica: '9007199254740993'
+        card: '9007199254740993'
         export: Emma, Ulysses, Odyssey, Aeneid
 
         """;
