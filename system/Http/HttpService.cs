@@ -159,6 +159,7 @@ public sealed class HttpService
                 .. QueryRoutes(() => parts.Node.Status.AppliedIndex, () => parts.Node.Graph),
                 .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
                 .. new AuditEndpoints(parts.Audit).Routes,
+                .. new ImportEndpoints(_platform, clients, _options).Routes,
             ],
             isOfReadReplica: false);
     }
@@ -176,7 +177,8 @@ public sealed class HttpService
     private IEnumerable<Route> QueryRoutes(Func<ulong> appliedIndex, Func<GraphStore?> graph)
     {
         var pool = new WorkerPool(_platform, _scope, _options.Workers);
-        return new QueryEndpoints(appliedIndex, graph, new GraphQueries(_scope, _options.Queries), pool, _platform.Clock).Routes;
+        return new QueryEndpoints(appliedIndex, graph, new GraphQueries(_scope, _options.Queries), pool, _platform.Clock).Routes
+            .Concat(new ExportEndpoints(appliedIndex, graph, _platform.Clock, _options).Routes);
     }
 
     private async Task AnswerAsync(ServedRequest request, CancellationToken stopping)
