@@ -71,7 +71,10 @@ internal static class SearchJson
             [.. MemberReading.ReadVector(to, "to")],
             members.Word(
                 "distance", Nearest, ("cosine", VectorDistance.Cosine), ("euclidean", VectorDistance.Euclidean),
-                ("dot-product", VectorDistance.DotProduct)));
+                ("dot-product", VectorDistance.DotProduct)))
+        {
+            IsApproximate = members.Truth("approximate", Nearest),
+        };
         members.Finish();
         return target;
     }

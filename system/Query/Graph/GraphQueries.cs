@@ -11,6 +11,7 @@ public sealed class GraphQueries
 
     private readonly TaskScope _owner;
     private readonly QueryOptions _options;
+    private readonly VectorIndexCache? _vectors;
 
     /// <param name="owner">Owns the streams.</param>
     /// <param name="options">Sizes and limits.</param>
@@ -21,6 +22,17 @@ public sealed class GraphQueries
         options.Validate();
         _owner = owner;
         _options = options;
+    }
+
+    /// <summary>Queries over one graph that keep vector indexes for approximate searches. Without a feed, those are exact.</summary>
+    /// <param name="owner">Owns the streams and the indexes.</param>
+    /// <param name="options">Sizes and limits.</param>
+    /// <param name="changes">The changes of that graph.</param>
+    public GraphQueries(TaskScope owner, QueryOptions options, ChangeFeed changes)
+        : this(owner, options)
+    {
+        ArgumentNullException.ThrowIfNull(changes);
+        _vectors = new VectorIndexCache(owner, changes);
     }
 
     /// <summary>All nodes, in ascending order of their ids.</summary>
@@ -68,7 +80,7 @@ public sealed class GraphQueries
         ArgumentNullException.ThrowIfNull(search);
         search.Validate();
         return ResultStream.Start<SearchResult>(
-            _owner, "search", (writer, cancellation) => new SearchRun(view, search, _options, cancellation).RunAsync(writer),
+            _owner, "search", (writer, cancellation) => new SearchRun(view, search, _options, _vectors, cancellation).RunAsync(writer),
             _options.Stream);
     }
 
@@ -79,7 +91,7 @@ public sealed class GraphQueries
         ArgumentNullException.ThrowIfNull(view);
         ArgumentNullException.ThrowIfNull(search);
         search.Validate();
-        return await new SearchRun(view, search, _options, cancellation).ExplainAsync();
+        return await new SearchRun(view, search, _options, _vectors, cancellation).ExplainAsync();
     }
 
     /// <summary>How many nodes have each label, from a scan of all nodes.</summary>

@@ -23,6 +23,8 @@ public sealed class GraphView : IDisposable
     /// <summary>Index of the last log entry that is in it. No element is newer.</summary>
     public ulong Index => _snapshot.Sequence;
 
+    internal GraphStore Store => _store;
+
     /// <summary>Answers a question.</summary>
     public ValueTask<GraphAnswer> AskAsync(GraphQuery query, CancellationToken cancellation) =>
         _store.AskAsync(query, _snapshot, cancellation);

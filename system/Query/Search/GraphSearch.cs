@@ -63,6 +63,13 @@ public sealed record GraphSearch(ElementFilter Start)
             Require(
                 Paths == PathSelection.None && Grouping is null && Sort.IsEmpty,
                 "'nearest' does not go with 'paths', 'count', 'sum', 'by' and 'sort'");
+            Require(
+                !Nearest.IsApproximate || (Steps.IsEmpty && Limit <= VectorIndexOptions.CandidatesMax
+                    && Start is { Kind: ElementKind.Node, Ids: null, Name: null, Properties.IsEmpty: true }),
+                $"'approximate' needs \"nodes\":{{}} without 'follow', and a 'limit' of at most {VectorIndexOptions.CandidatesMax}");
+            Require(
+                !Nearest.IsApproximate || (Nearest.Key.Length > 0 && Nearest.Vector.Length is > 0 and <= VectorIndexOptions.DimensionsMax),
+                $"'approximate' needs a property, and a vector of 1 to {VectorIndexOptions.DimensionsMax} numbers");
             Nearest.Validate();
         }
 

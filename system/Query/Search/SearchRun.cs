@@ -7,7 +7,8 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Query;
 
 /// <summary>Carries a search out, over one state of the graph. Used once.</summary>
-internal sealed class SearchRun(GraphView view, GraphSearch search, QueryOptions options, CancellationToken cancellation)
+internal sealed class SearchRun(
+    GraphView view, GraphSearch search, QueryOptions options, VectorIndexCache? vectors, CancellationToken cancellation)
 {
     private readonly ElementReader _reader = new(view, options, cancellation);
     private int _written;
@@ -66,13 +67,18 @@ internal sealed class SearchRun(GraphView view, GraphSearch search, QueryOptions
             return [new PlanStep("counter", search.Start.Name is { } name ? [name] : [], 1)];
         }
 
-        PlanStep start = (await StartElements.ChooseAsync(_reader, search.Start)).Plan;
+        PlanStep start = (await ChooseStartAsync()).Plan;
         return [start, .. SearchPlan.Behind(search, start)];
     }
 
+    private async Task<StartElements> ChooseStartAsync() =>
+        search is { Nearest: { IsApproximate: true } target, Limit: { } limit } && vectors?.FindOrBuild(view.Store, target) is { } index
+            ? StartElements.Near(_reader, index, target, limit, cancellation)
+            : await StartElements.ChooseAsync(_reader, search.Start);
+
     private async Task FindAsync(Func<GraphElement, ValueTask<bool>> onElement)
     {
-        StartElements start = await StartElements.ChooseAsync(_reader, search.Start);
+        StartElements start = await ChooseStartAsync();
         if (search.Steps.IsEmpty)
         {
             await start.ReadAsync(onElement);
@@ -103,7 +109,7 @@ internal sealed class SearchRun(GraphView view, GraphSearch search, QueryOptions
 
     private async Task FindPathsAsync(Func<NodePath, ValueTask<bool>> onPath)
     {
-        StartElements start = await StartElements.ChooseAsync(_reader, search.Start);
+        StartElements start = await ChooseStartAsync();
         List<ElementId> starts = await CollectAsync(start.ReadAsync);
         if (search.Paths == PathSelection.All)
         {

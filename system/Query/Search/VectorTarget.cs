@@ -10,6 +10,9 @@ namespace SimGraph.Query;
 /// <param name="Distance">How.</param>
 public sealed record VectorTarget(string Key, ImmutableArray<float> Vector, VectorDistance Distance = VectorDistance.Cosine)
 {
+    /// <summary>Allows a vector index, which may miss some of the nearest nodes. Needs a limit, and all nodes as the start.</summary>
+    public bool IsApproximate { get; init; }
+
     internal void Validate()
     {
         if (new VectorMeasure(Distance, Vector.Length).FindFault(Vector.AsSpan()) is { } fault)

@@ -50,6 +50,7 @@ public sealed class QueryRequestTests
         ("""{"nodes":{},"algorithm":{"name":"page-rank","damping":1e400}}""", "'damping' is a number from 0 to 1"),
         ("""{"nodes":{},"algorithm":{"name":"page-rank","iterations":1001}}""", "'iterations' is a number from 1 to 1000"),
         ("""{"edges":{},"algorithm":{"name":"page-rank"}}""", "'algorithm' does not go with 'edges'"),
+        ("""{"nodes":{},"nearest":{"property":"v","to":[1],"approximate":true}}""", "and a 'limit' of at most"),
         ("""{"nodes":{},"limit":0}""", "'limit' is not a number from 1"),
         ("""{"nodes":{},"nearest":{"property":"v"}}""", "'nearest' lacks 'to'"),
         ("""{"nodes":{},"nearest":{"property":"v","to":[0,0]}}""", "all its components are zero"),

@@ -39,7 +39,7 @@ public sealed class GraphalyticsTests
         await TransferFiles.ImportAsync(store, FilesOf(graph));
         await using var scope = new TaskScope(store.Platform.Tasks, "queries");
         using var view = new GraphView(store.Store);
-        using var json = JsonDocument.Parse($$"""{"nodes":{},"algorithm":{{algorithm}},"sort":"id"}""");
+        using var json = JsonDocument.Parse($$"""{"nodes":{"label":"v"},"algorithm":{{algorithm}},"sort":"id"}""");
         GraphSearch search = SearchJson.Read(json.RootElement).Search;
         IReadOnlyList<SearchResult> results =
             await new GraphQueries(scope, new QueryOptions()).Search(view, search).CollectAsync(1000, CancellationToken.None);
@@ -69,7 +69,7 @@ public sealed class GraphalyticsTests
         string path = Path.Join(Folder, graph);
         if (File.Exists(path + ".v"))
         {
-            return [TransferFiles.Of("g.v", File.ReadAllBytes(path + ".v")), TransferFiles.Of("g.e", File.ReadAllBytes(path + ".e"))];
+            return [TransferFiles.Of("g.v", File.ReadAllBytes(path + ".v"), "v"), TransferFiles.Of("g.e", File.ReadAllBytes(path + ".e"))];
         }
 
         // Adjacency lists: a vertex, then its neighbours.
@@ -78,7 +78,7 @@ public sealed class GraphalyticsTests
             lists.SelectMany(static list => list.Skip(1).Select(to => string.Create(CultureInfo.InvariantCulture, $"{list[0]} {to}")));
         return
         [
-            TransferFiles.Of("g.v", string.Join('\n', lists.SelectMany(static list => list).Distinct())),
+            TransferFiles.Of("g.v", string.Join('\n', lists.SelectMany(static list => list).Distinct()), "v"),
             TransferFiles.Of("g.e", string.Join('\n', edges)),
         ];
     }

@@ -1,0 +1,89 @@
+using SimGraph.Runtime.Disk;
+using SimGraph.Storage.Graph;
+using SimGraph.Storage.Lsm;
+
+namespace SimGraph.Query;
+
+/// <summary>Builds a vector index, and applies changes to it until it is closed or cannot follow them. Thread-safe.</summary>
+internal sealed class LiveVectorIndex(VectorTarget target)
+{
+    private const int BytesMax = 256 << 20;
+    private const int LinkBytes = 1024;
+    private readonly TaskCompletionSource _built = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private VectorIndex? _index;
+
+    /// <summary>Null while it is built, and if there are too many vectors.</summary>
+    public VectorIndex? Index => Volatile.Read(ref _index);
+
+    public bool IsBuilding => !_built.Task.IsCompleted;
+
+    public bool IsClosed => _closed.Task.IsCompleted;
+
+    public bool Serves(VectorTarget other) =>
+        (other.Key, other.Vector.Length, other.Distance) == (target.Key, target.Vector.Length, target.Distance);
+
+    public void Close() => _closed.TrySetResult();
+
+    public async Task RunAsync(GraphStore store, ChangeFeed changes, CancellationToken cancellation)
+    {
+        try
+        {
+            // Subscribing before the snapshot leaves no gap between the two.
+            await using Subscription subscription = changes.Subscribe("vector-index", ApplyAsync);
+            await using CancellationTokenRegistration registration = cancellation.Register(Close);
+            await BuildAsync(store, changes, cancellation);
+            await _closed.Task;
+        }
+        catch (Exception exception) when (exception is LsmException or DiskException
+            or GraphStoreException or ObjectDisposedException or QueryLimitException)
+        {
+            QueryLog.VectorIndexFailed(changes.Logger, target.Key, exception);
+        }
+        finally
+        {
+            Close();
+            Volatile.Write(ref _index, null);
+        }
+    }
+
+    private async Task BuildAsync(GraphStore store, ChangeFeed changes, CancellationToken cancellation)
+    {
+        var options = new VectorIndexOptions
+        {
+            Dimensions = target.Vector.Length,
+            Distance = target.Distance,
+            NodesMax = BytesMax / (LinkBytes + (sizeof(float) * target.Vector.Length)),
+        };
+        try
+        {
+            using var view = new GraphView(store);
+            Volatile.Write(ref _index, await VectorIndex.BuildAsync(view, target.Key, options, cancellation));
+        }
+        catch (QueryLimitException exception)
+        {
+            // It stays open without an index, or each search would start the same build again.
+            QueryLog.VectorIndexFailed(changes.Logger, target.Key, exception);
+        }
+
+        _built.TrySetResult();
+    }
+
+    private async Task ApplyAsync(ChangeNotice notice, CancellationToken cancellation)
+    {
+        // During the build, changes wait in the bounded queue of the subscription.
+        await using CancellationTokenRegistration registration = cancellation.Register(() => _built.TrySetResult());
+        await _built.Task;
+        try
+        {
+            if (Index is { } index && !index.TryApply(notice))
+            {
+                Close();
+            }
+        }
+        catch (QueryLimitException)
+        {
+            Close();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+using SimGraph.Runtime.Tasks;
+using SimGraph.Storage.Graph;
+
+namespace SimGraph.Query;
+
+/// <summary>The most recently used vector indexes of one graph. They end with their owner. Thread-safe.</summary>
+internal sealed class VectorIndexCache(TaskScope owner, ChangeFeed changes)
+{
+    private const int IndexesMax = 4;
+    private readonly object _gate = new();
+
+    // The least recently used comes first.
+    private readonly List<LiveVectorIndex> _indexes = [];
+
+    /// <summary>The index for a target. If there is none yet, returns null and starts a build, unless one is running.</summary>
+    public VectorIndex? FindOrBuild(GraphStore store, VectorTarget target)
+    {
+        LiveVectorIndex added;
+        lock (_gate)
+        {
+            _indexes.RemoveAll(static index => index.IsClosed);
+            if (_indexes.Find(index => index.Serves(target)) is { } found)
+            {
+                _indexes.Remove(found);
+                _indexes.Add(found);
+                return found.Index;
+            }
+
+            if (_indexes.Exists(static index => index.IsBuilding))
+            {
+                return null;
+            }
+
+            if (_indexes.Count == IndexesMax)
+            {
+                _indexes[0].Close();
+            }
+
+            added = new LiveVectorIndex(target);
+            _indexes.Add(added);
+        }
+
+        try
+        {
+            owner.Run("vector-index", cancellation => added.RunAsync(store, changes, cancellation));
+        }
+        catch (ScopeStoppedException)
+        {
+            added.Close();
+        }
+
+        return null;
+    }
+}

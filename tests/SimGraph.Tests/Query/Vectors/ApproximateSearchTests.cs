@@ -1,0 +1,65 @@
+using System.Text.Json;
+using SimGraph.Http.Search;
+using SimGraph.Properties.Storage.Graph;
+using SimGraph.Query;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
+using SimGraph.Storage.Graph;
+using SimGraph.Storage.Lsm;
+using SimGraph.Tests.Simulation;
+using Xunit;
+
+namespace SimGraph.Tests.Query.Vectors;
+
+public sealed class ApproximateSearchTests
+{
+    private static readonly CancellationToken None = CancellationToken.None;
+
+    [Fact]
+    public void The_index_is_built_on_demand_follows_changes_and_is_rebuilt_after_a_gap_or_an_eviction() =>
+        Assert.Null(Worlds.Run(1, async (_, platform) =>
+        {
+            await using var storage = new TaskScope(platform.Tasks, "store");
+            LoggedGraph graph = await LoggedGraph.OpenAsync(platform, storage, new GraphPlan(new LsmOptions(), 1 << 20, []), None);
+            await graph.ApplyAsync(new GraphCommand([.. Enumerable.Range(1, 200).Select(NodeAt)]), None);
+            await using var feed = new ChangeFeed(platform, storage, graph.Applied, new ChangeFeedOptions());
+            await using var scope = new TaskScope(platform.Tasks, "queries");
+            var queries = new GraphQueries(scope, new QueryOptions(), feed);
+
+            async Task<(string Step, double? Distance)> SearchAsync(string key = "v")
+            {
+                // Virtual time passes only when the background work is done.
+                await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), None);
+                using var view = new GraphView(graph.Store);
+                string step = (await queries.ExplainAsync(view, Nearest(key), None))[0].Name;
+                return (step, (await queries.Search(view, Nearest(key)).CollectAsync(10, None)).SingleOrDefault()?.Distance);
+            }
+
+            Assert.Equal(("scan", 100), await SearchAsync());
+            Assert.Equal(("vector-index", 100), await SearchAsync());
+            var nearer = new GraphCommand(NodeAt(290));
+            feed.Applied(2, nearer, await graph.ApplyAsync(nearer, None));
+            Assert.Equal(("vector-index", 10), await SearchAsync());
+            await graph.ApplyAsync(new GraphCommand(NodeAt(299)), None);
+            feed.Replaced(3);
+            Assert.Equal(("scan", 1), await SearchAsync());
+            Assert.Equal(("vector-index", 1), await SearchAsync());
+            foreach (char other in "abcd")
+            {
+                Assert.Equal(("scan", null), await SearchAsync(other.ToString()));
+            }
+
+            Assert.Equal(("scan", 1), await SearchAsync());
+            await scope.StopAsync();
+            await graph.StopAsync();
+        }).Violation);
+
+    private static CreateNode NodeAt(int x) => new(LabelSet.Empty, PropertyMap.Of(("v", PropertyValue.FromVector([x]))));
+
+    private static GraphSearch Nearest(string key)
+    {
+        using var json = JsonDocument.Parse(
+            $$"""{"nodes":{},"nearest":{"property":"{{key}}","to":[300],"distance":"euclidean","approximate":true},"limit":1}""");
+        return SearchJson.Read(json.RootElement).Search;
+    }
+}
