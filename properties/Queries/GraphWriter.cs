@@ -30,7 +30,7 @@ internal sealed class GraphWriter(QueryMachine machine)
         for (int i = 0; i < nodes.Length; i++)
         {
             nodes[i] = new CreateNode(
-                _random.Next(4) == 0 ? LabelSet.Empty : LabelSet.Of(Name(), Name()), PropertyMap.Of((VectorKey, Vector())));
+                _random.Next(4) == 0 ? LabelSet.Empty : LabelSet.Of(Name(), Name()), PropertyMap.Of((VectorKey, Vector()), Number()));
         }
 
         await ApplyAsync(new GraphCommand(nodes), cancellation);
@@ -42,7 +42,7 @@ internal sealed class GraphWriter(QueryMachine machine)
             {
                 // Few sources, so that some nodes have pages of neighbours and others are far away.
                 ElementId from = there[_random.Next(1 + _random.Next(there.Count))].Id;
-                edges[i] = new CreateEdge(from, there[_random.Next(there.Count)].Id, Name(), PropertyMap.Empty);
+                edges[i] = new CreateEdge(from, there[_random.Next(there.Count)].Id, Name(), PropertyMap.Of(Number()));
             }
 
             await ApplyAsync(new GraphCommand(edges), cancellation);
@@ -51,26 +51,20 @@ internal sealed class GraphWriter(QueryMachine machine)
 
     public async Task RunAsync(CancellationToken cancellation)
     {
+        var steps = new SteppedWriter(machine, _model, _random, ApplyAsync);
         TimeSpan flushed = machine.Platform.Clock.Elapsed();
         while (!machine.IsEnding)
         {
             await machine.Platform.Clock.DelayAsync(QueryMachine.Below(_random, machine.Plan.WriteInterval), cancellation);
-            int[] numbers = new int[ChoicesPerCommand];
-            for (int i = 0; i < numbers.Length; i++)
-            {
-                numbers[i] = _random.Next(1 << 20);
-            }
-
-            ElementId[] nodes = [.. _model.ListNodes().Select(static node => node.Id)];
-            GraphCommand command = new CommandMaker(numbers, nodes, [.. _model.ListEdges().Select(static edge => edge.Id)]).Make();
-            if (nodes.Length > 0 && command.Operations is not [BuildIndex])
-            {
-                command = new GraphCommand([.. command.Operations, ChangeVector(nodes[_random.Next(nodes.Length)])]);
-            }
-
             try
             {
-                await ApplyAsync(command, cancellation);
+                await (_random.Next(8) switch
+                {
+                    0 => steps.BuildIndexAsync(cancellation),
+                    1 when _model.NodeCount > 0 => steps.DeleteNodeAsync(cancellation),
+                    2 => ApplyAsync(new UpsertMaker(_random).Make(_model), cancellation),
+                    _ => ApplyAsync(MakeCommand(), cancellation),
+                });
                 if (machine.Platform.Clock.Elapsed() - flushed > FlushInterval)
                 {
                     flushed = machine.Platform.Clock.Elapsed();
@@ -85,8 +79,26 @@ internal sealed class GraphWriter(QueryMachine machine)
         }
     }
 
+    private GraphCommand MakeCommand()
+    {
+        int[] numbers = new int[ChoicesPerCommand];
+        for (int i = 0; i < numbers.Length; i++)
+        {
+            numbers[i] = _random.Next(1 << 20);
+        }
+
+        ElementId[] nodes = [.. _model.ListNodes().Select(static node => node.Id)];
+        GraphCommand command = new CommandMaker(numbers, nodes, [.. _model.ListEdges().Select(static edge => edge.Id)]).Make();
+        if (nodes.Length > 0 && command.Operations is not [BuildIndex])
+        {
+            command = new GraphCommand([.. command.Operations, ChangeVector(nodes[_random.Next(nodes.Length)])]);
+        }
+
+        return command;
+    }
+
     // The model goes first: from the moment in which the tree has the command, somebody may read it.
-    private async Task ApplyAsync(GraphCommand command, CancellationToken cancellation)
+    private async Task<GraphOutcome> ApplyAsync(GraphCommand command, CancellationToken cancellation)
     {
         machine.World.Count("query.writes");
         ulong index = machine.Graph.Applied + 1;
@@ -95,6 +107,12 @@ internal sealed class GraphWriter(QueryMachine machine)
         GraphOutcome outcome = await machine.Graph.ApplyAsync(command, cancellation);
         machine.Check(expected.Equals(outcome), "outcome", $"command {index}, {command}: the store says {outcome}, the model {expected}");
         machine.Feeds.Publish(index, command, outcome);
+        if (outcome.Results.Any(static result => result.Kind == OperationResultKind.Updated))
+        {
+            machine.Reached("query.upsert-updated");
+        }
+
+        return outcome;
     }
 
     private GraphOperation ChangeVector(ElementId node) => _random.Next(8) switch
@@ -103,6 +121,8 @@ internal sealed class GraphWriter(QueryMachine machine)
         1 => new SetNodeProperty(node, VectorKey, PropertyValue.From("no vector")),
         _ => new SetNodeProperty(node, VectorKey, Vector()),
     };
+
+    private (string Key, PropertyValue Value) Number() => (Name(), MixedNumbers.Draw(_random.Next));
 
     private PropertyValue Vector() => PropertyValue.FromVector(DrawVector(_random));
 

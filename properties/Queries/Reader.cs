@@ -2,6 +2,7 @@
 // full buffer, cancelled, disposed while it is read, ended by their owner. Whatever was read is a beginning of what the model says; what
 // reads as complete is all of it; and after the end nothing lives.
 
+using SimGraph.Properties.Queries.Searches;
 using SimGraph.Query;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
@@ -182,6 +183,12 @@ internal sealed class Reader(QueryMachine machine, string name)
                     answer.Count == expected.GetValueOrDefault(label), "wrong-count",
                     $"label {label} at {view.Index} is counted {answer.Count}");
             }
+
+            GraphSearch search = new SearchMaker(_random.Next, picture.Nodes, picture.Edges).Make();
+            PlanStep first = (await queries.ExplainAsync(view, search, cancellation))[0];
+            machine.Check(
+                new SearchModel(picture.Nodes, picture.Edges).Confirms(search.Start, first), "wrong-plan",
+                $"at {view.Index} the step '{first.Name}' claims {first.Elements} elements, and the model disagrees");
         }
         catch (Exception exception)
         {

@@ -51,6 +51,17 @@ internal sealed class SearchMaker(Func<int, int> next, IReadOnlyList<GraphNode> 
             return search with { Nearest = Target(), Limit = Limit() };
         }
 
+        if (search.Start.Kind == ElementKind.Node && next(6) == 0)
+        {
+            GraphAlgorithm algorithm = Algorithm();
+            return (next(2) == 0 ? search : new GraphSearch(new ElementFilter(ElementKind.Node))) with
+            {
+                Algorithm = algorithm,
+                Sort = [.. Names(next(3)).Select(key => new SortKey(next(2) == 0 ? algorithm.ResultKey : key, next(2) == 0))],
+                Limit = Limit(),
+            };
+        }
+
         SearchGrouping? grouping = next(3) == 0 ? new SearchGrouping(Names(next(3)), Names(next(3))) : null;
         ImmutableArray<string> keys = grouping is null ? Names(next(3)) : [.. grouping.By.Concat(grouping.Sums).Append("count")];
         return search with
@@ -61,8 +72,25 @@ internal sealed class SearchMaker(Func<int, int> next, IReadOnlyList<GraphNode> 
         };
     }
 
+    private GraphAlgorithm Algorithm()
+    {
+        var kind = (AlgorithmKind)next(4);
+        var hasWeight = new PropertyFilter(Name(), PropertyCondition.Between(PropertyValue.From(0L), null));
+        return new GraphAlgorithm(kind)
+        {
+            Type = next(4) == 0 ? Name() : null,
+            Properties = kind == AlgorithmKind.Distances ? [hasWeight] : Properties(next(4) / 3),
+            Direction = (EdgeDirection)(1 + next(3)),
+            From = kind is AlgorithmKind.Bfs or AlgorithmKind.Distances ? Filter(ElementKind.Node) : null,
+            Weight = hasWeight.Key,
+            Iterations = 1 + next(3),
+            Damping = next(11) / 10.0,
+        };
+    }
+
     private VectorTarget Target() => new(
-        GraphWriter.VectorKey, [.. Enumerable.Range(0, GraphWriter.Dimensions).Select(_ => next(1000) / 999f)], VectorDistance.Euclidean);
+        GraphWriter.VectorKey, [.. Enumerable.Range(0, GraphWriter.Dimensions).Select(_ => (1 + next(1000)) / 999f)],
+        (VectorDistance)next(3));
 
     private int? Limit() => next(2) == 0 ? null : 1 + next(5);
 
@@ -89,7 +117,14 @@ internal sealed class SearchMaker(Func<int, int> next, IReadOnlyList<GraphNode> 
     }
 
     private ImmutableArray<PropertyFilter> Properties(int count) =>
-        [.. Enumerable.Range(0, count).Select(_ => new PropertyFilter(Name(), Conditions[next(Conditions.Length)]))];
+        [.. Enumerable.Range(0, count).Select(_ => new PropertyFilter(Name(), Condition()))];
+
+    private PropertyCondition Condition() => next(4) switch
+    {
+        0 => PropertyCondition.Exactly(MixedNumbers.Draw(next)),
+        1 => PropertyCondition.Between(MixedNumbers.Draw(next), MixedNumbers.Draw(next)),
+        _ => Conditions[next(Conditions.Length)],
+    };
 
     private ImmutableArray<string> Names(int count) => [.. Enumerable.Range(0, count).Select(_ => Name()).Distinct()];
 

@@ -16,7 +16,7 @@ internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<
 
     /// <summary>A result of the system as the model has it.</summary>
     public static string Describe(SearchResult result) =>
-        result.Node is { } node ? Describe(node.Id, node.Properties)
+        result.Node is { } node ? Describe(node.Id, node.Properties) + result.Value
         : result.Edge is { } edge ? Describe(edge.Id, edge.Properties)
         : result.Path is { } path ? ModelPath.Describe(path.Nodes.Select(static one => one.Id), path.Edges.Select(static one => one.Id))
         : ModelGroups.Describe(result.Group!.By, result.Group.Count, result.Group.Sums);
@@ -24,6 +24,7 @@ internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<
     public List<string> Answer(GraphSearch search)
     {
         IEnumerable<string> results = search.Paths != PathSelection.None ? Paths(search)
+            : search.Algorithm is { } algorithm ? Compute(search, algorithm)
             : search.Grouping is { } grouping
             ? ModelGroups.Answer(Find(search).Select(static element => element.Properties), grouping, search.Sort)
             : search.Nearest is { } nearest ? FindNearest(Find(search), nearest)
@@ -32,15 +33,60 @@ internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<
         return [.. results.Take(search.Limit ?? int.MaxValue)];
     }
 
+    /// <summary>True if the first step of a plan reads as many elements as it says.</summary>
+    public bool Confirms(ElementFilter start, PlanStep step)
+    {
+        bool Counts(ElementFilter filter) => Find(new GraphSearch(filter)).Count == step.Elements;
+
+        return step.Name switch
+        {
+            "ids" => step.Elements == start.Ids?.Length,
+            "counter" => start is { Ids: null, Properties.IsEmpty: true },
+            "index" => start.Properties.Any(one => one.Key == step.On[0] && Counts(new ElementFilter(start.Kind) { Properties = [one] })),
+            _ => start.Kind == ElementKind.Edge ? step.Elements is null : Counts(new ElementFilter(start.Kind) { Name = start.Name }),
+        };
+    }
+
     private static string Describe(ElementId id, PropertyMap properties) => $"{id} {properties}";
 
     private static IEnumerable<string> FindNearest(List<(ElementId Id, PropertyMap Properties)> elements, VectorTarget target) =>
         elements
             .Where(element => ModelOrder.ValueOf(element.Properties, target.Key) is { Kind: PropertyKind.Vector } value
                 && value.AsVector().Length == target.Vector.Length && value.AsVector().All(float.IsFinite))
-            .OrderBy(element => ModelOrder.ValueOf(element.Properties, target.Key)!.Value.AsVector()
-                .Zip(target.Vector, static (one, other) => Math.Pow((double)one - other, 2)).Sum())
+            .OrderBy(element => Remoteness(ModelOrder.ValueOf(element.Properties, target.Key)!.Value.AsVector(), target))
             .Select(static element => Describe(element.Id, element.Properties));
+
+    // Has the order of the distance, without its constant terms.
+    private static double Remoteness(float[] vector, VectorTarget target)
+    {
+        double product = vector.Zip(target.Vector, static (one, other) => (double)one * other).Sum();
+        return target.Distance switch
+        {
+            VectorDistance.DotProduct => -product,
+            VectorDistance.Cosine => -product / Math.Sqrt(vector.Sum(static one => (double)one * one)),
+            _ => vector.Zip(target.Vector, static (one, other) => Math.Pow((double)one - other, 2)).Sum(),
+        };
+    }
+
+    private IEnumerable<string> Compute(GraphSearch search, GraphAlgorithm algorithm)
+    {
+        SortedSet<ElementId> found = [.. Find(search).Select(static node => node.Id)];
+        var step = new EdgeStep
+        {
+            Type = algorithm.Type,
+            Properties = algorithm.Properties,
+            Direction = algorithm.Kind == AlgorithmKind.Components ? EdgeDirection.Both : algorithm.Direction,
+        };
+        Dictionary<ElementId, PropertyMap> properties = edges.ToDictionary(static edge => edge.Id, static edge => edge.Properties);
+        IEnumerable<(ElementId, ElementId, PropertyMap)> arcs = found.SelectMany(
+            id => EdgesOf(id, step).Where(arc => found.Contains(arc.To.Id)).Select(arc => (id, arc.To.Id, properties[arc.Edge])));
+        Dictionary<ElementId, PropertyValue?> values = new ModelAlgorithms([.. found], [.. arcs])
+            .Compute(algorithm, found.Where(id => algorithm.From is { } sources && IsMet(sources, _nodes[id])));
+        return ModelOrder.Sort(
+                found, search.Sort,
+                (id, key) => key == algorithm.ResultKey ? values.GetValueOrDefault(id) : ModelOrder.ValueOf(_nodes[id].Properties, key))
+            .Select(id => Describe(id, _nodes[id].Properties) + values.GetValueOrDefault(id));
+    }
 
     private List<(ElementId Id, PropertyMap Properties)> Find(GraphSearch search)
     {
