@@ -37,7 +37,8 @@ internal sealed class UpsertMaker(Random random)
         return new GraphCommand([.. operations]);
     }
 
-    private (string Key, PropertyValue Value) Vector() => (GraphWriter.VectorKey, PropertyValue.FromVector(GraphWriter.DrawVector(random)));
+    private (string Key, PropertyValue Value) Vector() =>
+        (GraphWriter.VectorKey, PropertyValue.FromVector(GraphWriter.DrawVector(random)));
 
     private string Name() => GraphWriter.Names[random.Next(GraphWriter.Names.Length)];
 }

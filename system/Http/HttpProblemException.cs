@@ -75,7 +75,7 @@ internal sealed class HttpProblemException(int status, string code, string detai
                 + $"{GraphLimits.SideEffectsPerCommandMax} further elements: send delete-node and define-index as commands of their own, "
                 + "which take any number"),
             GraphError.NoSuchIndex =>
-                (422, "no-such-index", "there is no index on that property, or it is not finished: define one, by the operation define-index"),
+                (422, "no-such-index", "there is no finished index on that property: define one, by the operation define-index"),
             GraphError.IndexExists => (409, "index-exists", "there is an index on that property already"),
             GraphError.NotUnique => (409, "not-unique", "several nodes have that key value: add a label, or remove the duplicates"),
             _ => (400, "malformed", "the cluster does not understand the request"),
