@@ -156,7 +156,7 @@ public sealed class HttpService
                 .. new ProcessEndpoints(parts, _platform.Clock).Routes,
                 .. new WriteEndpoints(clients).Routes,
                 .. new ReadEndpoints(clients.AskAsync).Routes,
-                .. QueryRoutes(() => parts.Node.Status.AppliedIndex, () => parts.Node.Graph),
+                .. QueryRoutes(() => parts.Node.Status.AppliedIndex, () => parts.Node.Graph, parts.Changes),
                 .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
                 .. new AuditEndpoints(parts.Audit).Routes,
                 .. new ImportEndpoints(_platform, clients, _options).Routes,
@@ -169,16 +169,17 @@ public sealed class HttpService
             .. new FollowerEndpoints(parts.Replica, _gate).Routes,
             .. new ProcessEndpoints(parts, _platform.Clock).Routes,
             .. new ReadEndpoints(async (query, cancellation) => (await parts.Replica.AskAsync(query, cancellation)).Answer).Routes,
-            .. QueryRoutes(() => parts.Replica.Status.Applied.Index, () => parts.Replica.Graph),
+            .. QueryRoutes(() => parts.Replica.Status.Applied.Index, () => parts.Replica.Graph, parts.Changes),
             .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
         ],
         isOfReadReplica: true);
 
-    private IEnumerable<Route> QueryRoutes(Func<ulong> appliedIndex, Func<GraphStore?> graph)
+    private IEnumerable<Route> QueryRoutes(Func<ulong> appliedIndex, Func<GraphStore?> graph, ChangeFeed changes)
     {
         var pool = new WorkerPool(_platform, _scope, _options.Workers);
-        return new QueryEndpoints(appliedIndex, graph, new GraphQueries(_scope, _options.Queries), pool, _platform.Clock).Routes
-            .Concat(new ExportEndpoints(appliedIndex, graph, _platform.Clock, _options).Routes);
+        var local = new LocalGraph(appliedIndex, graph, _platform.Clock);
+        return new QueryEndpoints(local, new GraphQueries(_scope, _options.Queries, changes), pool).Routes
+            .Concat(new ExportEndpoints(local, _platform.Clock, _options).Routes);
     }
 
     private async Task AnswerAsync(ServedRequest request, CancellationToken stopping)

@@ -10,13 +10,12 @@ using SimGraph.Transfer.Exporting;
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>Streams one state of this node as a file. An export that fails midway breaks the connection off.</summary>
-internal sealed class ExportEndpoints(Func<ulong> appliedIndex, Func<GraphStore?> graph, TimeProvider clock, HttpOptions options)
+internal sealed class ExportEndpoints(LocalGraph graph, TimeProvider clock, HttpOptions options)
 {
     private const int SendBytes = 32 * 1024;
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
 
     public IEnumerable<Route> Routes =>
-        [new("GET", "/export", ExportAsync) { Parameters = ["format", "of", "at-least"], IsStream = true }];
+        [new("GET", "/export", ExportAsync) { Parameters = ["format", "of", LocalGraph.AtLeast], IsStream = true }];
 
     /// <summary>The format that a request names.</summary>
     public static FileFormat FormatOf(HttpCall call) =>
@@ -83,13 +82,7 @@ internal sealed class ExportEndpoints(Func<ulong> appliedIndex, Func<GraphStore?
 
     private async Task<GraphStore> WaitForStateAsync(HttpCall call)
     {
-        ulong index = (ulong)call.Number("at-least", 0, 0, long.MaxValue);
         using Deadline deadline = Deadline.After(clock, options.RequestLimit, call.Cancellation);
-        while (appliedIndex() < index)
-        {
-            await clock.DelayAsync(PollInterval, deadline.Token);
-        }
-
-        return graph() ?? throw new HttpProblemException(503, "not-running", "this node does not run yet, or no more");
+        return await graph.WaitAsync(call, deadline.Token);
     }
 }

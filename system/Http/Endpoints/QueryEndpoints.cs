@@ -3,7 +3,6 @@ using SimGraph.Http.Access;
 using SimGraph.Http.Routing;
 using SimGraph.Http.Search;
 using SimGraph.Query;
-using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Endpoints;
@@ -12,12 +11,10 @@ namespace SimGraph.Http.Endpoints;
 /// Queries over everything, answered by this node from one state of its own, which may lag behind the cluster: the answer says which, and
 /// <c>at-least</c> waits for a newer one.
 /// </summary>
-internal sealed class QueryEndpoints(
-    Func<ulong> appliedIndex, Func<GraphStore?> graph, GraphQueries queries, WorkerPool pool, TimeProvider clock)
+internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, WorkerPool pool)
 {
-    private const string AtLeast = "at-least";
+    private const string AtLeast = LocalGraph.AtLeast;
     private const int DepthMax = 1000;
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
 
     public IEnumerable<Route> Routes =>
     [
@@ -132,14 +129,5 @@ internal sealed class QueryEndpoints(
         writer.WriteNumber("index", view.Index);
     }
 
-    private async Task<GraphView> ViewAsync(HttpCall call)
-    {
-        ulong index = (ulong)call.Number(AtLeast, 0, 0, long.MaxValue);
-        while (appliedIndex() < index)
-        {
-            await clock.DelayAsync(PollInterval, call.Cancellation);
-        }
-
-        return new GraphView(graph() ?? throw new HttpProblemException(503, "not-running", "this node does not run yet, or no more"));
-    }
+    private async Task<GraphView> ViewAsync(HttpCall call) => new(await graph.WaitAsync(call, call.Cancellation));
 }
