@@ -19,7 +19,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         0 => ExportAsync(stop),
         var step when step == 1 || _importedAt == 0 => ImportAsync(random, stop),
         _ when _edges.Length == 0 => ExportAsync(stop),
-        2 => ListEdgesAsync(stop),
+        2 => ListEdgesAsync(random, stop),
         3 or 4 when !_hasIndex => DefineIndexAsync(stop),
         < 8 => SearchAsync(random, stop),
         _ => _values.TryAsync(random, stop),
@@ -77,14 +77,33 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         int Count(string kind) => header.GetProperty(kind).GetInt32();
     }
 
-    private async Task ListEdgesAsync(CancellationToken stop)
+    private async Task ListEdgesAsync(Random random, CancellationToken stop)
     {
-        if (await AskAsync(new HttpRequest("GET", "/edges"), stop) is [var page] && !page.TryGetProperty("next", out _))
+        if (await ReadPagesAsync($"/edges?limit={random.Next(2, 20)}", "edges", stop) is { } listed)
         {
             world.Count("http.edge-lists");
-            IEnumerable<string> listed = page.GetProperty("edges").EnumerateArray().Select(static edge => edge.GetString()!);
-            Require(listed.Where(_edges.Contains).SequenceEqual(_edges), "http.edge-unlisted", $"{page} for {string.Join(", ", _edges)}");
+            Require(
+                listed.Where(_edges.Contains).SequenceEqual(_edges), "http.edge-unlisted",
+                $"{string.Join(", ", listed)} for {string.Join(", ", _edges)}");
         }
+    }
+
+    /// <summary>The ids on all pages of a search; null if a fault prevented one.</summary>
+    private async Task<List<string>?> ReadPagesAsync(string target, string member, CancellationToken stop)
+    {
+        List<string> ids = [];
+        while (await AskAsync(new HttpRequest("GET", target), stop) is [var page])
+        {
+            ids.AddRange(page.GetProperty(member).EnumerateArray().Select(static id => id.GetString()!));
+            if (!page.TryGetProperty("next", out _))
+            {
+                return ids;
+            }
+
+            target = Text(page, "next");
+        }
+
+        return null;
     }
 
     private async Task DefineIndexAsync(CancellationToken stop)
@@ -101,14 +120,11 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         string to = ImportedGraph.Numbers[random.Next(first + 2, ImportedGraph.Numbers.Length)];
         string query = $$"""{"nodes":{"label":"{{graph.Name}}","where":{"{{graph.Name}}":{"from":{{from}},"to":{{to}} } } } }""";
         HttpRequest request = _hasIndex && random.Next(2) == 0
-            ? new HttpRequest("GET", $"/nodes?property={graph.Name}&from={from}&to={to}")
+            ? new HttpRequest("GET", $"/nodes?property={graph.Name}&from={from}&to={to}&limit={random.Next(1, 8)}")
             : new HttpRequest("POST", $"/query?at-least={_importedAt}", query);
-        int? count = await AskAsync(request, stop) switch
-        {
-            [var page] when request.Method == "GET" => page.GetProperty("nodes").GetArrayLength(),
-            [.. var nodes, var last] when last.TryGetProperty("end", out _) => nodes.Length,
-            _ => null,
-        };
+        int? count = request.Method == "GET" ? (await ReadPagesAsync(request.Target, "nodes", stop))?.Count
+            : await AskAsync(request, stop) is [.. var nodes, var last] && last.TryGetProperty("end", out _) ? nodes.Length
+            : null;
         if (count is not null)
         {
             world.Count("http.ranges");

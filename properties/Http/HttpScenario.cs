@@ -20,7 +20,7 @@ public sealed class HttpScenario : WorldScenario<HttpPlan>
     [
         "http.body-too-slow", "http.busy", "http.client-gone", "http.cut-off", "http.foreign-host", "http.head-of-stream",
         "http.no-leader", "http.outcome-unknown", "http.problem-untold", "http.role-missing", "http.stopping", "http.time-limit",
-        "http.token-missing", "http.token-unknown",
+        "http.token-missing", "http.token-unknown", "http.import-resumed",
     ];
 
     protected override WorldOptions Configure(WorldOptions options, HttpPlan plan) => options with

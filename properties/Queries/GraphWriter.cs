@@ -119,6 +119,8 @@ internal sealed class GraphWriter(QueryMachine machine)
     {
         0 => new RemoveNodeProperty(node, VectorKey),
         1 => new SetNodeProperty(node, VectorKey, PropertyValue.From("no vector")),
+        2 or 3 when _model.ListNodes().First(one => one.Id == node).Properties.TryGet(VectorKey, out PropertyValue old) =>
+            new CompareAndSetNodeProperty(node, VectorKey, old, Vector()),
         _ => new SetNodeProperty(node, VectorKey, Vector()),
     };
 

@@ -1,5 +1,6 @@
 // What the tasks of a run share: the graph and its model, the pool and the feed of the moment, and the ways to report.
 
+using System.Runtime.CompilerServices;
 using SimGraph.Properties.Storage.Graph;
 using SimGraph.Query;
 using SimGraph.Runtime;
@@ -59,6 +60,9 @@ internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan pl
             Violated(name, message);
         }
     }
+
+    public void Check(bool holds, string name, [InterpolatedStringHandlerArgument(nameof(holds))] ref FailureText message) =>
+        Check(holds, name, message.ToStringAndClear());
 
     /// <summary>Nothing of a scope is alive, now that what ran in it has been ended.</summary>
     public void CheckNothingLives(TaskScope scope, string after)

@@ -31,7 +31,7 @@ internal sealed class Submitter(QueryMachine machine, string name)
         CancellationToken cancellation = deadline?.Token ?? outer;
         machine.World.Count("query.submissions");
         WorkerPool pool = machine.Pools.Pool;
-        var tree = new Tree { Fails = _random.Next(4) == 0, Lingers = _random.Next(10) == 0 };
+        var tree = new Tree { Fails = _random.Next(4) == 0, Lingers = _random.Next(10) == 0, CleansUp = _random.Next(4) == 0 };
         var roots = new List<PoolWork>();
         bool isWhole = true;
         try
@@ -48,7 +48,7 @@ internal sealed class Submitter(QueryMachine machine, string name)
             Explain(exception, tree, cancellation.IsCancellationRequested || machine.Pools.WasStopped(pool));
         }
 
-        foreach (PoolWork root in roots)
+        foreach (PoolWork root in roots.Concat(tree.CleanUps))
         {
             try
             {
@@ -96,6 +96,11 @@ internal sealed class Submitter(QueryMachine machine, string name)
         finally
         {
             tree.Running--;
+            if (tree.CleansUp)
+            {
+                // Also after a cancellation, and no worker joins it: only the pool can end it.
+                tree.CleanUps.Add(await worker.SubmitAsync(static (_, _) => Task.CompletedTask, CancellationToken.None));
+            }
         }
     }
 
@@ -144,6 +149,10 @@ internal sealed class Submitter(QueryMachine machine, string name)
     private sealed class Tree
     {
         public bool Fails { get; init; }
+
+        public bool CleansUp { get; init; }
+
+        public List<PoolWork> CleanUps { get; } = [];
 
         public bool Lingers { get; set; }
 
