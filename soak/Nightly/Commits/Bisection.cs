@@ -7,7 +7,7 @@ namespace SimGraph.Soak.Nightly.Commits;
 /// <summary>Finds the first commit with a failure, among the last 500 of the first-parent history.</summary>
 internal sealed class Bisection(SoakFailure failure, ScratchClone clone, TextWriter output)
 {
-    private const long CleanRunsMax = 2_000;
+    private const long CleanRunsMax = 10_000;
 
     private string? _problem;
 
