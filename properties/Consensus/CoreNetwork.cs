@@ -2,7 +2,7 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Properties.Consensus;
 
-/// <summary>Messages under way between the nodes of a cluster of cores: late, lost, repeated, reordered, or stopped by a cut link.</summary>
+/// <summary>Messages under way between consensus cores: late, lost, repeated, reordered, or stopped by a cut link.</summary>
 internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolChecker checker, CoreNetworkFaults faults, Action<string>? log)
 {
     private const int InTransitMax = 400;

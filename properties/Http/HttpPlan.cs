@@ -33,6 +33,9 @@ public sealed record HttpPlan
     /// <summary>True when clients also import, export and search small graphs.</summary>
     public bool Imports { get; init; }
 
+    /// <summary>True when an import writes two elements per command, which get consecutive ids, and not one.</summary>
+    public bool ImportsPairs { get; init; }
+
     /// <summary>Requests that a member answers at a time.</summary>
     public int RequestsMax { get; init; } = 256;
 

@@ -40,6 +40,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile)
         ReadTimeMax = Draw("slow-readers", 3) == 0 ? TimeSpan.FromMilliseconds(1 + Draw("read-time", 3_000)) : TimeSpan.Zero,
         NeedsTokens = Draw("tokens", 3) == 0,
         Imports = Draw("imports", 3) == 1,
+        ImportsPairs = Draw("imports.pairs", 2) == 1,
         RequestsMax = Requests[Draw("requests", Requests.Length)],
         ClusterClients = 1 + Draw("cluster-clients", 4),
         AuditFileBytes = 1 << (12 + Draw("audit-file", 10)),

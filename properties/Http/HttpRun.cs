@@ -106,7 +106,7 @@ internal sealed class HttpRun : PhasedRun
         DrainLimit = _plan.DrainLimit,
         StopLimit = TimeSpan.FromSeconds(2),
         ClientsMax = _plan.ClusterClients,
-        ImportBatchSize = 1,
+        ImportBatchSize = _plan.ImportsPairs ? 2 : 1,
         Workers = new() { Workers = 2 },
         Queries = new() { PageSize = 2, Stream = new() { Capacity = 2 } },
     };

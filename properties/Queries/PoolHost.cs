@@ -66,7 +66,12 @@ internal sealed class PoolHost
             }
 
             _machine.CheckNothingLives(scope, "a stop of the pool");
-            await pool.StopAsync();
+
+            // Not always: a second stop would clean up what the first has left.
+            if (random.Next(2) == 0)
+            {
+                await pool.StopAsync();
+            }
         }
 
         await SubmitAsync(pool);
