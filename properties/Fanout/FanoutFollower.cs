@@ -4,6 +4,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 
@@ -12,10 +13,13 @@ namespace SimGraph.Properties.Fanout;
 /// <summary>A read replica: the machine, its program, and a reader that asks it all the time.</summary>
 internal sealed class FanoutFollower(
     World world, Machine machine, ReadReplicaOptions options, FanoutChecker checker, IReadOnlyList<WriterHistory> writers)
+    : IMachineProgram
 {
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(200);
 
     public Machine Machine => machine;
+
+    public bool MayLoseDisk => true;
 
     /// <summary>The running replica.</summary>
     public ReadReplica? Replica { get; private set; }

@@ -6,7 +6,6 @@ using SimGraph.Replication.Fanout.Health;
 using SimGraph.Replication.Fanout.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Messaging;
-using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -15,7 +14,7 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Properties.Fanout;
 
 /// <summary>The machine and its program.</summary>
-internal sealed class FanoutForeigner(Machine machine, NetworkAddress publish, NetworkAddress control)
+internal sealed class FanoutForeigner(Machine machine)
 {
     private static readonly LogPosition Last = new(1_000_000, 1_000_000);
     private static readonly TimeSpan BeatInterval = TimeSpan.FromMilliseconds(100);
@@ -31,8 +30,8 @@ internal sealed class FanoutForeigner(Machine machine, NetworkAddress publish, N
         await using var tasks = new TaskScope(platform.Tasks, "foreigner");
         try
         {
-            await publisher.BindAsync(publish, stop);
-            await router.BindAsync(control, stop);
+            await publisher.BindAsync(FixedCluster.Source(machine.Name).PublishAddress, stop);
+            await router.BindAsync(FixedCluster.Source(machine.Name).ControlAddress, stop);
             tasks.Run("answer", token => AnswerAsync(router, token));
             while (true)
             {

@@ -4,12 +4,14 @@ using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Fanout;
 
 /// <summary>A member that publishes: the machine and its program.</summary>
 internal sealed class FanoutMember(Machine machine, ReplicaOptions options, PublisherOptions publishing, FanoutChecker checker)
+    : IMachineProgram
 {
     public Machine Machine => machine;
 

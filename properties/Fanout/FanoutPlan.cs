@@ -1,11 +1,12 @@
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Fanout;
 
 /// <summary>Everything that is drawn before a fan-out run.</summary>
-public sealed record FanoutPlan
+public sealed record FanoutPlan : IScriptedPlan
 {
     [ShrinksToLeast(1)]
     public int Members { get; init; } = 3;

@@ -2,37 +2,30 @@
 // every read replica must come to the newest entry with the same digest, and every replica must be healthy again.
 
 using System.Collections.Immutable;
-using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Forwarding;
 using SimGraph.Replication.Fanout.Health;
 using SimGraph.Replication.Fanout.Publishing;
-using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
-using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Fanout;
 
-internal sealed class FanoutRun : PhasedRun
+internal sealed class FanoutRun : ScriptedRun
 {
-    private const string ClusterId = "simulated";
     private const string StrangerName = "newer";
     private const string ForeignerName = "foreign";
     private const string GoneName = "gone";
-    private const int NodePort = 7000;
-    private const int PublishPort = 9090;
-    private const int ControlPort = 9091;
-    private const int ForwardPort = 9092;
     private const int CentrePort = 9190;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly FanoutPlan _plan;
+    private readonly FixedCluster _cluster;
     private readonly FanoutChecker _checker;
     private readonly List<FanoutMember> _members = [];
     private readonly List<FanoutFollower> _followers = [];
@@ -44,44 +37,25 @@ internal sealed class FanoutRun : PhasedRun
     private FanoutFollower? _late;
 
     public FanoutRun(World world, IPlatform harness, FanoutPlan plan)
-        : base(world, harness, new PhaseTimes(plan.SafetyTime, plan.LivenessLimit, plan.StopLimit))
+        : base(world, harness, plan)
     {
         _plan = plan;
+        _cluster = new FixedCluster(plan.Members, plan.FlushEntries);
         _checker = new FanoutChecker(world);
         _nameLatency = world.Network.Names.Latency;
         AddMembers();
         AddNames();
         AddFollowers();
         AddWriters();
-        _stranger = plan.Stranger
-            ? new FanoutStranger(
-                world.AddMachine(StrangerName, StrictMachines.Options), new NetworkAddress(StrangerName, PublishPort), ClusterId,
-                _followers)
-            : null;
-        _foreigner = plan.Foreigner
-            ? new FanoutForeigner(
-                world.AddMachine(ForeignerName, StrictMachines.Options), new NetworkAddress(ForeignerName, PublishPort),
-                new NetworkAddress(ForeignerName, ControlPort))
-            : null;
-        Machines =
-            [.. _members.Select(member => member.Machine), .. _followers.Select(follower => follower.Machine),
-            .. _writers.Select(writer => writer.Machine)];
+        _stranger = plan.Stranger ? new FanoutStranger(AddMachine(StrangerName), _followers) : null;
+        _foreigner = plan.Foreigner ? new FanoutForeigner(AddMachine(ForeignerName)) : null;
     }
 
-    /// <summary>Members, then read replicas, then writers.</summary>
-    public override IReadOnlyList<Machine> Machines { get; }
-
-    public override bool MayLoseDisk(Machine machine) => _followers.Exists(follower => follower.Machine == machine);
-
-    /// <summary>What a writer of an earlier life sent stays in its history.</summary>
     public override void Boot(Machine machine)
     {
-        _members.Find(member => member.Machine == machine)?.Boot();
-        _writers.Find(writer => writer.Machine == machine)?.Boot();
-        FanoutFollower? follower = _followers.Find(candidate => candidate.Machine == machine);
-        if (follower is not null && follower != _late)
+        if (machine != _late?.Machine)
         {
-            follower.Boot();
+            base.Boot(machine);
         }
     }
 
@@ -90,7 +64,7 @@ internal sealed class FanoutRun : PhasedRun
         _late = _plan.LateReplicaAt > TimeSpan.Zero ? _followers[^1] : null;
         _stranger?.Boot();
         _foreigner?.Boot();
-        BootAll();
+        base.Start(faults);
         if (_late is { } late)
         {
             faults.Run("late-replica", async cancellationToken =>
@@ -103,7 +77,6 @@ internal sealed class FanoutRun : PhasedRun
 
         faults.Run("watch", WatchAsync);
         faults.Run("names", SilenceNamesAsync);
-        new MachineFaults(World, Harness, _plan.Faults, Times.Stop, this, faults).Start();
     }
 
     protected override void Heal()
@@ -194,26 +167,10 @@ internal sealed class FanoutRun : PhasedRun
 
     private void AddMembers()
     {
-        ImmutableSortedDictionary<NodeId, NetworkAddress> members = Enumerable.Range(1, _plan.Members)
-            .ToImmutableSortedDictionary(number => new NodeId(number), number => new NetworkAddress($"n{number}", NodePort));
-        foreach (KeyValuePair<NodeId, NetworkAddress> member in members)
+        foreach (string host in _cluster.Hosts)
         {
-            string host = member.Value.Host;
-            var options = new ReplicaOptions
+            PublisherOptions publishing = _cluster.Publisher(host) with
             {
-                Self = member.Key,
-                Members = members,
-                ClusterId = ClusterId,
-                HeartbeatInterval = TimeSpan.FromMilliseconds(100),
-                ElectionTimeout = TimeSpan.FromMilliseconds(500),
-                FlushEntries = _plan.FlushEntries,
-            };
-            var publishing = new PublisherOptions
-            {
-                PublishAddress = new NetworkAddress(host, PublishPort),
-                ControlAddress = new NetworkAddress(host, ControlPort),
-                ForwardAddress = new NetworkAddress(host, ForwardPort),
-                Cluster = Client(TimeSpan.FromSeconds(5)),
                 DataCentres = _plan.OtherCentre ? [new NetworkAddress(ReplicaName(_plan.Replicas), CentrePort)] : [],
                 BeatInterval = _plan.ReportInterval,
                 Health = new HealthOptions
@@ -230,7 +187,7 @@ internal sealed class FanoutRun : PhasedRun
                 TransfersMax = 1,
                 TransferIdleLimit = TimeSpan.FromSeconds(3),
             };
-            _members.Add(new FanoutMember(World.AddMachine(host, StrictMachines.Options), options, publishing, _checker));
+            _members.Add(Add(new FanoutMember(AddMachine(host), _cluster.Member(host), publishing, _checker)));
         }
     }
 
@@ -239,7 +196,7 @@ internal sealed class FanoutRun : PhasedRun
     {
         if (_plan.Network.ResolvesNames)
         {
-            World.AddMachine(GoneName, StrictMachines.Options);
+            AddMachine(GoneName);
             foreach (FanoutMember member in _members)
             {
                 World.Network.Names.Set($"{member.Machine.Name}.test", GoneName, member.Machine.Name);
@@ -249,11 +206,10 @@ internal sealed class FanoutRun : PhasedRun
 
     private ImmutableArray<FanoutSource> Sources(bool connects)
     {
-        IEnumerable<string> hosts = _members.Select(
-            member => _plan.Network.ResolvesNames ? $"{member.Machine.Name}.test" : member.Machine.Name);
+        IEnumerable<string> hosts = _cluster.Hosts.Select(host => _plan.Network.ResolvesNames ? $"{host}.test" : host);
         hosts = _plan.Stranger ? hosts.Append(StrangerName) : hosts;
         hosts = _plan.Foreigner && connects ? hosts.Append(ForeignerName) : hosts;
-        return [.. hosts.Select(host => new FanoutSource(new NetworkAddress(host, PublishPort), new NetworkAddress(host, ControlPort)))];
+        return [.. hosts.Select(FixedCluster.Source)];
     }
 
     private void AddFollowers()
@@ -262,28 +218,24 @@ internal sealed class FanoutRun : PhasedRun
         {
             string name = ReplicaName(number);
             bool binds = _plan.OtherCentre && number == _plan.Replicas;
-            var options = new ReadReplicaOptions
+            ReadReplicaOptions options = _cluster.ReadReplica(name) with
             {
-                Name = name,
                 Sources = Sources(connects: !binds),
-                ClusterId = ClusterId,
                 BindAddress = binds ? new NetworkAddress(name, CentrePort) : null,
                 ReportInterval = _plan.ReportInterval,
                 RequestLimit = _plan.ReportInterval * 2,
                 SilenceLimit = _plan.ReportInterval * 5,
-                FlushEntries = _plan.FlushEntries,
                 HighWaterMark = _plan.Mark,
                 InboxMax = _plan.InboxMax,
                 PendingEntriesMax = _plan.PendingMax,
             };
-            _followers.Add(new FanoutFollower(World, World.AddMachine(name, StrictMachines.Options), options, _checker, _histories));
+            _followers.Add(Add(new FanoutFollower(World, AddMachine(name), options, _checker, _histories)));
         }
     }
 
     private void AddWriters()
     {
-        ImmutableArray<ForwardingTarget> targets = [.. Enumerable.Range(1, _plan.Members).Select(number =>
-            new ForwardingTarget(new NetworkAddress($"n{number}", ForwardPort), new NetworkAddress($"n{number}", ControlPort)))];
+        ImmutableArray<ForwardingTarget> targets = [.. _cluster.Hosts.Select(FixedCluster.Target)];
         for (int number = 1; number <= _plan.Forwarders; number++)
         {
             string name = $"f{number}";
@@ -292,7 +244,7 @@ internal sealed class FanoutRun : PhasedRun
 
         for (int number = 1; number <= _plan.Writers; number++)
         {
-            AddWriter($"c{number}", Client(TimeSpan.FromSeconds(10)), null);
+            AddWriter($"c{number}", _cluster.Client() with { OperationLimit = TimeSpan.FromSeconds(10) }, null);
         }
     }
 
@@ -300,16 +252,10 @@ internal sealed class FanoutRun : PhasedRun
     {
         var history = new WriterHistory(World, name);
         _histories.Add(history);
-        _writers.Add(new FanoutWriter(World, World.AddMachine(name, StrictMachines.Options), _plan, client, forwarding, history));
+        _writers.Add(Add(new FanoutWriter(World, AddMachine(name), _plan, client, forwarding, history)));
     }
 
-    private ClientOptions Client(TimeSpan operationLimit) => new()
-    {
-        Addresses = [.. Enumerable.Range(1, _plan.Members).Select(number => new NetworkAddress($"n{number}", NodePort))],
-        ClusterId = ClusterId,
-        RequestLimit = TimeSpan.FromSeconds(2),
-        OperationLimit = operationLimit,
-    };
+    private Machine AddMachine(string name) => World.AddMachine(name, StrictMachines.Options);
 
     private static string ReplicaName(int number) => $"r{number}";
 }

@@ -1,14 +1,14 @@
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Fanout;
 
 /// <summary>
 /// A cluster that publishes over ZeroMQ to read replicas, near and in another data centre, and takes forwarded writes, under faults.
 /// </summary>
-public sealed class FanoutScenario : WorldScenario<FanoutPlan>
+public sealed class FanoutScenario : ScriptedScenario<FanoutPlan>
 {
     public override string Name => "fanout";
 
@@ -16,12 +16,6 @@ public sealed class FanoutScenario : WorldScenario<FanoutPlan>
         "1 to 3 members publish over ZeroMQ to 1 to 3 read replicas and take forwarded writes, under network and machine faults";
 
     public override IReadOnlyList<string> RequiredProbes => FanoutProbes.Required;
-
-    protected override WorldOptions Configure(WorldOptions options, FanoutPlan plan) => options with
-    {
-        Network = plan.Network,
-        ChancePoints = plan.ChancePoints,
-    };
 
     protected override Task PlayAsync(World world, IPlatform harness, FanoutPlan plan) => new FanoutRun(world, harness, plan).RunAsync();
 

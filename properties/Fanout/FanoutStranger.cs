@@ -6,7 +6,6 @@ using SimGraph.Replication.Fanout;
 using SimGraph.Replication.Fanout.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Messaging;
-using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
@@ -14,7 +13,7 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Properties.Fanout;
 
 /// <summary>The machine and its program.</summary>
-internal sealed class FanoutStranger(Machine machine, NetworkAddress address, string clusterId, IReadOnlyList<FanoutFollower> followers)
+internal sealed class FanoutStranger(Machine machine, IReadOnlyList<FanoutFollower> followers)
 {
     private const LogEntryKind Unknown = (LogEntryKind)200;
     private static readonly TimeSpan PublishInterval = TimeSpan.FromMilliseconds(100);
@@ -26,10 +25,10 @@ internal sealed class FanoutStranger(Machine machine, NetworkAddress address, st
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         await using IMessageSocket socket = platform.Messaging.Open(MessageSocketKind.Publisher, new MessageSocketOptions());
-        byte[] topic = FanoutTopic.Of(clusterId);
+        byte[] topic = FanoutTopic.Of(FixedCluster.Id);
         try
         {
-            await socket.BindAsync(address, stop);
+            await socket.BindAsync(FixedCluster.Source(machine.Name).PublishAddress, stop);
             while (true)
             {
                 await platform.Clock.DelayAsync(PublishInterval, stop);

@@ -3,6 +3,7 @@ using SimGraph.Replication.Fanout.Forwarding;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Fanout;
@@ -10,6 +11,7 @@ namespace SimGraph.Properties.Fanout;
 /// <summary>Increments its counter over and over, by TCP as any client or by forwarding over ZeroMQ.</summary>
 internal sealed class FanoutWriter(
     World world, Machine machine, FanoutPlan plan, ClientOptions? client, ForwardingOptions? forwarding, WriterHistory history)
+    : IMachineProgram
 {
     private static readonly TimeSpan OperationLimit = TimeSpan.FromSeconds(10);
 

@@ -109,7 +109,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
     private async Task DefineIndexAsync(CancellationToken stop)
     {
         string command = $$$"""{"operations":[{"define-index":{"of":"nodes","key":"{{{graph.Name}}}"}}]}""";
-        _hasIndex = await ask(new HttpRequest("POST", "/commands", command), stop) is { Status: 200 or 409 };
+        _hasIndex = await ask(new HttpRequest("POST", "/commands?acknowledgement=quorum", command), stop) is { Status: 200 or 409 };
     }
 
     private async Task SearchAsync(Random random, CancellationToken stop)
@@ -140,9 +140,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
     {
         HttpReply reply = await ask(request, stop);
         Require(reply.Status == 200 || reply.IsCausedByFault, "http.unexpected-answer", $"{request.Target}: {reply.Status} {reply.Text}");
-        return reply is { IsWhole: true, Status: 200 }
-            ? [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(static line => JsonElement.Parse(line))]
-            : [];
+        return reply is { IsWhole: true, Status: 200 } ? reply.Lines : [];
     }
 
     private void Require(bool condition, string violation, string detail)

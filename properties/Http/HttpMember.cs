@@ -8,28 +8,30 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Http;
 
 /// <summary>A member that answers HTTP: the machine and its program.</summary>
 internal sealed class HttpMember(
-    Machine machine, ReplicaOptions options, HttpOptions http, AccessTokens? tokens, int changesMax, AuditOptions audit,
-    NetworkAddress address)
+    Machine machine, HttpPlan plan, FixedCluster cluster, HttpOptions http, AccessTokens tokens, AuditOptions audit)
+    : IMachineProgram
 {
+    public const int Port = 8080;
+
     public Machine Machine => machine;
 
-    /// <summary>Null in runs without a read replica.</summary>
-    public PublisherOptions? Publishing { get; init; }
+    public NetworkAddress Address => new(machine.Name, Port);
 
     public void Boot() => machine.Boot(RunAsync);
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         await using var changes = new ChangeFeed(
-            platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions { QueueMax = changesMax });
-        CommittedPublisher? publisher = Publishing is null ? null : new CommittedPublisher(platform, Publishing);
-        var node = new ReplicaNode(platform, options, new ChangeTap(changes, publisher?.Tap()));
+            platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions { QueueMax = plan.ChangesMax });
+        CommittedPublisher? publisher = plan.ReadReplica ? new CommittedPublisher(platform, cluster.Publisher(machine.Name)) : null;
+        var node = new ReplicaNode(platform, cluster.Member(machine.Name), new ChangeTap(changes, publisher?.Tap()));
         var scope = new TaskScope(platform.Tasks, "audit");
         AuditLog log;
         try
@@ -41,9 +43,9 @@ internal sealed class HttpMember(
             return;
         }
 
-        var parts = new HttpParts(node, changes) { Audit = log, Tokens = tokens is null ? null : () => tokens };
-        var service = new HttpService(platform, parts, http);
-        var front = new WireFront(platform, service, address, http.StopLimit);
+        var parts = new HttpParts(node, changes) { Audit = log, Tokens = plan.NeedsTokens ? () => tokens : null };
+        var service = new HttpService(platform, parts, http with { Cluster = cluster.Client() });
+        var front = new WireFront(platform, service, Address, http.StopLimit);
         await using var monitoring = new TaskScope(platform.Tasks, "monitoring");
         if (platform.Random.Get("task-leak").Next(8) == 1)
         {

@@ -1,11 +1,12 @@
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
 /// <summary>Everything that is drawn before an HTTP run.</summary>
-public sealed record HttpPlan
+public sealed record HttpPlan : IScriptedPlan
 {
     [ShrinksToLeast(1)]
     public int Members { get; init; } = 3;
@@ -35,6 +36,15 @@ public sealed record HttpPlan
 
     /// <summary>True when an import writes two elements per command, which get consecutive ids, and not one.</summary>
     public bool ImportsPairs { get; init; }
+
+    /// <summary>True when clients also create nodes with vectors and many edges, search for them, and delete them.</summary>
+    public bool Deletes { get; init; }
+
+    /// <summary>Elements in a step of deleting a node or building an index; 0 for no steps.</summary>
+    public int StepSize { get; init; }
+
+    /// <summary>True when clients write to the members and read from a read replica, which may also lose its disk.</summary>
+    public bool ReadReplica { get; init; }
 
     /// <summary>Requests that a member answers at a time.</summary>
     public int RequestsMax { get; init; } = 256;

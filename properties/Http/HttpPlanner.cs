@@ -26,7 +26,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile)
                 ImpatiencePercent = Draw("impatience", 3) * 10,
                 ChancePoints = _faults.Enabled("chance-points"),
                 Network = shape.Network with { Faults = _faults.OfNetwork() },
-                Faults = _faults.OfMachines(shape.SafetyTime, shape.Members + shape.Clients),
+                Faults = _faults.OfMachines(shape.SafetyTime, shape.Members + shape.Clients + (shape.ReadReplica ? 1 : 0)),
             };
     }
 
@@ -41,6 +41,9 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile)
         NeedsTokens = Draw("tokens", 3) == 0,
         Imports = Draw("imports", 3) == 1,
         ImportsPairs = Draw("imports.pairs", 2) == 1,
+        Deletes = Draw("deletes", 3) == 1,
+        StepSize = 2 * Draw("step-size", 4),
+        ReadReplica = Draw("read-replica", 16) == 1,
         RequestsMax = Requests[Draw("requests", Requests.Length)],
         ClusterClients = 1 + Draw("cluster-clients", 4),
         AuditFileBytes = 1 << (12 + Draw("audit-file", 10)),

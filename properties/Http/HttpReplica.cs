@@ -7,15 +7,19 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
 /// <summary>A read replica that answers HTTP: the machine and its program.</summary>
-internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, HttpOptions http, AccessTokens tokens, int port)
+internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, HttpOptions http, AccessTokens tokens)
+    : IMachineProgram
 {
     public Machine Machine => machine;
 
-    public NetworkAddress Address => new(machine.Name, port);
+    public NetworkAddress Address => new(machine.Name, HttpMember.Port);
+
+    public bool MayLoseDisk => true;
 
     public void Boot() => machine.Boot(RunAsync);
 

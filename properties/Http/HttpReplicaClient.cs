@@ -8,11 +8,13 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
 /// <summary>A client that writes to the members, and checks what a read replica shows of it.</summary>
 internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, ImmutableArray<NetworkAddress> members, HttpReplica replica)
+    : IMachineProgram
 {
     private const ulong IdsPerEntry = 4096;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
@@ -26,6 +28,8 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
     public long WritesSeen { get; private set; }
 
     private string ReadToken => HttpTokens.TokenOf(machine.Name, "read");
+
+    private string WriteToken => HttpTokens.TokenOf(machine.Name, "write");
 
     public void Boot() => machine.Boot(RunAsync);
 
@@ -63,8 +67,8 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
         string operations = node is null
             ? $$$$"""{"create-node":{"labels":["{{{{machine.Name}}}}"],"properties":{"count":0}}}"""
             : $$$"""{"create-node":{}},{"increment-node-property":{"node":"{{{node}}}","key":"count","by":1}}""";
-        HttpReply reply = await caller.AskAsync(
-            member, new HttpRequest("POST", "/commands", $$"""{"operations":[{{operations}}]}"""), Patience, stop);
+        var write = new HttpRequest("POST", "/commands", $$"""{"operations":[{{operations}}]}""") { Token = WriteToken };
+        HttpReply reply = await caller.AskAsync(member, write, Patience, stop);
         if (reply is { IsWhole: true, Status: 200 })
         {
             JsonElement results = reply.Json.GetProperty("results");
@@ -92,8 +96,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
             return;
         }
 
-        JsonElement[] lines =
-            [.. reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(static line => JsonDocument.Parse(line).RootElement)];
+        JsonElement[] lines = reply.Lines;
         if (lines.Length == 0 || !lines[^1].TryGetProperty("end", out JsonElement end))
         {
             return;
@@ -131,7 +134,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
     {
         0 => AskAsync(caller, new HttpRequest("POST", "/query", """{"nodes":{}}"""), [401], stop),
         1 => AskAsync(caller, new HttpRequest("GET", "/status") { Token = ReadToken }, [403], stop),
-        _ => AskAsync(caller, new HttpRequest("POST", "/nodes", "{}") { Token = HttpTokens.TokenOf(machine.Name, "write") }, [421], stop),
+        _ => AskAsync(caller, new HttpRequest("POST", "/nodes", "{}") { Token = WriteToken }, [421], stop),
     };
 
     /// <summary>Null if a fault prevented the answer.</summary>

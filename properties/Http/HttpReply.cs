@@ -12,6 +12,10 @@ internal sealed record HttpReply(bool WasSent, int Status, string Text, bool IsW
     /// <summary>The body of an answer in one piece.</summary>
     public JsonElement Json => JsonDocument.Parse(Text).RootElement;
 
+    /// <summary>The body of a streamed answer.</summary>
+    public JsonElement[] Lines =>
+        [.. Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(static line => JsonElement.Parse(line))];
+
     /// <summary>True for what faults can make of any request.</summary>
     public bool IsCausedByFault => !IsWhole || Status is 408 or 503 or 504;
 
@@ -19,7 +23,7 @@ internal sealed record HttpReply(bool WasSent, int Status, string Text, bool IsW
     public string? Code => IsWhole && Status >= 400 && Json.TryGetProperty("code", out JsonElement code) ? code.GetString() : null;
 
     /// <summary>
-    /// False when the service said that nothing was applied, or never got the request. All codes but one say so (docs/http.md).
+    /// False when the service said that nothing was applied, or never got the request. All codes but two say so (docs/http.md).
     /// </summary>
-    public bool MayBeApplied => WasSent && (!IsWhole || Status == 0 || Code == "outcome-unknown");
+    public bool MayBeApplied => WasSent && (!IsWhole || Status == 0 || Code is "outcome-unknown" or "unfinished");
 }

@@ -2,80 +2,62 @@
 // healed. The members stop in the middle of requests.
 
 using System.Collections.Immutable;
-using SimGraph.Cluster.Consensus;
 using SimGraph.Http;
 using SimGraph.Http.Access;
-using SimGraph.Replication.Client;
-using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
-using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Disk;
-using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Http;
 
-internal sealed class HttpRun : PhasedRun
+internal sealed class HttpRun : ScriptedRun
 {
-    private const int NodePort = 7000;
-    private const int HttpPort = 8080;
-    private readonly HttpPlan _plan;
     private readonly HttpAuditCheck _audit;
-    private readonly List<HttpMember> _members;
-    private readonly List<HttpVisitor> _visitors = [];
+    private readonly List<HttpMember> _members = [];
     private readonly List<HttpCounter> _counters = [];
+    private readonly List<HttpReplicaClient> _replicaClients = [];
 
     public HttpRun(World world, IPlatform harness, HttpPlan plan)
-        : base(world, harness, new PhaseTimes(plan.SafetyTime, plan.LivenessLimit, plan.StopLimit))
+        : base(world, harness, plan)
     {
-        _plan = plan;
+        var cluster = new FixedCluster(plan.Members, plan.FlushEntries);
         var audit = new AuditOptions { FileBytesMax = plan.AuditFileBytes };
         _audit = new HttpAuditCheck(world, audit, plan.NeedsTokens);
         string[] clients = [.. Enumerable.Range(1, plan.Clients).Select(static number => $"c{number}")];
-        AccessTokens? tokens = plan.NeedsTokens ? HttpTokens.Of(clients) : null;
-        ImmutableSortedDictionary<NodeId, NetworkAddress> members = Enumerable.Range(1, plan.Members)
-            .ToImmutableSortedDictionary(number => new NodeId(number), number => new NetworkAddress($"n{number}", NodePort));
-        ImmutableArray<NetworkAddress> services = [.. members.Values.Select(static address => address with { Port = HttpPort })];
-        MachineOptions machine = StrictMachines.Options with
+        AccessTokens tokens = HttpTokens.Of(clients);
+        HttpOptions http = ServiceOptions(plan);
+        DiskFaultOptions disk = DiskFaultOptions.None with { Flush = DiskLatency.Around(plan.FlushTime) };
+        Machine AddMachine(string name) => world.AddMachine(name, StrictMachines.Options with { Disk = disk });
+
+        HttpReplica? replica = plan.ReadReplica ? Add(new HttpReplica(AddMachine("r1"), cluster.ReadReplica("r1"), http, tokens)) : null;
+        foreach (string host in cluster.Hosts)
         {
-            Disk = DiskFaultOptions.None with { Flush = DiskLatency.Around(plan.FlushTime) },
-        };
-        _members =
-        [
-            .. members.Select(member => new HttpMember(
-                world.AddMachine(member.Value.Host, machine), NodeOptions(member.Key, members), ServiceOptions([.. members.Values]),
-                tokens, plan.ChangesMax, audit, member.Value with { Port = HttpPort })),
-        ];
-        foreach (string client in clients)
-        {
-            _counters.Add(new HttpCounter(world, client));
-            _visitors.Add(
-                new HttpVisitor(world, world.AddMachine(client, StrictMachines.Options), plan, services, _counters[^1], _counters));
+            _members.Add(Add(new HttpMember(AddMachine(host), plan, cluster, http, tokens, audit)));
         }
 
-        Machines = [.. _members.Select(static member => member.Machine), .. _visitors.Select(static visitor => visitor.Machine)];
+        ImmutableArray<NetworkAddress> services = [.. _members.Select(static member => member.Address)];
+        foreach (string client in clients)
+        {
+            if (replica is null)
+            {
+                _counters.Add(new HttpCounter(world, client));
+                Add(new HttpVisitor(world, AddMachine(client), plan, services, _counters[^1], _counters));
+            }
+            else
+            {
+                _replicaClients.Add(Add(new HttpReplicaClient(AddMachine(client), plan, services, replica)));
+            }
+        }
     }
 
-    /// <summary>Members, then clients.</summary>
-    public override IReadOnlyList<Machine> Machines { get; }
-
-    public override void Boot(Machine machine)
+    protected override async Task RecoverAsync()
     {
-        _members.Find(member => member.Machine == machine)?.Boot();
-        _visitors.Find(visitor => visitor.Machine == machine)?.Boot();
+        await ProgressAsync(() => _counters.Select(static counter => counter.Acknowledged), "http.no-progress");
+        await ProgressAsync(() => _replicaClients.Select(static client => client.WritesSeen), "http.replica-no-progress");
     }
-
-    protected override void Start(TaskScope faults)
-    {
-        BootAll();
-        new MachineFaults(World, Harness, _plan.Faults, Times.Stop, this, faults).Start();
-    }
-
-    protected override Task RecoverAsync() =>
-        ProgressAsync(() => _counters.Select(static counter => counter.Acknowledged), "http.no-progress");
 
     protected override async Task CheckAsync()
     {
@@ -87,26 +69,17 @@ internal sealed class HttpRun : PhasedRun
         _counters.ForEach(_audit.Check);
     }
 
-    private ReplicaOptions NodeOptions(NodeId self, ImmutableSortedDictionary<NodeId, NetworkAddress> members) => new()
+    private static HttpOptions ServiceOptions(HttpPlan plan) => new()
     {
-        Self = self,
-        Members = members,
-        HeartbeatInterval = TimeSpan.FromMilliseconds(100),
-        ElectionTimeout = TimeSpan.FromMilliseconds(500),
-        FlushEntries = _plan.FlushEntries,
-    };
-
-    private HttpOptions ServiceOptions(ImmutableArray<NetworkAddress> members) => new()
-    {
-        Cluster =
-            new ClientOptions { Addresses = members, RequestLimit = TimeSpan.FromSeconds(2), OperationLimit = TimeSpan.FromSeconds(5) },
-        RequestsMax = _plan.RequestsMax,
-        RequestLimit = _plan.RequestLimit,
+        Cluster = null,
+        RequestsMax = plan.RequestsMax,
+        RequestLimit = plan.RequestLimit,
         WriteLimit = TimeSpan.FromSeconds(5),
-        DrainLimit = _plan.DrainLimit,
+        DrainLimit = plan.DrainLimit,
         StopLimit = TimeSpan.FromSeconds(2),
-        ClientsMax = _plan.ClusterClients,
-        ImportBatchSize = _plan.ImportsPairs ? 2 : 1,
+        ClientsMax = plan.ClusterClients,
+        ImportBatchSize = plan.ImportsPairs ? 2 : 1,
+        ForcedStepSize = plan.StepSize == 0 ? null : plan.StepSize,
         Workers = new() { Workers = 2 },
         Queries = new() { PageSize = 2, Stream = new() { Capacity = 2 } },
     };

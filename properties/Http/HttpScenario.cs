@@ -1,15 +1,13 @@
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
 /// <summary>A cluster whose members answer HTTP, to clients that hang up and hardly read, under faults.</summary>
-public sealed class HttpScenario : WorldScenario<HttpPlan>
+public sealed class HttpScenario : ScriptedScenario<HttpPlan>
 {
-    private const int ReplicaRunsPerMillion = 60_000;
-
     public override string Name => "http";
 
     public override string Description =>
@@ -20,19 +18,10 @@ public sealed class HttpScenario : WorldScenario<HttpPlan>
     [
         "http.body-too-slow", "http.busy", "http.client-gone", "http.cut-off", "http.foreign-host", "http.head-of-stream",
         "http.no-leader", "http.outcome-unknown", "http.problem-untold", "http.role-missing", "http.stopping", "http.time-limit",
-        "http.token-missing", "http.token-unknown", "http.import-resumed",
+        "http.token-missing", "http.token-unknown", "http.import-resumed", "http.unfinished",
     ];
 
-    protected override WorldOptions Configure(WorldOptions options, HttpPlan plan) => options with
-    {
-        Network = plan.Network,
-        ChancePoints = plan.ChancePoints,
-    };
-
-    protected override Task PlayAsync(World world, IPlatform harness, HttpPlan plan) =>
-        world.Chance(world.Site("http.read-replica"), world.Harness, ReplicaRunsPerMillion)
-            ? new HttpReplicaRun(world, harness, plan).RunAsync()
-            : new HttpRun(world, harness, plan).RunAsync();
+    protected override Task PlayAsync(World world, IPlatform harness, HttpPlan plan) => new HttpRun(world, harness, plan).RunAsync();
 
     protected override HttpPlan Draw(PlanChoices choices, string profile) => new HttpPlanner(choices, profile).Draw();
 }

@@ -1,5 +1,5 @@
 // A client that believes what it is told: an increment is applied when it was answered by 200, may be applied when the answer was
-// `outcome-unknown` or did not come whole, and is not applied otherwise. His counter shows whether that was true.
+// `outcome-unknown` or did not come whole, and is not applied otherwise. Its counter shows whether that was true.
 
 using System.Collections.Immutable;
 using System.Text.Json;
@@ -7,6 +7,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
@@ -14,6 +15,7 @@ namespace SimGraph.Properties.Http;
 internal sealed class HttpVisitor(
     World world, Machine machine, HttpPlan plan, ImmutableArray<NetworkAddress> members, HttpCounter counter,
     IReadOnlyList<HttpCounter> all)
+    : IMachineProgram
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan FollowTimeMax = TimeSpan.FromSeconds(6);
@@ -23,6 +25,7 @@ internal sealed class HttpVisitor(
     private HttpMisuse? _misuse;
     private HttpRoleCheck? _roles;
     private HttpImportCheck? _imports;
+    private HttpDeleteCheck? _deletes;
 
     public Machine Machine => machine;
 
@@ -36,6 +39,7 @@ internal sealed class HttpVisitor(
         _misuse = new HttpMisuse(world, machine.Name, SendAsync);
         _roles = new HttpRoleCheck(world, machine.Name, SendAsync);
         _imports ??= plan.Imports ? new HttpImportCheck(world, new ImportedGraph(machine.Name, _random), SendAsync) : null;
+        _deletes ??= plan.Deletes ? new HttpDeleteCheck(world, machine.Name, SendAsync) : null;
         try
         {
             while (true)
@@ -60,6 +64,7 @@ internal sealed class HttpVisitor(
         return _random!.Next(11) switch
         {
             < 2 when _imports is not null => _imports.StepAsync(_random, stop),
+            2 when _deletes is not null => _deletes.StepAsync(_random, stop),
             < 6 => IncrementAsync(node, stop),
             < 8 => ReadAsync(node, stop),
             8 => FollowAsync(stop),
@@ -161,8 +166,7 @@ internal sealed class HttpVisitor(
         HttpReply reply = Judge("GET", "/changes", answer);
         var values = new Dictionary<string, long>();
         ulong last = 0;
-        foreach (JsonElement line in reply.Status == 200 ? reply.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(Parse)
-            : [])
+        foreach (JsonElement line in reply.Status == 200 ? reply.Lines : [])
         {
             if (line.TryGetProperty("error", out _))
             {
@@ -174,7 +178,7 @@ internal sealed class HttpVisitor(
             if (index < last || (isChange && index == last))
             {
                 world.Fail(
-                    ViolationClass.Safety, "http.changes-out-of-order", $"{machine.Name}: was told of entry {index} behind entry {last}");
+                    ViolationClass.Safety, "http.changes-out-of-order", $"{machine.Name}: was told of entry {index} after entry {last}");
             }
 
             last = index;

@@ -61,6 +61,12 @@ public sealed record HttpOptions
     /// <summary>Elements in one command of an import. Part of an import's identity, so all members need the same. 1024.</summary>
     public int ImportBatchSize { get; init; } = 1024;
 
+    /// <summary>
+    /// For simulations, whose graphs are too small to need steps: with <c>acknowledgement=quorum</c>, every node is deleted and every
+    /// index is built in steps of this many elements. Null, so only what is too large for one command.
+    /// </summary>
+    public int? ForcedStepSize { get; init; }
+
     /// <summary>Workers of parallel queries.</summary>
     public WorkerPoolOptions Workers { get; init; } = new();
 
@@ -86,6 +92,7 @@ public sealed record HttpOptions
         Require(ImportBytesMax >= 1, "ImportBytesMax is below 1");
         Require(ImportIdBytesMax >= 1, "ImportIdBytesMax is below 1");
         Require(ImportBatchSize is >= 1 and <= 1024, "ImportBatchSize is not from 1 to 1024");
+        Require(ForcedStepSize is null or (>= 1 and <= 1024), "ForcedStepSize is not from 1 to 1024");
         Require(ClientsMax >= 1, "ClientsMax is below 1");
     }
 

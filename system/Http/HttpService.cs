@@ -154,7 +154,7 @@ public sealed class HttpService
             [
                 .. new NodeEndpoints(parts.Node, _gate, _audit).Routes,
                 .. new ProcessEndpoints(parts, _platform.Clock).Routes,
-                .. new WriteEndpoints(clients).Routes,
+                .. new WriteEndpoints(clients, _options.ForcedStepSize).Routes,
                 .. new ReadEndpoints(clients.AskAsync).Routes,
                 .. QueryRoutes(() => parts.Node.Status.AppliedIndex, () => parts.Node.Graph, parts.Changes),
                 .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,

@@ -10,19 +10,28 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>Deletes nodes with many edges, and fills indexes on large graphs.</summary>
-internal sealed class SteppedChange(ClientPool clients, WriteAcknowledgement acknowledgement, CancellationToken cancellation)
+internal sealed class SteppedChange(
+    ClientPool clients, int? forcedStepSize, WriteAcknowledgement acknowledgement, CancellationToken cancellation)
 {
     private int _steps;
 
-    /// <summary>Goes on from a command if it was refused. Returns what became of it: the same refusal when steps do not help.</summary>
-    public async Task<WriteAnswer> ContinueAsync(GraphCommand command, WriteAnswer answer)
+    /// <summary>Applies a command, in steps if it is too large for one. Returns its refusal when steps do not help.</summary>
+    public async Task<WriteAnswer> ApplyAsync(GraphCommand command)
     {
         try
         {
+            if (forcedStepSize is { } size && acknowledgement == WriteAcknowledgement.Quorum
+                && command.Operations is [var only and (DeleteNode or DefineIndex)])
+            {
+                return await (only is DeleteNode node ? DeleteAsync(node, size) : BuildAsync((DefineIndex)only, size));
+            }
+
+            WriteAnswer answer = await SendAsync(command);
             return (command.Operations, answer.Outcome?.Error) switch
             {
-                ([DeleteNode delete], GraphError.TooLarge) => await DeleteAsync(delete),
-                ([DefineIndex define], GraphError.TooLarge or GraphError.IndexExists) => await BuildAsync(define),
+                ([DeleteNode delete], GraphError.TooLarge) => await DeleteAsync(delete, GraphLimits.NeighboursPerAnswerMax),
+                ([DefineIndex define], GraphError.TooLarge or GraphError.IndexExists) =>
+                    await BuildAsync(define, GraphLimits.OperationsPerCommandMax),
                 _ => answer,
             };
         }
@@ -37,10 +46,9 @@ internal sealed class SteppedChange(ClientPool clients, WriteAcknowledgement ack
     private static bool IsInterruption(Exception exception) =>
         exception is OperationCanceledException || HttpProblemException.From(exception) is { Status: >= 500 };
 
-    private async Task<WriteAnswer> DeleteAsync(DeleteNode delete)
+    private async Task<WriteAnswer> DeleteAsync(DeleteNode delete, int limit)
     {
         ElementId node = delete.Node.Resolve(logIndex: 0);
-        int limit = GraphLimits.NeighboursPerAnswerMax;
         WriteAnswer answer;
         do
         {
@@ -60,12 +68,12 @@ internal sealed class SteppedChange(ClientPool clients, WriteAcknowledgement ack
         return answer;
     }
 
-    private async Task<WriteAnswer> BuildAsync(DefineIndex define)
+    private async Task<WriteAnswer> BuildAsync(DefineIndex define, int limit)
     {
         WriteAnswer answer;
         do
         {
-            answer = await WriteAsync(new BuildIndex(define.Target, define.Key));
+            answer = await WriteAsync(new BuildIndex(define.Target, define.Key, limit));
         }
         while (answer.Outcome!.IsApplied && answer.Outcome.Results[0].Kind == OperationResultKind.Element);
 
@@ -86,12 +94,14 @@ internal sealed class SteppedChange(ClientPool clients, WriteAcknowledgement ack
 
     private async Task<WriteAnswer> WriteAsync(params GraphOperation[] operations)
     {
-        var command = new GraphCommand(operations);
-        WriteAnswer answer = await clients.UseAsync(client => client.WriteAsync(command, acknowledgement, cancellation), cancellation);
+        WriteAnswer answer = await SendAsync(new GraphCommand(operations));
         Invariant.Check(answer.Outcome is not null, "each step is waited for as the first command was");
         _steps += answer.Outcome.IsApplied ? 1 : 0;
         return answer;
     }
+
+    private Task<WriteAnswer> SendAsync(GraphCommand command) =>
+        clients.UseAsync(client => client.WriteAsync(command, acknowledgement, cancellation), cancellation);
 
     private Task<GraphAnswer> AskAsync(GraphQuery query) =>
         clients.UseAsync(client => client.ReadAsync(query, cancellation), cancellation);

@@ -9,7 +9,7 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>What changes the graph: one command each, applied whole and once, or not at all.</summary>
-internal sealed class WriteEndpoints(ClientPool clients)
+internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize)
 {
     private const string Acknowledgement = "acknowledgement";
 
@@ -98,9 +98,7 @@ internal sealed class WriteEndpoints(ClientPool clients)
             ("quorum", WriteAcknowledgement.Quorum),
             ("all", WriteAcknowledgement.All));
         GraphCommand command = await read(call);
-        WriteAnswer answer = await clients.UseAsync(
-            client => client.WriteAsync(command, acknowledgement, call.Cancellation), call.Cancellation);
-        answer = await new SteppedChange(clients, acknowledgement, call.Cancellation).ContinueAsync(command, answer);
+        WriteAnswer answer = await new SteppedChange(clients, forcedStepSize, acknowledgement, call.Cancellation).ApplyAsync(command);
         try
         {
             await RespondAsync(call, answer, respond);

@@ -1,0 +1,133 @@
+// A client creates a hub, which is a node with many edges, and deletes it until that is acknowledged. In most runs the service does that in
+// steps, as for a node with a million edges. In between, the edges of the hub's neighbour must agree with every answer so far.
+
+using System.Globalization;
+using System.Text.Json;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>Creates and deletes hubs, and searches for their vectors. Outlives the boots of its client.</summary>
+internal sealed class HttpDeleteCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
+{
+    private const ulong IdsPerEntry = 4096;
+    private readonly List<string> _formerHubs = [];
+    private Hub? _hub;
+    private int _rounds;
+
+    public async Task StepAsync(Random random, CancellationToken stop)
+    {
+        if (_hub is null or { IsDeleted: true })
+        {
+            await CreateAsync(3 + random.Next(8), stop);
+        }
+
+        if (_hub is { IsDeleted: false } hub)
+        {
+            await CountEdgesAsync(hub, stop);
+            await SearchAsync(hub, isApproximate: random.Next(4) > 0, stop);
+            await DeleteAsync(hub, stop);
+            await CountEdgesAsync(hub, stop);
+        }
+    }
+
+    private async Task CreateAsync(int edges, CancellationToken stop)
+    {
+        int round = ++_rounds;
+        string[] operations =
+        [
+            Node(0), Node(1), Edge(0, 0), .. Enumerable.Range(0, edges).Select(static i => Edge(i % 2, 1 - (i % 2))),
+        ];
+        var request = new HttpRequest("POST", "/commands", $$"""{"operations":[{{string.Join(',', operations)}}]}""");
+        if (await AskAsync(request, [200], stop) is { IsWhole: true, Status: 200 } reply)
+        {
+            _formerHubs.AddRange(_hub is null ? [] : [_hub.Node]);
+            JsonElement results = reply.Json.GetProperty("results");
+            _hub = new Hub(results[0].GetProperty("created").GetString()!, results[1].GetProperty("created").GetString()!, round, edges);
+        }
+
+        string Node(int offset) => $$"""{"create-node":{"properties":{"{{client}}":{"vector":[{{round}},{{offset}}]} } } }""";
+        static string Edge(int from, int to) => $$"""{"create-edge":{"from":"#{{from}}","to":"#{{to}}","type":"spoke"} }""";
+    }
+
+    private async Task DeleteAsync(Hub hub, CancellationToken stop)
+    {
+        // Set before the request, because the client may crash while it waits.
+        bool wasIntact = hub.IsIntact;
+        hub.IsIntact = false;
+        HttpReply reply = await AskAsync(
+            new HttpRequest("DELETE", $"/nodes/{hub.Node}?acknowledgement=quorum"), wasIntact ? [204] : [204, 404], stop);
+        hub.IsDeleted = reply is { IsWhole: true, Status: 204 or 404 };
+        hub.IsIntact = wasIntact && !hub.IsDeleted && !reply.MayBeApplied;
+    }
+
+    private async Task CountEdgesAsync(Hub hub, CancellationToken stop)
+    {
+        var request = new HttpRequest("GET", $"/nodes/{hub.Neighbour}/neighbours?direction=both");
+        if (await AskAsync(request, [200], stop) is { IsWhole: true, Status: 200 } reply)
+        {
+            int edges = reply.Json.GetProperty("neighbours").GetArrayLength();
+            world.Count(edges > 0 && edges < hub.Edges ? "http.hubs-partly-deleted" : "http.hubs");
+            Require(!hub.IsDeleted || edges == 0, "http.edge-of-deleted-node", $"node {hub.Node} is deleted, and still has {edges} edges");
+            Require(
+                !hub.IsIntact || edges == hub.Edges, "http.refused-delete-applied",
+                $"every deletion of node {hub.Node} was refused, and it has {edges} of {hub.Edges} edges");
+        }
+    }
+
+    /// <summary>An approximate search may miss nodes. Those that it finds must exist, with the right distance and order.</summary>
+    private async Task SearchAsync(Hub hub, bool isApproximate, CancellationToken stop)
+    {
+        string nearest = JsonSerializer.Serialize(
+            new { property = client, to = new[] { hub.Round, 0 }, distance = "euclidean", approximate = isApproximate });
+        var request = new HttpRequest(
+            "POST", $"/query?at-least={ulong.Parse(hub.Node, CultureInfo.InvariantCulture) / IdsPerEntry}",
+            $$"""{"nodes":{},"nearest":{{nearest}},"limit":4}""");
+        if (await AskAsync(request, [200], stop) is not { IsWhole: true, Status: 200, Lines: [.. var found, var last] }
+            || !last.TryGetProperty("end", out _))
+        {
+            return;
+        }
+
+        world.Count(isApproximate ? "http.nearest-approximate" : "http.nearest-exact");
+        double before = 0;
+        foreach (JsonElement line in found)
+        {
+            JsonElement vector = line.GetProperty("properties").GetProperty(client).GetProperty("vector");
+            double distance = line.GetProperty("distance").GetDouble();
+            double expected = double.Hypot(vector[0].GetDouble() - hub.Round, vector[1].GetDouble());
+            Require(Math.Abs(distance - expected) < 1e-4 && distance >= before, "http.nearest-distance", $"{nearest} finds {line}");
+            Require(!_formerHubs.Contains(line.GetProperty("node").GetString()!), "http.nearest-deleted", $"{nearest} finds {line}");
+            before = distance;
+        }
+
+        Require(
+            isApproximate || !hub.IsIntact || (found is [var first, ..] && first.GetProperty("node").ValueEquals(hub.Node)),
+            "http.nearest-missed", $"{nearest} does not find node {hub.Node} first");
+    }
+
+    private async Task<HttpReply> AskAsync(HttpRequest request, int[] expected, CancellationToken stop)
+    {
+        HttpReply reply = await ask(request, stop);
+        Require(
+            reply.IsCausedByFault || expected.Contains(reply.Status), "http.unexpected-answer",
+            $"{request.Method} {request.Target}: {reply.Status} {reply.Text}");
+        return reply;
+    }
+
+    private void Require(bool condition, string violation, string detail)
+    {
+        if (!condition)
+        {
+            world.Fail(ViolationClass.Safety, violation, $"{client}: {detail}");
+        }
+    }
+
+    private sealed record Hub(string Node, string Neighbour, int Round, int Edges)
+    {
+        /// <summary>True while no request can have changed it.</summary>
+        public bool IsIntact { get; set; } = true;
+
+        public bool IsDeleted { get; set; }
+    }
+}

@@ -1,0 +1,16 @@
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Simulation.Phases;
+
+/// <summary>A machine and the program that it runs after each boot. It outlives crashes, so it can keep what a check needs.</summary>
+public interface IMachineProgram
+{
+    /// <summary>Where the program runs.</summary>
+    Machine Machine { get; }
+
+    /// <summary>Whether the system must survive the loss of this machine's disk.</summary>
+    bool MayLoseDisk => false;
+
+    /// <summary>Starts the program on the machine, which is off.</summary>
+    void Boot();
+}

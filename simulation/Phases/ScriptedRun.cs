@@ -1,0 +1,58 @@
+using SimGraph.Runtime;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Simulation.Phases;
+
+/// <summary>A run that boots its programs, injects the faults of a plan, and restarts each program that a fault has ended.</summary>
+public abstract class ScriptedRun : PhasedRun
+{
+    private readonly IReadOnlyList<MachineFault> _script;
+    private readonly List<IMachineProgram> _programs = [];
+    private readonly List<Machine> _machines = [];
+
+    /// <param name="world">The world of the run.</param>
+    /// <param name="harness">The platform that the scenario got with the world.</param>
+    /// <param name="plan">Times and faults.</param>
+    protected ScriptedRun(World world, IPlatform harness, IScriptedPlan plan)
+        : base(world, harness, TimesOf(plan ?? throw new ArgumentNullException(nameof(plan)))) => _script = plan.Faults;
+
+    /// <inheritdoc/>
+    public sealed override IReadOnlyList<Machine> Machines => _machines;
+
+    /// <inheritdoc/>
+    public sealed override bool MayLoseDisk(Machine machine) => ProgramOf(machine).MayLoseDisk;
+
+    /// <inheritdoc/>
+    public override void Boot(Machine machine) => ProgramOf(machine).Boot();
+
+    /// <summary>Adds a program, and returns it. Programs boot and stop in the order in which they were added.</summary>
+    /// <exception cref="ArgumentException">Its machine already has a program.</exception>
+    protected T Add<T>(T program)
+        where T : class, IMachineProgram
+    {
+        ArgumentNullException.ThrowIfNull(program);
+        if (_machines.Contains(program.Machine))
+        {
+            throw new ArgumentException($"Machine {program.Machine.Name} already has a program.", nameof(program));
+        }
+
+        _programs.Add(program);
+        _machines.Add(program.Machine);
+        return program;
+    }
+
+    /// <inheritdoc/>
+    protected override void Start(TaskScope faults)
+    {
+        BootAll();
+        new MachineFaults(World, Harness, _script, Times.Stop, this, faults).Start();
+    }
+
+    private static PhaseTimes TimesOf(IScriptedPlan plan) => new(plan.SafetyTime, plan.LivenessLimit, plan.StopLimit);
+
+    private IMachineProgram ProgramOf(Machine machine) =>
+        _programs.Find(program => program.Machine == machine)
+            ?? throw new ArgumentException("No program was added for this machine.", nameof(machine));
+}
