@@ -84,4 +84,8 @@ internal static class ClusterProbes
         "wal.segment-rolled",
         "wal.tail-cut",
     ];
+
+    /// <summary>The probes that nodes hit, and not clients or the scenario.</summary>
+    public static IReadOnlyList<string> OfNodes { get; } =
+        [.. Required.Where(static name => name.Split('.')[0] is not ("cluster" or "client"))];
 }

@@ -20,6 +20,7 @@ namespace SimGraph.Properties.Cluster;
 internal sealed class ClusterUnderTest
 {
     private const int Port = 7000;
+    private const int MovedPort = 7001;
     private const int DiscoveryPort = 6900;
     private const string ClusterId = "simulated";
     private readonly World _world;
@@ -43,9 +44,11 @@ internal sealed class ClusterUnderTest
                 CreateNode(plan, ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty, new NodeId(number), seeds, clocks)),
         ];
         Nodes = [.. Founders, .. Spares];
+        int[] ports = plan.NodesMove ? [Port, MovedPort] : [Port];
         Client = new ClientOptions
         {
-            Addresses = plan.Finding is { FoundersByNumber: true } ? [] : [.. Nodes.Select(node => AddressOf(node.Id.Value))],
+            Addresses = plan.Finding is { FoundersByNumber: true } ? []
+                : [.. ports.SelectMany(port => Nodes.Select(node => AddressOf(node.Id.Value) with { Port = port }))],
             Seeds = plan.Finding is null ? null : new StaticSeedSource(seeds),
             ClusterId = ClusterId,
             RequestLimit = plan.ElectionTimeout * (plan.RequestLimitPercent / 100.0),
@@ -171,7 +174,8 @@ internal sealed class ClusterUnderTest
         {
             FlushesByEntries = plan.Sizes is null,
             IsHeldDown = members.IsEmpty,
-            Relocate = plan.Finding is { } finding ? former => Relocate(machine, former, finding) : null,
+            Relocate = plan.Finding is { } finding ? former => Relocate(machine, former, finding)
+                : plan.NodesMove ? Move : null,
             DiskMayFail = plan.Disk.FailedFlushPartsPerMillion + plan.Disk.WriteErrorPartsPerMillion
                 + plan.Disk.ReadErrorPartsPerMillion > 0,
         };
@@ -187,6 +191,18 @@ internal sealed class ClusterUnderTest
         _world.Count("cluster.moves");
         NetworkAddress address = former.AdvertisedAddress!.Value;
         return former with { AdvertisedAddress = address with { Port = address.Port + 1 } };
+    }
+
+    private ReplicaOptions Move(ReplicaOptions former)
+    {
+        _world.Count("cluster.moves-without-discovery");
+        NetworkAddress address = AddressOf(former.Self.Value) with { Port = MovedPort };
+        return former with
+        {
+            AdvertisedAddress = address,
+            Members = former.Members.Keys.ToImmutableSortedDictionary(
+                static id => id, id => id == former.Self ? address : Nodes[id.Value - 1].Options.AdvertisedAddress!.Value),
+        };
     }
 
     /// <summary>From -1000 to 1000.</summary>

@@ -67,6 +67,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
         NamesSilentFrom = plan.SafetyTime * (Draw("names-silent", 4) / 4.0),
         Network = AddFaults(plan.Network) with { ResolvesNames = Draw("names", 4) == 3 },
         Faults = _faults.OfMachines(plan.SafetyTime, plan.Members + plan.Replicas + plan.Forwarders + plan.Writers),
+        Triggers = _faults.AtEvents(plan.SafetyTime, FanoutProbes.Required, Enum.GetValues<MachineFaultKind>()),
     };
 
     /// <summary>In some runs connections and message sockets are as bad as those of Linux and NetMQ.</summary>

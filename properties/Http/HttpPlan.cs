@@ -74,6 +74,8 @@ public sealed record HttpPlan : IScriptedPlan
 
     public IReadOnlyList<MachineFault> Faults { get; init; } = [];
 
+    public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
+
     /// <summary>How long a stop may take.</summary>
     public TimeSpan StopLimit { get; } = TimeSpan.FromSeconds(20);
 

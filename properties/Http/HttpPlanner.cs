@@ -8,7 +8,7 @@ namespace SimGraph.Properties.Http;
 /// <summary>
 /// Draws a plan from the run's choices: the shape, which kinds of faults there are at all, how bad they are, the script.
 /// </summary>
-internal sealed class HttpPlanner(PlanChoices choices, string profile)
+internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnlyList<string> probes)
 {
     private static readonly int[] Requests = [256, 1, 2, 4];
     private static readonly int[] Flushes = [200, 8, 20, 5000];
@@ -27,6 +27,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile)
                 ChancePoints = _faults.Enabled("chance-points"),
                 Network = shape.Network with { Faults = _faults.OfNetwork() },
                 Faults = _faults.OfMachines(shape.SafetyTime, shape.Members + shape.Clients + (shape.ReadReplica ? 1 : 0)),
+                Triggers = _faults.AtEvents(shape.SafetyTime, probes, Enum.GetValues<MachineFaultKind>()),
             };
     }
 

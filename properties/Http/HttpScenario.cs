@@ -23,5 +23,5 @@ public sealed class HttpScenario : ScriptedScenario<HttpPlan>
 
     protected override Task PlayAsync(World world, IPlatform harness, HttpPlan plan) => new HttpRun(world, harness, plan).RunAsync();
 
-    protected override HttpPlan Draw(PlanChoices choices, string profile) => new HttpPlanner(choices, profile).Draw();
+    protected override HttpPlan Draw(PlanChoices choices, string profile) => new HttpPlanner(choices, profile, RequiredProbes).Draw();
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Network;
@@ -12,6 +13,9 @@ namespace SimGraph.Simulation.Faults;
 /// <param name="draw">Answers a named draw with a number from 0 to below the bound.</param>
 public sealed class FaultDraws(string profile, Func<string, int, int> draw)
 {
+    private static readonly ImmutableArray<string> Events =
+        ["boot", "stop", "listen", "connect", "connected", "send", "deliver", "close", "reset", "file", "write", "read", "flush"];
+
     /// <summary>Whether a run has a kind of fault: half of them under swarm, all under brutal and lite.</summary>
     public bool Enabled(string kind) => profile is Profiles.Brutal or Profiles.Lite || draw($"enabled.{kind}", 2) == 0;
 
@@ -51,6 +55,38 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
         ReadErrorPartsPerMillion = Rate("disk.read-error", 10_000),
         StallPartsPerMillion = Rate("disk.stall", 5_000),
     };
+
+    /// <summary>Faults at events, in half of the runs under swarm. A run has few kinds of events and faults, and repeats them.</summary>
+    /// <param name="during">How long faults go on.</param>
+    /// <param name="probes">Probes that trigger faults, beside the events of machines, network and disk.</param>
+    /// <param name="kinds">The faults to choose from.</param>
+    public IReadOnlyList<TriggeredFault<TKind>> AtEvents<TKind>(TimeSpan during, IReadOnlyList<string> probes, IReadOnlyList<TKind> kinds)
+        where TKind : struct, Enum
+    {
+        ArgumentNullException.ThrowIfNull(probes);
+        ArgumentNullException.ThrowIfNull(kinds);
+        var script = new List<TriggeredFault<TKind>>();
+        for (int pairs = Enabled("triggers") ? 1 + draw("trigger.pairs", profile == Profiles.Lite ? 1 : 4) : 0; pairs > 0; pairs--)
+        {
+            bool isProbe = probes.Count > 0 && draw("trigger.is-probe", 2) == 1;
+            string name = isProbe ? probes[draw("trigger.probe", probes.Count)] : Events[draw("trigger.event", Events.Length)];
+            TKind kind = kinds[draw("trigger.kind", kinds.Count)];
+            for (int left = 1 + draw("trigger.repetitions", 4); left > 0; left--)
+            {
+                // A probe is rare, so its first hit on any machine counts.
+                script.Add(new TriggeredFault<TKind>(
+                    TimeSpan.FromMilliseconds(draw("trigger.from", 1 + (int)during.TotalMilliseconds)),
+                    name,
+                    isProbe ? 0 : draw("trigger.skip", 8),
+                    isProbe ? 0 : draw("trigger.machine", 4),
+                    kind,
+                    draw("trigger.argument", 100_000),
+                    TimeSpan.FromMilliseconds(draw("trigger.duration", 50 << draw("trigger.duration-scale", 8)))));
+            }
+        }
+
+        return [.. script.OrderBy(static fault => fault.From)];
+    }
 
     /// <summary>A script of faults of machines and links.</summary>
     public IReadOnlyList<MachineFault> OfMachines(TimeSpan during, int machines)

@@ -20,6 +20,9 @@ public sealed class MachineFaults(
     private readonly MachineFaultPlayer _player = new(world, harness.Clock, stopLimit, run.Boot);
     private readonly HashSet<Machine> _busy = [];
 
+    /// <summary>More faults, which wait for events. The argument of each is the other machine of a link.</summary>
+    public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
+
     /// <summary>Begins now.</summary>
     public void Start()
     {
@@ -27,13 +30,19 @@ public sealed class MachineFaults(
         {
             scope.Run($"fault-{fault.Kind}", token => PlayAsync(fault, token));
         }
+
+        new TriggeredFaults(harness.Clock, run.Machines, scope).Start(
+            Triggers, (fault, machine, token) => PlayAsync(fault.Kind, machine, fault.Argument, fault.Duration, token));
     }
 
     private async Task PlayAsync(MachineFault fault, CancellationToken cancellationToken)
     {
         await harness.Clock.DelayAsync(fault.At, cancellationToken);
-        Machine machine = run.Machines[fault.Machine % run.Machines.Count];
-        Machine other = run.Machines[fault.Other % run.Machines.Count];
+        await PlayAsync(fault.Kind, run.Machines[fault.Machine % run.Machines.Count], fault.Other, fault.Duration, cancellationToken);
+    }
+
+    private async Task PlayAsync(MachineFaultKind kind, Machine machine, int other, TimeSpan duration, CancellationToken cancellationToken)
+    {
         if (!machine.IsOn || !_busy.Add(machine))
         {
             return;
@@ -41,9 +50,9 @@ public sealed class MachineFaults(
 
         try
         {
-            bool keepsDisk = fault.Kind == MachineFaultKind.Wipe && !run.MayLoseDisk(machine);
+            bool keepsDisk = kind == MachineFaultKind.Wipe && !run.MayLoseDisk(machine);
             await _player.PlayAsync(
-                keepsDisk ? MachineFaultKind.Crash : fault.Kind, machine, other, fault.Duration, cancellationToken);
+                keepsDisk ? MachineFaultKind.Crash : kind, machine, run.Machines[other % run.Machines.Count], duration, cancellationToken);
         }
         finally
         {

@@ -22,6 +22,7 @@ public sealed class Scheduler
 
     private readonly World _world;
     private readonly ReadySet _ready = new();
+    private readonly Queue<ReadyItem> _first = new();
     private readonly EventHeap _events = new();
     private readonly ReadyList? _picked;
     private readonly ChoiceSite _prioritySite;
@@ -32,6 +33,7 @@ public sealed class Scheduler
     private ulong _coincidences;
     private int _tasks;
     private bool _halted;
+    private bool _postsFirst;
 
     internal Scheduler(World world, ChoiceSite prioritySite, ChoiceSite dueSite, bool picks)
     {
@@ -105,6 +107,12 @@ public sealed class Scheduler
         }
 
         uint ordinal = task.ContinuationCount++;
+        if (_postsFirst)
+        {
+            _first.Enqueue(new ReadyItem(_sequence++, task, callback, state, CurrentCause));
+            return;
+        }
+
         if (_picked is not null)
         {
             PostPicked(task, callback, state);
@@ -113,6 +121,14 @@ public sealed class Scheduler
 
         uint priority = _world.Ask(_prioritySite, incarnation.Machine.Index, task.ScheduleKey + (ordinal * HashMultiplier), PriorityBound);
         _ready.Add(new ReadyItem(((ulong)priority << 32) | _sequence++, task, callback, state, CurrentCause));
+    }
+
+    /// <summary>Completes a wait, whose continuation is then the next step: that is no choice.</summary>
+    internal void WakeFirst<T>(TaskCompletionSource<T> wait, T result)
+    {
+        _postsFirst = true;
+        wait.TrySetResult(result);
+        _postsFirst = false;
     }
 
     internal void Requeue(in ReadyItem item)
@@ -150,35 +166,14 @@ public sealed class Scheduler
                     return SchedulerEnd.Aborted;
                 }
 
-                if (_ready.Count > 0)
+                if (_ready.Count > 0 || _first.Count > 0 || _picked is { Count: > 0 })
                 {
                     if (Steps >= stepsMax)
                     {
                         return SchedulerEnd.StepLimit;
                     }
 
-                    if (_events.IsDue(NowTicks) && IsEventFirst())
-                    {
-                        FireNext();
-                        continue;
-                    }
-
-                    Step(_ready.Take());
-                }
-                else if (_picked is { Count: > 0 })
-                {
-                    if (Steps >= stepsMax)
-                    {
-                        return SchedulerEnd.StepLimit;
-                    }
-
-                    if (_events.IsDue(NowTicks) && IsEventFirst())
-                    {
-                        FireNext();
-                        continue;
-                    }
-
-                    StepPicked(_picked);
+                    RunReady();
                 }
                 else if (_events.Count == 0)
                 {
@@ -200,6 +195,27 @@ public sealed class Scheduler
         {
             SynchronizationContext.SetSynchronizationContext(null);
             Current = null;
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void RunReady()
+    {
+        if (_first.Count > 0)
+        {
+            Step(_first.Dequeue());
+        }
+        else if (_events.IsDue(NowTicks) && IsEventFirst())
+        {
+            FireNext();
+        }
+        else if (_picked is null)
+        {
+            Step(_ready.Take());
+        }
+        else
+        {
+            StepPicked(_picked);
         }
     }
 

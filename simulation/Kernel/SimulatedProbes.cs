@@ -29,14 +29,14 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
         machine.World.Probes.Count(name, ProbeKind.Sometimes, condition);
         if (condition)
         {
-            machine.World.Options.Coverage?.Visit(machine.Index, name);
+            Visit(name);
         }
     }
 
     public void Reachable(string name)
     {
         machine.World.Probes.Count(name, ProbeKind.Reachable, hit: true);
-        machine.World.Options.Coverage?.Visit(machine.Index, name);
+        Visit(name);
     }
 
     public void Unreachable(string name) =>
@@ -63,10 +63,16 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
         }
 
         world.CountFault($"chance-point.{site}");
-        world.Options.Coverage?.Visit(machine.Index, site);
+        Visit(site);
         return true;
     }
 
     public IInputLog? OpenInputLog(string component, string name) =>
         machine.World.Options.InputListener is { } listener ? new SimulatedInputLog(machine, component, name, ++_lives, listener) : null;
+
+    private void Visit(string name)
+    {
+        machine.World.Options.Coverage?.Visit(machine.Index, name);
+        machine.World.Trace.Triggers.Observe(machine, name);
+    }
 }

@@ -23,4 +23,7 @@ public interface IScriptedPlan
 
     /// <summary>The script. It numbers the machines in the order in which their programs were added.</summary>
     IReadOnlyList<MachineFault> Faults { get; }
+
+    /// <summary>Faults that wait for events.</summary>
+    IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; }
 }

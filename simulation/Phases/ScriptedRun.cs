@@ -8,7 +8,7 @@ namespace SimGraph.Simulation.Phases;
 /// <summary>A run that boots its programs, injects the faults of a plan, and restarts each program that a fault has ended.</summary>
 public abstract class ScriptedRun : PhasedRun
 {
-    private readonly IReadOnlyList<MachineFault> _script;
+    private readonly IScriptedPlan _plan;
     private readonly List<IMachineProgram> _programs = [];
     private readonly List<Machine> _machines = [];
 
@@ -16,7 +16,7 @@ public abstract class ScriptedRun : PhasedRun
     /// <param name="harness">The platform that the scenario got with the world.</param>
     /// <param name="plan">Times and faults.</param>
     protected ScriptedRun(World world, IPlatform harness, IScriptedPlan plan)
-        : base(world, harness, TimesOf(plan ?? throw new ArgumentNullException(nameof(plan)))) => _script = plan.Faults;
+        : base(world, harness, TimesOf(plan ?? throw new ArgumentNullException(nameof(plan)))) => _plan = plan;
 
     /// <inheritdoc/>
     public sealed override IReadOnlyList<Machine> Machines => _machines;
@@ -47,7 +47,7 @@ public abstract class ScriptedRun : PhasedRun
     protected override void Start(TaskScope faults)
     {
         BootAll();
-        new MachineFaults(World, Harness, _script, Times.Stop, this, faults).Start();
+        new MachineFaults(World, Harness, _plan.Faults, Times.Stop, this, faults) { Triggers = _plan.Triggers }.Start();
     }
 
     private static PhaseTimes TimesOf(IScriptedPlan plan) => new(plan.SafetyTime, plan.LivenessLimit, plan.StopLimit);

@@ -27,6 +27,9 @@ public sealed class TraceRecorder
     /// <summary>True when events are handed to a listener, so that text is worth formatting.</summary>
     public bool IsRecording => _listener is not null;
 
+    /// <summary>Waits for events and probes.</summary>
+    public EventTriggers Triggers { get; } = new();
+
     /// <summary>Hashes at regular steps; the interval doubles when there are too many.</summary>
     public IReadOnlyList<HashCheckpoint> Checkpoints => _checkpoints;
 
@@ -38,6 +41,10 @@ public sealed class TraceRecorder
         scheduler.Fold((ulong)first ^ ((ulong)second << 32));
         _coverage?.Visit(machine?.Index ?? 0, CoveragePlace.Event, (int)kind);
         Publish(kind, machine, first, second, text);
+        if (Triggers.IsArmed && machine is not null)
+        {
+            Triggers.Observe(machine, kind);
+        }
     }
 
     /// <summary>Adds free text, which is not part of the hash. Call it only if <see cref="IsRecording"/>.</summary>

@@ -2,6 +2,7 @@
 // The budget: any number of nodes may crash, lose power or be cut off at a time, since every one of them keeps its disk; no fault here
 // destroys what was flushed.
 
+using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -25,6 +26,7 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
     /// <summary>How long the disk of a node that is to stop may hang.</summary>
     private static readonly TimeSpan HangMax = TimeSpan.FromSeconds(60);
     private readonly NodeFaults _faults = new(world, harness, cluster.Nodes);
+    private readonly DuplicateResources _duplicates = new(world);
 
     /// <summary>Begins to play the script and to restart nodes whose disk failed them.</summary>
     public void Start()
@@ -35,6 +37,8 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
         harness.Probes.Sometimes(faults.RetransmitLimitMin >= LateGiveUp, ClusterProbes.LateGiveUp);
         scope.Run("script", PlayAsync);
         scope.Run("maneuvers", new LogManeuvers(world, harness, plan, cluster, _faults).PlayAsync);
+        new TriggeredFaults(harness.Clock, [.. cluster.Nodes.Select(static node => node.Machine)], scope)
+            .Start(plan.Triggers, InjectAsync);
         foreach (ClusterNode node in cluster.Nodes)
         {
             scope.Run($"supervise-{node.Machine.Name}", cancellationToken => SuperviseAsync(node, cancellationToken));
@@ -58,6 +62,7 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
         {
             await harness.Clock.DelayAsync(SupervisorPause, cancellationToken);
             node.CheckMemory();
+            _duplicates.Check(node.Machine);
             if (!node.IsHeldDown && !node.Machine.IsOn)
             {
                 node.Boot();
@@ -65,12 +70,24 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
         }
     }
 
+    private Task InjectAsync(TriggeredFault<FaultKind> fault, Machine machine, CancellationToken cancellationToken)
+    {
+        int amount = fault.Argument % 2 == 0 ? fault.Argument : -fault.Argument;
+        var line = new PlannedFault(world.Now, fault.Kind, FaultTarget.Numbered, fault.Argument / 2, fault.Duration, amount);
+        return CauseAsync(line, cluster.Nodes.First(node => node.Machine == machine), cancellationToken);
+    }
+
     private Task InjectAsync(PlannedFault fault, ClusterNode node, CancellationToken cancellationToken)
     {
-        Machine machine = node.Machine;
         world.CountFault($"script.{fault.Kind}");
         world.Trace.Emit(
-            TraceKind.Fault, machine, (long)fault.Kind, fault.Duration.Ticks, world.Trace.IsRecording ? fault.ToString() : null);
+            TraceKind.Fault, node.Machine, (long)fault.Kind, fault.Duration.Ticks, world.Trace.IsRecording ? fault.ToString() : null);
+        return CauseAsync(fault, node, cancellationToken);
+    }
+
+    private Task CauseAsync(PlannedFault fault, ClusterNode node, CancellationToken cancellationToken)
+    {
+        Machine machine = node.Machine;
         switch (fault.Kind)
         {
             case FaultKind.Crash:

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Cluster.Plan;
@@ -51,7 +52,7 @@ public sealed record ClusterPlan
     [ShrinksToLeast(1)]
     public int Clients { get; init; } = 3;
 
-    /// <summary>Operations of each client while faults go on, behind those that set up what is its own.</summary>
+    /// <summary>Operations of each client while faults go on, after those that set up what is its own.</summary>
     [ShrinksToLeast]
     public int OperationsMax { get; init; } = int.MaxValue;
 
@@ -124,6 +125,12 @@ public sealed record ClusterPlan
 
     /// <summary>Scripted faults, in order of time.</summary>
     public IReadOnlyList<PlannedFault> Faults { get; init; } = [];
+
+    /// <summary>Faults that wait for events.</summary>
+    public IReadOnlyList<TriggeredFault<FaultKind>> Triggers { get; init; } = [];
+
+    /// <summary>Whether nodes restart at another address, without discovery. Each is told where the others are at that moment.</summary>
+    public bool NodesMove { get; init; }
 
     /// <summary>Scripts that follow the state of the logs, in order of time.</summary>
     public IReadOnlyList<PlannedManeuver> Maneuvers { get; init; } = [];

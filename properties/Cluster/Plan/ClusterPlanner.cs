@@ -1,4 +1,3 @@
-using SimGraph.Simulation.Faults;
 // Draws a plan from the run's choices: first the shape of the cluster, then which kinds of faults this run has at all (swarm testing:
 // Groce and others, ISSTA 2012), then how bad they are, then the script. Every draw is keyed by its own name, so a new option shifts no
 // other.
@@ -6,6 +5,7 @@ using SimGraph.Simulation.Faults;
 using SimGraph.Replication;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Cluster.Plan;

@@ -3,6 +3,7 @@
 
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Cluster.Plan;
@@ -24,6 +25,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
 
     // Longer than any election timeout of a plan, and shorter than a tree waits for room.
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(25);
+    private static readonly TimeSpan StallThinkTimeMin = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The kinds of faults that are drawn here, and not with the rest of the script.</summary>
     public static IReadOnlyList<FaultKind> Kinds { get; } =
@@ -32,7 +34,18 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     /// <summary>Adds them to some of the runs with faults.</summary>
     public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan
         : draw("state-stalls", 20) == 0 ? StallState(plan)
-        : AddDisks(AddSizes(AddNetwork(AddFaults(plan))));
+        : AddMoves(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))));
+
+    /// <summary>A run whose maneuvers nothing disturbs stays so.</summary>
+    private static bool IsCalm(ClusterPlan plan) => plan.Maneuvers.Count > 0 && plan.Faults.Count == 0;
+
+    private ClusterPlan AddTriggers(ClusterPlan plan) => IsCalm(plan) ? plan : plan with
+    {
+        Triggers = new FaultDraws(profile, draw).AtEvents(plan.SafetyTime, ClusterProbes.OfNodes, Enum.GetValues<FaultKind>()),
+    };
+
+    private ClusterPlan AddMoves(ClusterPlan plan) =>
+        plan with { NodesMove = !IsCalm(plan) && plan is { Finding: null, Changes.Count: 0 } && draw("separate.moves", 3) == 1 };
 
     /// <summary>In one run in twenty, the leader's state hangs and everything else is well: then the leader has no reason to go.</summary>
     private ClusterPlan StallState(ClusterPlan plan)
@@ -44,6 +57,9 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         {
             SafetyTime = plan.SafetyTime > at + duration ? plan.SafetyTime : at + duration + plan.ElectionTimeout,
             LateJoinAt = TimeSpan.Zero,
+
+            // No fault slows the clients down. Without pauses they write so much that one run can take minutes.
+            ThinkTimeMax = plan.ThinkTimeMax > StallThinkTimeMin ? plan.ThinkTimeMax : StallThinkTimeMin,
 
             // So that the state is in tables, and most commands wait for the disk.
             FlushEntries = 8,
@@ -59,13 +75,11 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         };
     }
 
-    /// <summary>
-    /// Each kind to one run in six under swarm, to all under brutal and lite. A run whose maneuvers nothing disturbs stays so.
-    /// </summary>
+    /// <summary>Each kind to one run in six under swarm, to all under brutal and lite.</summary>
     private ClusterPlan AddFaults(ClusterPlan plan)
     {
         var added = new List<PlannedFault>();
-        foreach (FaultKind kind in plan.Maneuvers.Count > 0 && plan.Faults.Count == 0 ? [] : Kinds)
+        foreach (FaultKind kind in IsCalm(plan) ? [] : Kinds)
         {
             if (profile is Profiles.Brutal or Profiles.Lite || draw($"separate.{kind}", 6) == 0)
             {

@@ -1,0 +1,42 @@
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Cluster.Checkers;
+
+/// <summary>
+/// Finds leaks while a node runs: it has one task for each purpose, and each sender has one connection. The check after a stop misses
+/// what ends by itself, or is cleaned up by the stop.
+/// </summary>
+internal sealed class DuplicateResources(World world)
+{
+    private readonly Dictionary<(LedgerKind Kind, string Purpose), LedgerEntry> _seen = [];
+
+    public void Check(Machine machine)
+    {
+        _seen.Clear();
+        IReadOnlyList<LedgerEntry> entries = machine.Process?.Ledger.Snapshot() ?? [];
+
+        // The sender to a member that was removed or replaced may still be ending when the next one begins.
+        if (entries.Any(static entry => entry.Kind == LedgerKind.Task && LastName(entry.Name) is "retire"))
+        {
+            return;
+        }
+
+        foreach (LedgerEntry entry in entries)
+        {
+            if (PurposeOf(entry) is { } purpose && !_seen.TryAdd((entry.Kind, purpose), entry))
+            {
+                world.Fail(ViolationClass.Leak, "leak.duplicate", $"{machine.Name} has both {_seen[(entry.Kind, purpose)]} and {entry}");
+            }
+        }
+    }
+
+    /// <summary>Null where several are right: a task for each accepted connection, and for each seed.</summary>
+    private static string? PurposeOf(LedgerEntry entry) => entry.Kind switch
+    {
+        LedgerKind.Task when LastName(entry.Name) is not ("connection" or "client.write" or "seed") => entry.Name,
+        LedgerKind.Connection when LastName(entry.CreatedBy) is "send" => entry.CreatedBy,
+        _ => null,
+    };
+
+    private static ReadOnlySpan<char> LastName(string path) => path.AsSpan(path.LastIndexOf('/') + 1);
+}

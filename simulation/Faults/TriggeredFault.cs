@@ -1,0 +1,22 @@
+using System.Globalization;
+
+namespace SimGraph.Simulation.Faults;
+
+/// <summary>A fault that waits for an event, and hits the machine on which it occurs before anything else happens.</summary>
+/// <typeparam name="TKind">The kinds of faults of a scenario.</typeparam>
+/// <param name="From">From when on events count, since the run began.</param>
+/// <param name="Event">The name of a probe, or a kind of event as the event log prints it, such as <c>flush</c>.</param>
+/// <param name="Skip">How many occurrences pass before the one that triggers the fault.</param>
+/// <param name="Machine">Number of the machine whose events count, from 1; 0 for all.</param>
+/// <param name="Kind">What happens.</param>
+/// <param name="Argument">Depends on the kind, such as the other end of a link.</param>
+/// <param name="Duration">How long it lasts.</param>
+public sealed record TriggeredFault<TKind>(TimeSpan From, string Event, int Skip, int Machine, TKind Kind, int Argument, TimeSpan Duration)
+    where TKind : struct, Enum
+{
+    /// <inheritdoc/>
+    public override string ToString() => string.Create(
+        CultureInfo.InvariantCulture,
+        $"{Kind}({Argument}) for {Duration.TotalSeconds:0.000}s at '{Event}' number {Skip + 1} "
+            + $"of {(Machine == 0 ? "any machine" : $"machine {Machine}")} after {From.TotalSeconds:0.000}s");
+}

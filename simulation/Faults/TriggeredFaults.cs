@@ -1,0 +1,39 @@
+using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Simulation.Faults;
+
+/// <summary>Injects faults at events. A fault at a random time rarely falls between a write and its flush, for instance.</summary>
+/// <param name="clock">One that no fault touches.</param>
+/// <param name="machines">Those whose events count; at least one.</param>
+/// <param name="scope">Owns the faults: stop it, and no new one begins.</param>
+public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> machines, TaskScope scope)
+{
+    /// <summary>Begins now.</summary>
+    /// <param name="script">In any order.</param>
+    /// <param name="inject">Brings about a fault of a machine, and returns when it is over.</param>
+    public void Start<TKind>(
+        IReadOnlyList<TriggeredFault<TKind>> script, Func<TriggeredFault<TKind>, Machine, CancellationToken, Task> inject)
+        where TKind : struct, Enum
+    {
+        ArgumentNullException.ThrowIfNull(script);
+        ArgumentNullException.ThrowIfNull(inject);
+        foreach (TriggeredFault<TKind> fault in script)
+        {
+            ArgumentOutOfRangeException.ThrowIfNegative(fault.Machine);
+            ArgumentOutOfRangeException.ThrowIfZero(machines.Count);
+            IReadOnlyList<Machine> watched = fault.Machine == 0 ? machines : [machines[(fault.Machine - 1) % machines.Count]];
+            World world = watched[0].World;
+            scope.Run($"trigger-{fault.Kind}", async token =>
+            {
+                await clock.DelayAsync(fault.From, token);
+                Machine machine = await world.Trace.Triggers.WhenAsync(fault.Event, fault.Skip, watched, token);
+                world.CountFault("triggered");
+                world.Trace.Emit(TraceKind.Fault, machine, fault.Skip, 0, world.Trace.IsRecording ? fault.ToString() : null);
+                await inject(fault, machine, token);
+            });
+        }
+    }
+}
