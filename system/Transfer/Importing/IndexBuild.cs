@@ -13,15 +13,20 @@ internal static class IndexBuild
         GraphOutcome outcome = await connection.WriteAsync(
             new GraphCommand(new DefineIndex(index.Target, index.Key)), cancellationToken);
 
-        // Too many elements for one command: as many steps as it takes.
-        while (outcome.Error == GraphError.TooLarge || IsStep(outcome))
+        // There are too many elements for one command, or an interrupted import may have left the index unfinished.
+        if (outcome.Error is GraphError.TooLarge or GraphError.IndexExists)
         {
-            bool isFirst = !outcome.IsApplied;
-            outcome = await connection.WriteAsync(new GraphCommand(new BuildIndex(index.Target, index.Key)), cancellationToken);
-            if (isFirst && outcome.Error == GraphError.TooLarge)
+            do
             {
-                break;
+                outcome = await connection.WriteAsync(new GraphCommand(new BuildIndex(index.Target, index.Key)), cancellationToken);
             }
+            while (IsStep(outcome));
+        }
+
+        if (outcome.Error == GraphError.TooLarge)
+        {
+            // It can never be finished, and would take the place of another index.
+            await connection.WriteAsync(new GraphCommand(new DropIndex(index.Target, index.Key)), cancellationToken);
         }
 
         if (!outcome.IsApplied && outcome.Error != GraphError.IndexExists)
