@@ -21,6 +21,7 @@ using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Audit;
 using SimGraph.Storage.Graph;
+using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Http;
 
@@ -178,7 +179,8 @@ public sealed class HttpService
     {
         var pool = new WorkerPool(_platform, _scope, _options.Workers);
         var local = new LocalGraph(appliedIndex, graph, _platform.Clock);
-        return new QueryEndpoints(local, new GraphQueries(_scope, _options.Queries, changes), pool).Routes
+        var queries = new GraphQueries(_scope, _options.Queries with { HiddenLabel = ImportRecord.Label }, changes);
+        return new QueryEndpoints(local, queries, pool).Routes
             .Concat(new ExportEndpoints(local, _platform.Clock, _options).Routes);
     }
 

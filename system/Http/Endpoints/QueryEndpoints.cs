@@ -4,6 +4,7 @@ using SimGraph.Http.Routing;
 using SimGraph.Http.Search;
 using SimGraph.Query;
 using SimGraph.Storage.Graph;
+using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Http.Endpoints;
 
@@ -55,7 +56,7 @@ internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, Wor
         {
             writer.WriteNumber("index", view.Index);
             writer.WriteStartObject("labels");
-            foreach ((string label, long count) in counts)
+            foreach ((string label, long count) in counts.Where(static count => count.Key != ImportRecord.Label))
             {
                 writer.WriteNumber(label, count);
             }

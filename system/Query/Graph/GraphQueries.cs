@@ -43,7 +43,8 @@ public sealed class GraphQueries
             _owner,
             "nodes",
             (writer, cancellation) => view.ScanNodesAsync(
-                default, new ElementId(ulong.MaxValue), _options.PageSize, node => writer.WriteAsync(node, cancellation), cancellation),
+                default, new ElementId(ulong.MaxValue), _options.PageSize,
+                node => _options.Hides(node) ? default : writer.WriteAsync(node, cancellation), cancellation),
             _options.Stream);
     }
 

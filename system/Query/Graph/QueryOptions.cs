@@ -25,6 +25,12 @@ public sealed record QueryOptions
     /// </summary>
     public long MemoryMax { get; init; } = 64 << 20;
 
+    /// <summary>
+    /// The label of bookkeeping nodes, whose only edges are loops. Searches and scans of all nodes leave both out, unless they select by
+    /// id or label. Default none.
+    /// </summary>
+    public string? HiddenLabel { get; init; }
+
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>
     public void Validate()
@@ -36,5 +42,8 @@ public sealed record QueryOptions
         ArgumentOutOfRangeException.ThrowIfLessThan(GroupsMax, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(ReadMax, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(MemoryMax, 1);
+        new ElementFilter(ElementKind.Node) { Name = HiddenLabel }.Validate();
     }
+
+    internal bool Hides(GraphNode node) => HiddenLabel is { } label && node.Labels.Contains(label);
 }

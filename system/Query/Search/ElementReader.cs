@@ -32,6 +32,15 @@ internal sealed class ElementReader(GraphView view, QueryOptions options, Cancel
     public async ValueTask<GraphEdge> EdgeAsync(ElementId id) =>
         (await FindAsync(ElementKind.Edge, id))?.Edge ?? throw Missing("edge", id);
 
+    /// <summary>Whether an element is a node with <see cref="QueryOptions.HiddenLabel"/>, or a loop of one.</summary>
+    public async ValueTask<bool> IsHiddenAsync(GraphElement element) => element.Edge is { } edge
+        ? options.HiddenLabel is not null && edge.From == edge.To && options.Hides(await NodeAsync(edge.From))
+        : options.Hides(element.Node!);
+
+    /// <summary>Counts the nodes with a label; for null, all that are not hidden.</summary>
+    public async ValueTask<long> CountNodesAsync(string? label) => ((CountAnswer)await AskAsync(new CountNodes(label))).Count
+        - (label is null && options.HiddenLabel is { } hidden ? await CountNodesAsync(hidden) : 0);
+
     /// <summary>Answers a question.</summary>
     public ValueTask<GraphAnswer> AskAsync(GraphQuery query)
     {

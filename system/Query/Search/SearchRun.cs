@@ -143,7 +143,7 @@ internal sealed class SearchRun(
         var groups = new GroupedElements(grouping, _reader.Budget);
         if (IsCounted)
         {
-            groups.AddCount(((CountAnswer)await _reader.AskAsync(new CountNodes(search.Start.Name))).Count);
+            groups.AddCount(await _reader.CountNodesAsync(search.Start.Name));
         }
         else
         {

@@ -17,7 +17,7 @@ namespace SimGraph.Transfer.Importing;
 /// <param name="nodes">Gets the ids of created nodes.</param>
 internal sealed class ImportLane(int number, ElementId record, IGraphConnection connection, ElementId[] nodes)
 {
-    private readonly string _name = $"lane-{number}";
+    private readonly string _name = $"{ImportRecord.LanePrefix}{number}";
     private readonly List<ElementId> _marks = [];
     private Task _pending = Task.CompletedTask;
     private int _given;

@@ -1,0 +1,43 @@
+using Xunit;
+
+namespace SimGraph.Tests.Http;
+
+/// <summary>The record of an import is only in answers that ask for it.</summary>
+public sealed class ImportRecordTests
+{
+    [Theory]
+    [InlineData("/count", null, """{"nodes":1}""")]
+    [InlineData("/count?label=simgraph-import", null, """{"nodes":1}""")]
+    [InlineData("/nodes", null, """{"nodes":["TASK"]}""")]
+    [InlineData("/nodes?limit=1", null, """{"nodes":[],"next":"/nodes?after=RECORD""")]
+    [InlineData("/nodes?property=done&is=true", null, """{"nodes":["TASK"]}""")]
+    [InlineData("/scan", null, "\"results\":1,")]
+    [InlineData("/labels", null, """{"task":1}""")]
+    [InlineData("/query", """{"nodes":{}}""", "\"results\":1,")]
+    [InlineData("/query", """{"nodes":{},"count":true}""", """{"count":1}""")]
+    [InlineData("/query", """{"nodes":{"where":{"done":true}}}""", "\"results\":1,")]
+    [InlineData("/query", """{"nodes":{},"algorithm":{"name":"page-rank"}}""", "\"rank\":1}")]
+    [InlineData("/query", """{"edges":{},"count":true}""", """{"count":1}""")]
+    [InlineData("/query", """{"nodes":{"label":"simgraph-import"}}""", """{"node":"RECORD",""")]
+    public void An_answer_has_only_what_was_asked_for(string target, string? query, string expected) => HttpLab.Run(1, async lab =>
+    {
+        await lab.AskAsync(1, "POST", "/import?format=csv&label=task", "done:boolean\ntrue\n");
+        string task = await FindAsync(lab, "task");
+        string record = await FindAsync(lab, "simgraph-import");
+        await lab.AskAsync(1, "POST", "/commands", """{"operations":[{"define-index":{"of":"nodes","key":"done"}}]}""");
+
+        // The record of an unfinished import has such loops.
+        foreach (string node in (string[])[task, record])
+        {
+            string loop = $$"""{"from":"{{node}}","to":"{{node}}","type":"lane-0"}""";
+            Assert.Equal(201, (await lab.AskAsync(1, "POST", "/edges", loop)).Status);
+        }
+
+        MemoryExchange answer = await lab.AskAsync(1, query is null ? "GET" : "POST", target, query);
+
+        Assert.Contains(expected.Replace("TASK", task).Replace("RECORD", record), answer.Text, StringComparison.Ordinal);
+    });
+
+    private static async Task<string> FindAsync(HttpLab lab, string label) =>
+        (await lab.AskAsync(1, "GET", $"/nodes?label={label}")).Json.GetProperty("nodes")[0].GetString()!;
+}
