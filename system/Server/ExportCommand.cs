@@ -50,12 +50,13 @@ internal sealed class ExportCommand : Command
             throw new FormatException("an export is one file of .jsonl or .graphml, or two files of .csv");
         }
 
-        // A file that has its name is whole.
-        List<Stream> targets = [];
+        // A file that has its name is whole, also after a power failure.
+        List<FileStream> targets = [];
         try
         {
             targets.AddRange(files.Select(static file => File.Create(file + Unfinished)));
             await ExportAsync(parsed, formats[0], targets, cancellationToken);
+            targets.ForEach(static target => target.Flush(flushToDisk: true));
         }
         catch
         {
@@ -68,7 +69,7 @@ internal sealed class ExportCommand : Command
         Array.ForEach(files, static file => File.Move(file + Unfinished, file, overwrite: true));
     }
 
-    private static async Task EndAsync(List<Stream> targets)
+    private static async Task EndAsync(List<FileStream> targets)
     {
         foreach (Stream target in targets)
         {
@@ -79,7 +80,7 @@ internal sealed class ExportCommand : Command
     private async Task ExportAsync(
         ParseResult parsed, FileFormat format, IReadOnlyList<Stream> targets, CancellationToken cancellationToken)
     {
-        var writer = GraphFileWriter.Of(format, targets);
+        var writer = GraphFileWriter.Of(format, targets, parsed.GetValue(_files));
         DirectoryInfo folder = Directory.CreateTempSubdirectory("simgraph-export-");
         try
         {

@@ -36,6 +36,9 @@ internal static class FileFormats
             $"{name}: the format is unknown; let the name end with {string.Join(", ", Ends.Select(static known => known.End))}");
     }
 
+    /// <summary>What an export writes between the cells of a table.</summary>
+    public static char SeparatorOf(string? name) => name?.EndsWith(".tsv", StringComparison.OrdinalIgnoreCase) is true ? '\t' : ',';
+
     /// <summary>Whether the file is compressed with gzip.</summary>
     public static bool IsCompressed(string name) => name.EndsWith(Compressed, StringComparison.OrdinalIgnoreCase);
 }

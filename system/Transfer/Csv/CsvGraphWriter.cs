@@ -5,10 +5,11 @@ using SimGraph.Transfer.Exporting;
 namespace SimGraph.Transfer.Csv;
 
 /// <summary>Writes a table of nodes and one of edges.</summary>
-internal sealed class CsvGraphWriter(Stream nodes, Stream edges) : GraphFileWriter
+internal sealed class CsvGraphWriter(Stream nodes, char nodeSeparator, Stream edges, char edgeSeparator) : GraphFileWriter
 {
-    private readonly CsvTable _nodes = new(nodes, $":ID({FormulaText.Space})", ":LABEL");
-    private readonly CsvTable _edges = new(edges, $":START_ID({FormulaText.Space})", $":END_ID({FormulaText.Space})", ":TYPE");
+    private readonly CsvTable _nodes = new(nodes, nodeSeparator, $":ID({FormulaText.Space})", ":LABEL");
+    private readonly CsvTable _edges =
+        new(edges, edgeSeparator, $":START_ID({FormulaText.Space})", $":END_ID({FormulaText.Space})", ":TYPE");
 
     /// <inheritdoc/>
     public override void Survey(GraphNode node) => _nodes.Survey(node.Properties);

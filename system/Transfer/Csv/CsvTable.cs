@@ -9,13 +9,14 @@ namespace SimGraph.Transfer.Csv;
 /// and each element uses one of them.
 /// </summary>
 /// <param name="target">The file.</param>
+/// <param name="separator">Between cells.</param>
 /// <param name="fixedColumns">Header of the columns before the properties.</param>
-internal sealed class CsvTable(Stream target, params string[] fixedColumns)
+internal sealed class CsvTable(Stream target, char separator, params string[] fixedColumns)
 {
     // Without the byte order mark, spreadsheets read UTF-8 as the encoding of the system.
     private static readonly CsvWriterOptions Options = new() { WriteByteOrderMark = true };
 
-    private readonly CsvWriter _writer = CsvWriter.Create(target, Options, leaveOpen: true);
+    private readonly CsvWriter _writer = CsvWriter.Create(target, Options with { Separator = separator }, leaveOpen: true);
     private readonly Dictionary<(string Key, CellKind Kind), int> _numbers = [];
     private (string Key, CellKind Kind)[] _columns = [];
     private string?[] _cells = [];

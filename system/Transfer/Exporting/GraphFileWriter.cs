@@ -13,12 +13,14 @@ internal abstract class GraphFileWriter
     /// <summary>Makes the writer of a format.</summary>
     /// <param name="format">The format.</param>
     /// <param name="targets">The file; of CSV one for nodes and one for edges. They are not closed.</param>
+    /// <param name="names">Of the files, if they have any.</param>
     /// <exception cref="FormatException">Exports are not written in this format, or not to so many files.</exception>
-    public static GraphFileWriter Of(FileFormat format, IReadOnlyList<Stream> targets) => (format, targets) switch
+    public static GraphFileWriter Of(FileFormat format, IReadOnlyList<Stream> targets, string[]? names = null) => (format, targets) switch
     {
         (FileFormat.JsonLines, [var lines]) => new JsonLinesWriter(lines),
         (FileFormat.GraphMl, [var document]) => new GraphMlWriter(document),
-        (FileFormat.Csv, [var nodes, var edges]) => new CsvGraphWriter(nodes, edges),
+        (FileFormat.Csv, [var nodes, var edges]) =>
+            new CsvGraphWriter(nodes, FileFormats.SeparatorOf(names?[0]), edges, FileFormats.SeparatorOf(names?[1])),
         (FileFormat.Csv, _) => throw new FormatException("an export as CSV needs two files: one for nodes, then one for edges"),
         (FileFormat.JsonLines or FileFormat.GraphMl, _) => throw new FormatException("an export in this format needs one file"),
         _ => throw new FormatException("an export is a file of JSON lines (.jsonl), GraphML (.graphml), or two of CSV (.csv)"),

@@ -38,9 +38,10 @@ public sealed class ImportCommandTests : IDisposable
         await ServerCommandLine.AssertRunsAsync(1, "needs two files", "export", "--from", $"{address}", nodes);
         Assert.False(File.Exists(nodes));
         await ServerCommandLine.AssertRunsAsync(
-            0, "exported 2 nodes and 1 edges", "export", "--from", $"{address}", nodes, Path.Combine(_directory, "edges.csv"));
+            0, "exported 2 nodes and 1 edges", "export", "--from", $"{address}", nodes, Path.Combine(_directory, "edges.tsv"));
         string table = await File.ReadAllTextAsync(nodes, TestContext.Current.CancellationToken);
         Assert.Contains("Person,2,'=1+1\r\n", table, StringComparison.Ordinal);
+        Assert.EndsWith("\tKNOWS", File.ReadLines(Path.Combine(_directory, "edges.tsv")).Last(), StringComparison.Ordinal);
         Assert.Empty(Directory.GetFiles(_directory, "*.partial"));
     }
 
