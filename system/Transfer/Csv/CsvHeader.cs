@@ -18,6 +18,11 @@ internal sealed class CsvHeader
             throw new FormatException("the header has one end of edges only: they need :START_ID and :END_ID");
         }
 
+        if (!HasEdges && Has(CsvRole.Type))
+        {
+            throw new FormatException("the header has :TYPE, but no :START_ID and :END_ID; nodes have :LABEL");
+        }
+
         if (Array.Find(columns, column => column.Role is CsvRole.Id or CsvRole.Labels && HasEdges) is { } wrong)
         {
             throw new FormatException($"the header has edges, and a column for {(wrong.Role == CsvRole.Id ? "ids" : "labels")} of nodes");
@@ -46,18 +51,17 @@ internal sealed class CsvHeader
     public static CsvHeader Of(string[] cells)
     {
         bool isExported = Array.Exists(cells, static cell => cell.EndsWith($"({FormulaText.Space})", StringComparison.Ordinal));
+        if (!isExported && Array.Exists(cells, static cell => cell.Contains('\0', StringComparison.Ordinal)))
+        {
+            throw new FormatException("the header has NUL characters, as in UTF-16 without a byte order mark: save the file as UTF-8");
+        }
+
         CsvColumn[] columns = [.. cells.Select(cell => Column(isExported ? FormulaText.Read(cell) : cell.Trim()))];
         if (Array.TrueForAll(columns, static column => column.Role is CsvRole.Property or CsvRole.Unnamed))
         {
             bool hasEnds = Array.Exists(columns, static column => Is(column, "from"))
                 && Array.Exists(columns, static column => Is(column, "to"));
             columns = [.. columns.Select(column => Plain(column, hasEnds))];
-        }
-
-        if (columns is [{ Role: CsvRole.Unnamed }, _, ..])
-        {
-            // pandas and R number the rows there.
-            columns[0] = columns[0] with { Role = CsvRole.Ignored };
         }
 
         return new CsvHeader(columns);

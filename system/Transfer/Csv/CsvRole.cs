@@ -24,6 +24,6 @@ internal enum CsvRole
     /// <summary>Nothing that counts.</summary>
     Ignored,
 
-    /// <summary>The header has no name for it, so its cells must be empty.</summary>
+    /// <summary>The header has no name for it, so its cells must be empty, or row numbers in the first column.</summary>
     Unnamed,
 }

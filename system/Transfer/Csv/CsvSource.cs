@@ -34,9 +34,16 @@ internal sealed class CsvSource(ImportFile file) : ImportSource(file)
             yield break;
         }
 
-        while (rows.Read())
+        long? totalLine = null;
+        for (bool isFirst = true; rows.Read(); isFirst = false)
         {
+            totalLine = !isFirst && TotalRow.Matches(rows) ? rows.Line : null;
             yield return Checked(rows.Line, () => read(header, rows));
+        }
+
+        if (totalLine is { } line)
+        {
+            throw new ImportException(File.Name, line, "the last row looks like a total: delete it, or move it up if it is data");
         }
     }
 
@@ -51,7 +58,7 @@ internal sealed class CsvSource(ImportFile file) : ImportSource(file)
                 id = SourceIds.In(column.Space, cell);
                 if (column.Key.Length > 0)
                 {
-                    _properties.Add((column.Key, PropertyValue.From(cell)));
+                    _properties.Add((column.Key, CellValue.Read(column.Key, column.Kind, cell)));
                 }
             }
             else
@@ -111,7 +118,9 @@ internal sealed class CsvSource(ImportFile file) : ImportSource(file)
             string cell = isText ? FormulaText.Read(rows[i]) : rows[i];
             if (column.Role == CsvRole.Unnamed)
             {
-                if (cell.Length > 0)
+                // pandas and R number the rows in the first column. Names of rows are data.
+                bool isRowNumber = i == 0 && rows.Count > 1 && cell.All(char.IsAsciiDigit);
+                if (cell.Length > 0 && !isRowNumber)
                 {
                     throw new FormatException($"column {i + 1} has a value but no name: name it, or remove titles above the header");
                 }

@@ -22,7 +22,7 @@ internal sealed class EdgeListSource(ImportFile file) : ImportSource(file)
                 rows.Require(2, 3);
                 PropertyMap properties = rows.Count == 2
                     ? PropertyMap.Empty
-                    : PropertyMap.Of(("weight", PropertyValue.From(rows.Number(2))));
+                    : PropertyMap.Of(("weight", rows.Number(2, "weight")));
                 return new SourceEdge(NumberRows.Id(rows.Integer(0)), NumberRows.Id(rows.Integer(1)), _type, properties, rows.Line);
             });
         }

@@ -1,4 +1,6 @@
 using System.Globalization;
+using SimGraph.Storage.Graph;
+using SimGraph.Transfer.Cells;
 using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Transfer.EdgeLists;
@@ -51,11 +53,8 @@ internal sealed class NumberRows(ImportFile file) : IDisposable
             ? value
             : throw new FormatException($"'{_cells[index]}' is not the number of a node");
 
-    /// <summary>A decimal number of the line.</summary>
-    public double Number(int index) =>
-        double.TryParse(_cells[index], NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
-            ? value
-            : throw new FormatException($"'{_cells[index]}' is not a number");
+    /// <summary>A decimal number of the line, as the value of a property.</summary>
+    public PropertyValue Number(int index, string key) => CellValue.Read(key, CellKind.Number, _cells[index]);
 
     /// <inheritdoc/>
     public void Dispose() => _reader.Dispose();

@@ -95,9 +95,17 @@ internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
     private PropertyMap ReadData(XElement element, Func<GraphMlKey, bool> isFor, string special, ref string? value)
     {
         Dictionary<string, PropertyValue> properties = [];
+        string? specialDefault = null;
         foreach (GraphMlKey key in _keys.Values.Where(key => key.Default is not null && isFor(key)))
         {
-            properties[key.Name] = CellValue.Read(key.Name, key.Kind, key.Default!);
+            if (IsSpecial(key))
+            {
+                specialDefault = key.Default;
+            }
+            else
+            {
+                properties[key.Name] = CellValue.Read(key.Name, key.Kind, key.Default!);
+            }
         }
 
         foreach (XElement data in element.Elements().Where(static child => child.Name.LocalName == "data"))
@@ -110,7 +118,7 @@ internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
                 continue;
             }
 
-            if (key.Name == special && key.Kind != CellKind.Json)
+            if (IsSpecial(key))
             {
                 value ??= data.Value;
             }
@@ -120,7 +128,10 @@ internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
             }
         }
 
+        value ??= specialDefault;
         return PropertyMap.Of([.. properties.Select(static property => (property.Key, property.Value))]);
+
+        bool IsSpecial(GraphMlKey key) => key.Name == special && key.Kind != CellKind.Json;
     }
 
     private bool Next(XmlReader reader) => Xml(reader.Read);

@@ -69,6 +69,11 @@ internal sealed class ImportPlan
             throw new ImportException(file.Name, node.Line, $"node {Shown(id)} comes twice");
         }
 
+        if (node.Labels.Contains(ImportRecord.Label))
+        {
+            throw new ImportException(file.Name, node.Line, $"the label {ImportRecord.Label} is reserved for the records of imports");
+        }
+
         _idBytesLeft -= NodeBytes + (sizeof(char) * (node.Id?.Length ?? 0));
         if (_idBytesLeft < 0)
         {

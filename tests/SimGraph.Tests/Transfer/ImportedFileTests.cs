@@ -133,6 +133,13 @@ public sealed class ImportedFileTests
     [InlineData("a.csv", "a,b\n1,5\" disk\n", "a.csv, line 2: ")]
     [InlineData("a.csv", ":START_ID\n1\n", "a.csv, line 1: the header has one end of edges only")]
     [InlineData("a.csv", ":START_ID,:END_ID\n1,2\n", "a.csv, line 2: there is no node '1'")]
+    [InlineData("a.csv", "from,to,:TYPE\n5,5,KNOWS\n", "a.csv, line 1: the header has :TYPE, but no :START_ID")]
+    [InlineData("a.csv", ",born\nAda,1815\n", "a.csv, line 2: column 1 has a value but no name")]
+    [InlineData("a.csv", "a\0,\0b\0\n\01\0,\02\0", "a.csv, line 1: the header has NUL characters")]
+    [InlineData("a.csv", ":LABEL\nsimgraph-import\n", "a.csv, line 2: the label simgraph-import is reserved")]
+    [InlineData("a.csv", "id,name,n:int\n1,a,2\n2,b,3\nTotal,,5\n,,\n", "a.csv, line 4: the last row looks like a total")]
+    [InlineData("a.csv", "a;b;c\n1;x;2 €\n2;y;3 €\n;\"Grand total:\";5 €", "a.csv, line 4: the last row looks like a total")]
+    [InlineData("a.e", "5 5 1e400\n", "a.e, line 1: property 'weight': '1e400' does not fit")]
     [InlineData("a.graphml", "<graphml>\n<graph>\n<node/></graph></graphml>", "a.graphml, line 3: the node has no id")]
     [InlineData("a.graphml", "<graphml>\n<graph>", "a.graphml, line 2: ")]
     [InlineData("a.graphml", "<html/>", "a.graphml, line 1: the file has no graph")]
@@ -166,6 +173,29 @@ public sealed class ImportedFileTests
 
         string[] lines = await TransferFiles.ContentAsync(store);
         Assert.EndsWith("""{"n":{"int64":12},"name":{"text":"Zo\u00E9"}}}""", lines[^1], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("name,n\nShell,1\nTotal,2\nBP,3\n", 3)]
+    [InlineData("name,n,city\nShell,1,London\nTotal,2,Paris\n", 2)]
+    [InlineData("name\nShell\nTotal\n", 2)]
+    [InlineData("name,n\nTotal,2\n", 1)]
+    public async Task Data_that_is_named_total_is_imported(string content, int nodes)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+        Assert.Equal(nodes, (await TransferFiles.ImportAsync(store, TransferFiles.Of("a.csv", content))).Nodes);
+    }
+
+    [Theory]
+    [InlineData("a.csv", "id:int\n7\n", """[],"properties":{"id":{"int64":7}}}""")]
+    [InlineData(
+        "a.graphml", "<graphml><key id='labels'><default>:A</default></key><graph><node id='1'/></graph></graphml>",
+        """["A"],"properties":{}}""")]
+    public async Task Ids_and_labels_follow_their_declaration(string name, string content, string expected)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+        await TransferFiles.ImportAsync(store, TransferFiles.Of(name, content));
+        Assert.EndsWith(expected, (await TransferFiles.ContentAsync(store))[^1], StringComparison.Ordinal);
     }
 
     [Fact]
