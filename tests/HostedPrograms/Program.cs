@@ -5,6 +5,7 @@ return args[0] switch
     "exit" => int.Parse(args[1], System.Globalization.CultureInfo.InvariantCulture),
     "throw" => throw new InvalidOperationException("thrown on purpose"),
     "unsupported" => Unsupported.AskForFreeSpace(),
+    "print" => Printing.WriteInParts(),
     "list" => Files.List(args[1]),
     "watch" => Watching.Run(args[1]),
     "map" => Mapping.Run(args[1]),

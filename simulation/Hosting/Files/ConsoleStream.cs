@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using SimGraph.Hosting.Processes;
 using SimGraph.Simulation.Choices;
@@ -6,15 +7,45 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Files;
 
-/// <summary>Standard output or standard error of a hosted program.</summary>
-internal sealed record ConsoleStream(Machine Machine, IProgramOutput Output, bool IsError)
+/// <summary>Standard output or standard error of a hosted program. Line-buffered, because a line may take several writes.</summary>
+internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool isError)
 {
-    public void Write(ReadOnlySpan<byte> text) => Write(Encoding.UTF8.GetString(text));
+    private const int PendingBytesMax = 1 << 20;
 
-    public void Write(string text)
+    private readonly ArrayBufferWriter<byte> _pending = new();
+
+    public void Write(ReadOnlySpan<byte> text)
     {
-        TraceRecorder trace = Machine.World.Trace;
-        trace.Emit(TraceKind.Output, Machine, (long)StableHash.Of(text), 0, text.TrimEnd('\n'));
-        Output.Write(Machine.World.Now, Machine.Name, IsError, text);
+        int end = text.LastIndexOf((byte)'\n');
+        if (end >= 0)
+        {
+            _pending.Write(text[..end].TrimEnd((byte)'\r'));
+            Emit();
+        }
+
+        _pending.Write(text[(end + 1)..]);
+        if (_pending.WrittenCount >= PendingBytesMax)
+        {
+            Emit();
+        }
+    }
+
+    public void WriteLine(string text) => Write(Encoding.UTF8.GetBytes(text + '\n'));
+
+    /// <summary>Prints an unfinished line.</summary>
+    public void Flush()
+    {
+        if (_pending.WrittenCount > 0)
+        {
+            Emit();
+        }
+    }
+
+    private void Emit()
+    {
+        string text = Encoding.UTF8.GetString(_pending.WrittenSpan);
+        _pending.ResetWrittenCount();
+        machine.World.Trace.Emit(TraceKind.Output, machine, (long)StableHash.Of(text), 0, text);
+        output.Write(machine.World.Now, machine.Name, isError, text);
     }
 }

@@ -17,6 +17,8 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
     private const int First = 100_000;
     private readonly Dictionary<nint, object> _open = [];
     private readonly Dictionary<nint, string> _origins = [];
+    private readonly ConsoleStream _output = new(machine, output, isError: false);
+    private readonly ConsoleStream _error = new(machine, output, isError: true);
     private nint _next = First;
 
     /// <summary>Whether each open descriptor remembers the stack that opened it: slow.</summary>
@@ -73,10 +75,16 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
     /// <summary>The stream of the console that a number stands for; null for none.</summary>
     public ConsoleStream? Console(nint number) => number switch
     {
-        StandardOutput => new ConsoleStream(machine, output, IsError: false),
-        StandardError => new ConsoleStream(machine, output, IsError: true),
+        StandardOutput => _output,
+        StandardError => _error,
         _ => _open.GetValueOrDefault(number) as ConsoleStream,
     };
+
+    public void FlushConsole()
+    {
+        _output.Flush();
+        _error.Flush();
+    }
 
     public bool Remove(nint number, out object? descriptor) => _open.Remove(number, out descriptor);
 }

@@ -6,6 +6,6 @@ internal interface IProgramOutput
     /// <param name="time">Since the run began.</param>
     /// <param name="machine">Where.</param>
     /// <param name="isError">Whether to standard error.</param>
-    /// <param name="text">Any number of lines.</param>
+    /// <param name="text">One or more lines, without the last line break.</param>
     void Write(TimeSpan time, string machine, bool isError, string text);
 }

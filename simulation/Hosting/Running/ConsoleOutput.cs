@@ -14,7 +14,7 @@ internal sealed unsafe partial class ConsoleOutput : IProgramOutput
     public void Write(TimeSpan time, string machine, bool isError, string text)
     {
         var lines = new StringBuilder();
-        foreach (ReadOnlySpan<char> line in text.AsSpan().TrimEnd('\n').EnumerateLines())
+        foreach (ReadOnlySpan<char> line in text.AsSpan().EnumerateLines())
         {
             lines.Append(CultureInfo.InvariantCulture, $"{time.TotalSeconds,9:0.0000} {machine} | ").Append(line).Append('\n');
         }

@@ -31,6 +31,13 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.NotEqual(output, Run(Seed + 1, $"m={Programs} clock").Output);
     }
 
+    [Fact]
+    public void Output_has_the_lines_of_the_program_however_it_writes_them()
+    {
+        string[] lines = Run(Seed, $"m={Programs} print").Output.TrimEnd('\n').Split('\n');
+        Assert.Equal(["42", "one line", "", "5 €"], lines.Select(static line => line.Split(" | ")[1]));
+    }
+
     [Theory]
     [InlineData("exit 3", ViolationClass.Safety, "hosted.exit-code")]
     [InlineData("throw", ViolationClass.Unhandled, "unhandled.InvalidOperationException")]
