@@ -4,6 +4,7 @@ using System.Globalization;
 using System.Text;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -31,6 +32,12 @@ public sealed class HostedWorld
     /// (<c>.pdb</c>) beside them.
     /// </summary>
     public bool FindsRaces { get; init; }
+
+    /// <summary>
+    /// Whether <see cref="ExploreAsync"/> executes many runs in one process, and resets static fields between them. Faster for hundreds of
+    /// seeds. Failures are confirmed in a new process.
+    /// </summary>
+    public bool ReusesProcesses { get; init; }
 
     /// <summary>Real time that a run may take. 1 min.</summary>
     public TimeSpan RunLimit { get; init; } = TimeSpan.FromMinutes(1);
@@ -68,7 +75,8 @@ public sealed class HostedWorld
     /// </exception>
     public async Task ExploreAsync(long seeds, ulong fromSeed = 1, CancellationToken cancellationToken = default)
     {
-        HostedScenario scenario = CreateScenario(print: null);
+        using WarmPool? warm = ReusesProcesses ? new WarmPool(Console.Error.WriteLine) : null;
+        HostedScenario scenario = CreateScenario(print: null, warm);
         var campaign = new Explorer(scenario, new ExplorerOptions
         {
             Profile = Profile,
@@ -104,7 +112,7 @@ public sealed class HostedWorld
     private string CommandOf(HostedScenario scenario, ulong seed) =>
         string.Create(CultureInfo.InvariantCulture, $"simgraph host --seed {seed} --profile {Profile} {scenario.ToOptions()}");
 
-    private HostedScenario CreateScenario(Action<string>? print)
+    private HostedScenario CreateScenario(Action<string>? print, WarmPool? warm = null)
     {
         if (_machines.Count == 0)
         {
@@ -123,6 +131,7 @@ public sealed class HostedWorld
         {
             Runtime = Runtime,
             Print = print,
+            Warm = warm,
         };
     }
 }

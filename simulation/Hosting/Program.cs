@@ -1,17 +1,31 @@
-// One run of hosted programs. Started by HostedScenario, in a private runtime, with a request as JSON.
+// The process in which hosted programs run. RunProcess starts it on a private runtime, and sends it requests.
 
 using System.Runtime.InteropServices;
+using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
-using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace;
 
-var request = (HostedRequest)PlanText.Read(args[0], typeof(HostedRequest));
+// Ended programs leave native memory and pinned buffers, so a warm process must be replaced in time.
+const long MemoryBytesMax = 1L << 30;
 
-// Sent when the run has ended: to send them, the framework would make calls in the middle of it.
-var events = new List<TraceRecord>();
-RunResult result = new HostedRun(request, new ConsoleOutput()).Run(request.SendsEvents ? events.Add : null);
-ReportLines.Write(events, result);
+var parent = new ParentChannel();
+ProgramLoader? loader = null;
+while (parent.ReadRequest() is { } request)
+{
+    loader ??= new ProgramLoader(request.Plan.FindsRaces, request.IsWarm);
+    var run = new HostedRun(request, loader, parent);
+    RunResult result = run.Run();
+    bool continues = request.IsWarm && Environment.WorkingSet < MemoryBytesMax;
+    if (continues)
+    {
+        run.Release();
+        loader.EndRun();
+        FinalizerQueue.Drain();
+    }
+
+    parent.SendResult(result, isLast: !continues);
+}
 
 // Threads of hosted programs wait for ever, so the process cannot end in order.
 Native.Exit(0);

@@ -178,19 +178,11 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    private static string[] RealNames(string folder)
+    private static string[] RealNames(string folder) => Unsimulated<string[]>(() =>
     {
-        t_readsRealFiles = true;
-        try
-        {
-            var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
-            return Directory.Exists(folder) ? [.. new DirectoryInfo(folder).GetFileSystemInfos("*", all).Select(entry => entry.Name)] : [];
-        }
-        finally
-        {
-            t_readsRealFiles = false;
-        }
-    }
+        var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
+        return Directory.Exists(folder) ? [.. new DirectoryInfo(folder).GetFileSystemInfos("*", all).Select(entry => entry.Name)] : [];
+    });
 
     private static bool Exists(string place) => MachineFiles.Exists(Caller!.Machine, place) || IsReal($"/{place}");
 

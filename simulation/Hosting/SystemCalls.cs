@@ -22,17 +22,25 @@ internal static unsafe partial class SystemCalls
 
     private static ThreadControl? s_threads;
 
-    /// <summary>The error of the last file call of this thread, which the framework asks for next.</summary>
-    internal static int LastError
-    {
-        get => t_error;
-        set => t_error = value;
-    }
-
     /// <summary>Who asks; null for the simulator itself and threads of the runtime.</summary>
     private static HostedProcess? Caller => ThreadControl.Self is null || t_readsRealFiles ? null : s_threads?.Current;
 
     internal static void Begin(ThreadControl threads) => s_threads = threads;
+
+    /// <summary>Lets the simulator use the real system on the thread of a program.</summary>
+    internal static T Unsimulated<T>(Func<T> action)
+    {
+        (bool before, int error) = (t_readsRealFiles, t_error);
+        (t_readsRealFiles, t_error) = (true, 0);
+        try
+        {
+            return action();
+        }
+        finally
+        {
+            (t_readsRealFiles, t_error) = (before, error);
+        }
+    }
 
     public static int GetErrNo(ref bool real)
     {

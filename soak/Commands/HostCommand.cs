@@ -1,4 +1,5 @@
 using System.CommandLine;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 
@@ -35,6 +36,10 @@ internal static class HostCommand
             HelpName = "SEED",
             CustomParser = static result => Parsing.Number<ulong>(result, "--seed", 0, ulong.MaxValue),
         };
+        var warm = new Option<bool>("--warm")
+        {
+            Description = "Execute many runs in one process, and reset static fields between them. Faster for hundreds of seeds.",
+        };
         var view = new ViewArguments();
         var campaign = new CampaignOptions();
         Option<string> profile = Parsing.ProfileOption();
@@ -42,6 +47,7 @@ internal static class HostCommand
         programs.AddTo(command);
         command.Options.Add(profile);
         command.Options.Add(seed);
+        command.Options.Add(warm);
         view.AddHostedTo(command);
         campaign.AddTo(command, measuresCpuTime: false);
         command.SetAction(parsed =>
@@ -63,7 +69,8 @@ internal static class HostCommand
 
             // A run has a limit of its own.
             ExplorerOptions options = campaign.Of(parsed, profileName) with { RunTimeMax = TimeSpan.MaxValue };
-            HostedScenario scenario = HostedPrograms.Prepare(new HostedScenario(plan), terminal.Interrupted);
+            using WarmPool? pool = parsed.GetValue(warm) ? new WarmPool(terminal.Error.WriteLine) : null;
+            HostedScenario scenario = HostedPrograms.Prepare(new HostedScenario(plan) { Warm = pool }, terminal.Interrupted);
             return RunCommand.Run(scenario, options, campaign.SummaryOf(parsed), terminal);
         });
         return command;

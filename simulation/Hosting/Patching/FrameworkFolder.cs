@@ -32,13 +32,19 @@ internal sealed class FrameworkFolder(string path) : IDisposable
     public ModuleDefinition Read(string file)
         => ModuleDefinition.ReadModule(Path.Join(path, file), new ReaderParameters { InMemory = true, AssemblyResolver = _resolver });
 
-    /// <summary>Writes the result as plain IL: the precompiled code would still contain the old calls. Returns the path.</summary>
-    public string Replace(ModuleDefinition module, string file)
+    /// <summary>Lets a module be written as plain IL: its precompiled code would still contain the old calls.</summary>
+    public static void DropPrecompiledCode(ModuleDefinition module)
     {
         module.Attributes |= ModuleAttributes.ILOnly;
         module.Attributes &= ~(ModuleAttributes.Required32Bit | ModuleAttributes.Preferred32Bit);
         module.Architecture = RuntimeInformation.ProcessArchitecture == Architecture.Arm64
             ? TargetArchitecture.ARM64 : TargetArchitecture.AMD64;
+    }
+
+    /// <summary>Writes a changed module over its file, and returns the path.</summary>
+    public string Replace(ModuleDefinition module, string file)
+    {
+        DropPrecompiledCode(module);
 
         // A new file, since the old one may be a link.
         string replaced = Path.Join(path, file);

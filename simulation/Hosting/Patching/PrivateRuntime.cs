@@ -9,8 +9,9 @@ namespace SimGraph.Hosting.Patching;
 /// </summary>
 internal sealed class PrivateRuntime
 {
-    private PrivateRuntime(string folder, string version)
+    private PrivateRuntime(string folder, string version, ReadyToRunCompiler? compiler)
     {
+        Compiler = compiler;
         Dotnet = Path.Join(folder, "dotnet");
         Version = version;
     }
@@ -20,6 +21,9 @@ internal sealed class PrivateRuntime
 
     /// <summary>Of the shared framework.</summary>
     public string Version { get; }
+
+    /// <summary>What precompiled it; null if nothing did.</summary>
+    public ReadyToRunCompiler? Compiler { get; }
 
     /// <summary>Finds the one for the installed runtime, or creates it.</summary>
     /// <param name="progress">Is told what takes long, line by line.</param>
@@ -55,7 +59,7 @@ internal sealed class PrivateRuntime
 
         RuntimeCache.MarkAsUsed(folder);
         RuntimeCache.RemoveOld(cache);
-        return new PrivateRuntime(folder, installed.Version);
+        return new PrivateRuntime(folder, installed.Version, compiler);
     }
 
     /// <summary>Holds whatever makes two private runtimes different.</summary>

@@ -3,8 +3,13 @@
 // they are.
 
 using System.Globalization;
+using System.Reflection.Metadata;
+using System.Reflection.Metadata.Ecma335;
+using System.Reflection.PortableExecutable;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using MethodDefinition = Mono.Cecil.MethodDefinition;
+using ModuleDefinition = Mono.Cecil.ModuleDefinition;
 
 namespace SimGraph.Hosting.Patching;
 
@@ -16,8 +21,6 @@ internal sealed class ProgramPatcher
 
     private readonly Dictionary<string, PatchedAssembly?> _patched = new(StringComparer.Ordinal);
     private readonly string[] _frameworks;
-    private readonly HookType _hook;
-
     private readonly bool _findsRaces;
 
     /// <param name="findsRaces">Whether code that has its symbols beside it gets <see cref="SwitchPoints"/>.</param>
@@ -26,8 +29,10 @@ internal sealed class ProgramPatcher
     {
         _findsRaces = findsRaces;
         _frameworks = frameworks;
-        _hook = HookType.Of(ModuleDefinition.ReadModule(Path.Join(frameworks[0], "System.Private.CoreLib.dll")));
     }
+
+    /// <summary>Read on first use: most programs need no patch.</summary>
+    public HookType Hook => field ??= HookType.Of(ModuleDefinition.ReadModule(Path.Join(_frameworks[0], "System.Private.CoreLib.dll")));
 
     /// <summary>The assemblies of a folder that are patched, by their paths.</summary>
     public IReadOnlyDictionary<string, PatchedAssembly> PatchFolder(string folder)
@@ -56,8 +61,8 @@ internal sealed class ProgramPatcher
     {
         try
         {
-            using ModuleDefinition module = ModuleDefinition.ReadModule(path);
-            return module.HasModuleReferences;
+            using var image = new PEReader(File.OpenRead(path));
+            return image.HasMetadata && image.GetMetadataReader().GetTableRowCount(TableIndex.ModuleRef) > 0;
         }
         catch (BadImageFormatException)
         {
@@ -80,16 +85,16 @@ internal sealed class ProgramPatcher
         using ModuleDefinition module = ModuleDefinition.ReadModule(path, reading);
         if (getsSwitchPoints)
         {
-            new SwitchPoints(module, _hook).Insert();
+            new SwitchPoints(module, Hook).Insert();
         }
 
-        var stubs = new SystemCallStubs(_hook);
+        var stubs = new SystemCallStubs(Hook);
         IEnumerable<MethodDefinition> methods = module.GetTypes().SelectMany(static type => type.Methods);
         foreach (MethodDefinition call in methods.Where(static method => method.IsPInvokeImpl).ToList())
         {
             string library = call.PInvokeInfo.Module.Name;
             string handler = HandlerOf(call.PInvokeInfo.EntryPoint);
-            if (library is "libc" && _hook.Has(handler))
+            if (library is "libc" && Hook.Has(handler))
             {
                 stubs.AskHandler(call, handler);
             }

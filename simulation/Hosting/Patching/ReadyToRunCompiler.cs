@@ -39,7 +39,7 @@ internal sealed class ReadyToRunCompiler
     }
 
     /// <summary>An assembly that cannot be compiled stays as it is, and is named in <paramref name="progress"/>.</summary>
-    public void Compile(IReadOnlyList<string> assemblies, Action<string> progress, CancellationToken cancellation)
+    public void Compile(IReadOnlyList<string> assemblies, string[] arguments, Action<string> progress, CancellationToken cancellation)
     {
         // The largest first, since it takes longer than all others together.
         string[] order = [.. assemblies.OrderByDescending(file => new FileInfo(file).Length)];
@@ -47,7 +47,7 @@ internal sealed class ReadyToRunCompiler
         var failures = new ConcurrentQueue<string>();
         Parallel.ForEach(Partitioner.Create(order, EnumerablePartitionerOptions.NoBuffering), options, file =>
         {
-            if (Compile(file, cancellation) is { } error)
+            if (Compile(file, arguments, cancellation) is { } error)
             {
                 failures.Enqueue($"{Path.GetFileName(file)} is not precompiled: {error}");
             }
@@ -59,12 +59,12 @@ internal sealed class ReadyToRunCompiler
     }
 
     /// <summary>Returns what went wrong, or null.</summary>
-    private string? Compile(string file, CancellationToken cancellation)
+    private string? Compile(string file, string[] arguments, CancellationToken cancellation)
     {
         string compiled = file + ".compiled";
         try
         {
-            if (Run(file, compiled, cancellation) is { } error)
+            if (Run(file, compiled, arguments, cancellation) is { } error)
             {
                 File.Delete(compiled);
                 return error;
@@ -79,7 +79,7 @@ internal sealed class ReadyToRunCompiler
         }
     }
 
-    private string? Run(string file, string compiled, CancellationToken cancellation)
+    private string? Run(string file, string compiled, string[] arguments, CancellationToken cancellation)
     {
         var start = new ProcessStartInfo(_program)
         {
@@ -91,6 +91,7 @@ internal sealed class ReadyToRunCompiler
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
+        Array.ForEach(arguments, start.ArgumentList.Add);
         using Process process = Process.Start(start)!;
         using CancellationTokenRegistration kill = cancellation.Register(process.Kill);
         var said = new ConcurrentQueue<string>();

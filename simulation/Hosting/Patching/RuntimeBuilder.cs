@@ -4,21 +4,26 @@ namespace SimGraph.Hosting.Patching;
 internal sealed class RuntimeBuilder(
     InstalledRuntime installed, HandlerList handlers, ReadyToRunCompiler? compiler, Action<string> progress)
 {
-    public void Build(string folder, CancellationToken cancellation)
+    public void Build(string folder, CancellationToken cancellation) => CreateAtomically(folder, temporary =>
+    {
+        Copy(temporary, cancellation);
+        string framework = Path.Join(temporary, installed.Framework);
+        IReadOnlyList<string> patched = FrameworkPatcher.Patch(framework, handlers, cancellation);
+        if (compiler is not null)
+        {
+            progress($"Precompiling {patched.Count} assemblies.");
+            compiler.Compile(patched, [], progress, cancellation);
+        }
+    });
+
+    /// <summary>Fills a temporary folder, and then renames it.</summary>
+    public static void CreateAtomically(string folder, Action<string> fill)
     {
         string temporary = RuntimeCache.Temporary(folder);
         Directory.CreateDirectory(temporary);
         try
         {
-            Copy(temporary, cancellation);
-            string framework = Path.Join(temporary, installed.Framework);
-            IReadOnlyList<string> patched = FrameworkPatcher.Patch(framework, handlers, cancellation);
-            if (compiler is not null)
-            {
-                progress($"Precompiling {patched.Count} assemblies.");
-                compiler.Compile(patched, progress, cancellation);
-            }
-
+            fill(temporary);
             Publish(temporary, folder);
         }
         finally

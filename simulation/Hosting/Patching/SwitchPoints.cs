@@ -17,8 +17,6 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook)
         "System.Threading.Interlocked", "System.Threading.Lock", "System.Threading.Monitor", "System.Threading.Volatile",
     };
 
-    private readonly FieldReference _threading = hook.Pointer(HookType.Threading, module);
-
     /// <summary>Inserts them into all methods.</summary>
     public void Insert()
     {
@@ -28,14 +26,14 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook)
             ILProcessor il = method.Body.GetILProcessor();
             foreach (Instruction access in method.Body.Instructions.Where(IsShared).ToArray())
             {
-                Insert(il, StartOf(access), ThreadCall.Switch);
+                il.Precede(access, Call(il, ThreadCall.Switch));
             }
 
             if (method is { IsConstructor: true, IsStatic: true })
             {
                 foreach (Instruction end in method.Body.Instructions.Where(static one => one.OpCode == OpCodes.Ret).ToArray())
                 {
-                    Insert(il, end, ThreadCall.EndInitializer);
+                    il.Precede(end, Call(il, ThreadCall.EndInitializer));
                 }
 
                 // Not by a jump back to the first instruction.
@@ -61,42 +59,5 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook)
     // The local variables of an asynchronous method or iterator: no other thread sees them.
     private static bool IsStateOfMethod(TypeDefinition type) => type.Name.Contains(">d__", StringComparison.Ordinal);
 
-    /// <summary>The first prefix of an instruction, or itself.</summary>
-    private static Instruction StartOf(Instruction instruction)
-    {
-        while (instruction.Previous is { OpCode.OpCodeType: OpCodeType.Prefix } prefix)
-        {
-            instruction = prefix;
-        }
-
-        return instruction;
-    }
-
-    /// <summary>Inserts a call before an instruction. What jumps there comes to the call.</summary>
-    private void Insert(ILProcessor il, Instruction next, ThreadCall call)
-    {
-        Instruction moved = il.Create(OpCodes.Nop);
-        (moved.OpCode, moved.Operand) = (next.OpCode, next.Operand);
-        Instruction[] inserted = Call(il, call);
-        (next.OpCode, next.Operand) = (inserted[0].OpCode, inserted[0].Operand);
-        Instruction last = next;
-        foreach (Instruction following in inserted[1..].Append(moved))
-        {
-            il.InsertAfter(last, following);
-            last = following;
-        }
-    }
-
-    private Instruction[] Call(ILProcessor il, ThreadCall call)
-    {
-        var site = new CallSite(module.TypeSystem.Int32);
-        site.Parameters.Add(new ParameterDefinition(module.TypeSystem.Int32));
-        site.Parameters.Add(new ParameterDefinition(module.TypeSystem.Object));
-        site.Parameters.Add(new ParameterDefinition(module.TypeSystem.Int32));
-        return
-        [
-            il.Create(OpCodes.Ldc_I4, (int)call), il.Create(OpCodes.Ldnull), il.Create(OpCodes.Ldc_I4_M1),
-            il.Create(OpCodes.Ldsfld, _threading), il.Create(OpCodes.Calli, site), il.Create(OpCodes.Pop),
-        ];
-    }
+    private Instruction[] Call(ILProcessor il, ThreadCall call) => il.Notify(hook, call, il.Create(OpCodes.Ldnull));
 }

@@ -10,11 +10,13 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
 {
     private static readonly ThreadingMethod ProcessorNumber = new(default, "System.Threading.Thread", "GetCurrentProcessorId", null);
     private static readonly ThreadingMethod Finalizers = new(default, "System.GC", "RunFinalizers", null);
+    private static readonly ThreadingMethod Spin = new(default, "System.Threading.Thread", "SpinWait", null, "Int32");
+    private static readonly ThreadingMethod Yield = new(default, "System.Threading.Thread", "Yield", null);
 
     /// <summary>Patches all of them, or returns those that this version of the framework does not have.</summary>
     public IReadOnlyList<ThreadingMethod> Apply()
     {
-        ThreadingMethod[] all = [.. ThreadingMethod.All, ProcessorNumber, Finalizers];
+        ThreadingMethod[] all = [.. ThreadingMethod.All, ProcessorNumber, Finalizers, Spin, Yield];
         ThreadingMethod[] missing = [.. all.Where(method => method.Find(core) is null)];
         if (missing.Length > 0)
         {
@@ -42,6 +44,10 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
 
         // A collection comes at no fixed moment, and so would finalizers.
         InsertFirst(Finalizers.Find(core)!, il => [il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Ret)]);
+
+        // One thread runs at a time, so nothing changes while it spins or gives its core to another process.
+        InsertFirst(Spin.Find(core)!, il => [il.Create(OpCodes.Ret)]);
+        InsertFirst(Yield.Find(core)!, il => [il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Ret)]);
         return [];
     }
 

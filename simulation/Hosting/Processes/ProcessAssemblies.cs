@@ -5,6 +5,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Reuse;
 
 namespace SimGraph.Hosting.Processes;
 
@@ -19,17 +20,22 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
     private readonly IReadOnlyDictionary<string, PatchedAssembly> _patched;
     private readonly string[] _frameworks;
     private readonly HashSet<string> _newer;
+    private readonly ReusableAssemblies? _reusable;
+    private Assembly? _entry;
 
     /// <param name="program">Path of the assembly that has <c>Main</c>.</param>
-    /// <param name="processor">Of the process.</param>
+    /// <param name="number">Unique in the operating system process.</param>
     /// <param name="patched">Those of its assemblies that are not taken from their files.</param>
-    public ProcessAssemblies(string program, int processor, IReadOnlyDictionary<string, PatchedAssembly> patched)
+    /// <param name="reusable">Null if the assemblies serve one process only.</param>
+    public ProcessAssemblies(string program, int number, IReadOnlyDictionary<string, PatchedAssembly> patched, ReusableAssemblies? reusable)
         : base(Path.GetFileNameWithoutExtension(program))
     {
         _program = program;
         _patched = patched;
         _resolver = new AssemblyDependencyResolver(program);
-        _link = LinkOf(processor);
+        _link = LinkOf(number);
+        _reusable = reusable;
+        Statics = reusable is null ? null : new UsedStatics();
         _frameworks = UsesWeb(program) ? Frameworks : Frameworks[..1];
         string[] own = Directory.GetFiles(Path.GetDirectoryName(program)!, "*.dll");
         _newer = [.. own.Where(IsNewerThanFramework).Select(static path => Path.GetFileName(path))];
@@ -38,9 +44,12 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
     /// <summary>Folders of the frameworks of the private runtime, first the one with the core library.</summary>
     public static string[] Frameworks { get; } = FindFrameworks();
 
+    /// <summary>Null if the assemblies cannot be reused.</summary>
+    public UsedStatics? Statics { get; }
+
     public int RunEntryPoint(string[] arguments)
     {
-        Assembly program = LoadProgram(_program);
+        Assembly program = _entry ??= SystemCalls.Unsimulated(() => LoadProgram(_program));
         Assembly.SetEntryAssembly(program);
         MethodInfo entry = program.EntryPoint ?? throw new InvalidOperationException($"{_program} has no Main");
         object?[]? given = entry.GetParameters().Length == 0 ? null : [arguments];
@@ -55,24 +64,28 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
         }
 
         // The runtime may load an assembly between a system call and the question for its error.
-        int error = SystemCalls.LastError;
-        try
-        {
-            return PathOf(assemblyName) is { } path ? LoadProgram(path) : null;
-        }
-        finally
-        {
-            SystemCalls.LastError = error;
-        }
+        return SystemCalls.Unsimulated(() => PathOf(assemblyName) is { } path ? LoadProgram(path) : null);
     }
 
     protected override nint LoadUnmanagedDll(string unmanagedDllName) =>
         _resolver.ResolveUnmanagedDllToPath(unmanagedDllName) is { } path ? LoadUnmanagedDllFromPath(path) : 0;
 
-    private Assembly LoadProgram(string path) =>
-        _patched.TryGetValue(path, out PatchedAssembly? patched)
-            ? LoadFromStream(new MemoryStream(patched.Code), patched.Symbols is { } symbols ? new MemoryStream(symbols) : null)
-            : LoadFromAssemblyPath(path);
+    private Assembly LoadProgram(string path)
+    {
+        PatchedAssembly? patched = _patched.GetValueOrDefault(path);
+        if (_reusable is not null && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path)))
+        {
+            if (path.StartsWith(_link, StringComparison.Ordinal))
+            {
+                return LoadFromAssemblyPath(_reusable.OfFramework(path));
+            }
+
+            patched = _reusable.OfProgram(path, patched, Path.GetDirectoryName(_program)!);
+        }
+
+        return patched is null ? LoadFromAssemblyPath(path)
+            : LoadFromStream(new MemoryStream(patched.Code), patched.Symbols is { } symbols ? new MemoryStream(symbols) : null);
+    }
 
     private string? PathOf(AssemblyName name)
     {
@@ -117,9 +130,9 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
     }
 
     // The runtime uses precompiled code once for each path of a file, so each process loads the framework by a path of its own.
-    private static string LinkOf(int processor)
+    private static string LinkOf(int number)
     {
-        string link = Path.Combine(Path.GetDirectoryName(SharedFrameworks)!, "links", $"{processor}");
+        string link = Path.Combine(Path.GetDirectoryName(SharedFrameworks)!, "links", $"{number}");
         if (!Directory.Exists(link))
         {
             Directory.CreateDirectory(Path.GetDirectoryName(link)!);

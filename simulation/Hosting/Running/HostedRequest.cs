@@ -1,8 +1,22 @@
 namespace SimGraph.Hosting.Running;
 
 /// <summary>What the process of a run is to do.</summary>
-/// <param name="Seed">Answers the run's choices.</param>
+/// <param name="Seed">Answers the run's choices, unless <see cref="AsksForChoices"/> is set.</param>
 /// <param name="Plan">What to run.</param>
-/// <param name="StopAtStep">Stops before this step.</param>
-/// <param name="SendsEvents">Whether the events of the run are wanted.</param>
-internal sealed record HostedRequest(ulong Seed, HostedPlan Plan, long StopAtStep, bool SendsEvents);
+internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
+{
+    public long StopAtStep { get; init; } = long.MaxValue;
+
+    /// <summary>If set, the run waits for a debugger before it starts.</summary>
+    public long BreakAtStep { get; init; } = long.MaxValue;
+
+    public bool SendsEvents { get; init; }
+
+    /// <summary>Whether the parent process answers each choice.</summary>
+    public bool AsksForChoices { get; init; }
+
+    /// <summary>Whether the process keeps its assemblies for more runs.</summary>
+    public bool IsWarm { get; init; }
+
+    public bool IsDebugged => BreakAtStep != long.MaxValue;
+}

@@ -1,9 +1,10 @@
 // Hosted programs are a scenario like any other, so campaigns, recordings, replays, shrinking, event logs and pictures are those of all
-// scenarios. Only the world is in another process. It takes its choices from the seed: a source of choices cannot be passed to it.
+// scenarios. Only the world is in another process.
 
 using System.Globalization;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -22,13 +23,22 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     private const int PrintedMax = 20;
 
     private readonly Lock _gate = new();
-    private RunProcess? _process;
+    private RunLauncher? _launcher;
 
     /// <summary>The private runtime, if there is one already.</summary>
     public PrivateRuntime? Runtime { get; init; }
 
     /// <summary>Is given each line that a program prints, on any thread. Without it, a violation has the last ones.</summary>
     public Action<string>? Print { get; init; }
+
+    /// <summary>Executes the runs of a campaign, if set. The caller disposes it.</summary>
+    public WarmPool? Warm { get; init; }
+
+    /// <summary>
+    /// Whether the choice source of a request answers the choices, at the cost of a round trip for each. Otherwise the seed does, and so a
+    /// recording stays usable when the programs change.
+    /// </summary>
+    public bool ForwardsChoices { get; set; }
 
     public override string Name => ScenarioName;
 
@@ -68,15 +78,21 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     /// <summary>Creates the private runtime, if there is none yet.</summary>
     /// <exception cref="PrivateRuntimeException">There can be none on this machine.</exception>
     /// <exception cref="FormatException">The programs cannot share one.</exception>
-    public void Prepare(CancellationToken cancellation) => GetProcess(cancellation);
+    public void Prepare(CancellationToken cancellation) => GetLauncher(cancellation);
 
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
     {
         var printed = new Queue<string>();
-        var wanted = new HostedRequest(request.Seed, plan, request.StopAtStep, request.TraceListener is not null);
-#pragma warning disable VSTHRD002 // A run takes the thread on which it is called, in another process too.
-        RunResult result = GetProcess(request.Abort).RunAsync(wanted, Keep, request.TraceListener, request.Abort).GetAwaiter().GetResult();
-#pragma warning restore VSTHRD002
+        var wanted = new HostedRequest(request.Seed, plan)
+        {
+            StopAtStep = request.StopAtStep,
+            BreakAtStep = request.BreakAtStep,
+            SendsEvents = request.TraceListener is not null,
+            AsksForChoices = ForwardsChoices && request.Choices is not null,
+        };
+        RunLauncher launcher = GetLauncher(request.Abort);
+        bool isOfCampaign = Print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, plan);
+        RunResult result = Warm is not null && isOfCampaign ? Warm.Run(wanted, launcher, RunIn) : launcher.RunOnce(wanted, RunIn);
         if (Print is null && result.Violation is { } violation && printed.Count > 0)
         {
             string message = string.Join('\n', [violation.Message, "The programs printed, at the end:", .. printed]);
@@ -84,6 +100,12 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
         }
 
         return new ScenarioOutcome(result, PlanListing.Of(plan));
+
+        RunResult RunIn(RunProcess process, HostedRequest run)
+        {
+            printed.Clear();
+            return process.Run(run, request, Keep);
+        }
 
         void Keep(string line)
         {
@@ -111,12 +133,12 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     private static string Quote(string text) =>
         $"\"{string.Concat(text.Select(static letter => letter is '"' or '\\' or '$' or '`' ? $"\\{letter}" : $"{letter}"))}\"";
 
-    private RunProcess GetProcess(CancellationToken cancellation)
+    private RunLauncher GetLauncher(CancellationToken cancellation)
     {
         lock (_gate)
         {
-            return _process ??= new RunProcess(
-                Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation), plan.Machines);
+            return _launcher ??= new RunLauncher(
+                Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation), plan.Machines, cancellation);
         }
     }
 }

@@ -1,82 +1,104 @@
 using System.Diagnostics;
 using System.Globalization;
-using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Processes;
-using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>Runs hosted programs, each run in a process of its own on the private runtime.</summary>
-/// <param name="runtime">Made for this version of the simulator.</param>
-/// <param name="machines">Commands, in their text form.</param>
-internal sealed class RunProcess(PrivateRuntime runtime, IReadOnlyList<string> machines)
+/// <summary>A child process that executes runs, one at a time. Its end of the pipes is <see cref="ParentChannel"/>.</summary>
+internal sealed class RunProcess : IDisposable
 {
-    // Each hosted process needs one for itself, and the simulator has the first.
-    private const int SpareProcessors = 9;
+    private const int ErrorLinesMax = 40;
 
-    private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
+    private readonly Process _process;
+    private readonly List<string> _errors = [];
 
-    /// <summary>Makes a run.</summary>
-    /// <param name="request">Which.</param>
-    /// <param name="print">Is given each line that a program prints, at once.</param>
-    /// <param name="listen">Is given the events of the run, when it has ended.</param>
-    /// <param name="cancellation">Kills it: the result is that of a run that was stopped.</param>
-    public async Task<RunResult> RunAsync(
-        HostedRequest request, Action<string> print, Action<TraceRecord>? listen, CancellationToken cancellation)
+    public RunProcess(ProcessStartInfo start)
     {
-        using var process = new Process { StartInfo = StartInfoOf(request) };
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        ending.CancelAfter(request.Plan.RunLimit);
-        process.Start();
-        void Kill(object? sender, EventArgs e) => process.Kill();
+        _process = Process.Start(start)!;
         AppDomain.CurrentDomain.ProcessExit += Kill;
-        process.StandardInput.Close();
-        var gate = new Lock();
-        RunResult? result = null;
-        Task reading = Task.WhenAll(ReadAsync(process.StandardOutput), ReadAsync(process.StandardError));
+        _process.ErrorDataReceived += (_, line) =>
+        {
+            if (line.Data is not null && _errors.Count < ErrorLinesMax)
+            {
+                _errors.Add(line.Data);
+            }
+        };
+        _process.BeginErrorReadLine();
+    }
+
+    /// <summary>Whether it can execute another run.</summary>
+    public bool AcceptsMore { get; private set; }
+
+    /// <summary>Executes a run.</summary>
+    /// <param name="request">Which.</param>
+    /// <param name="caller">Gets the events and answers the choices that the request asks for. Its token kills the process.</param>
+    /// <param name="print">Is given each line that a program prints.</param>
+    public RunResult Run(HostedRequest request, ScenarioRequest caller, Action<string> print)
+    {
+        AcceptsMore = false;
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(caller.Abort);
+        ending.CancelAfter(request.IsDebugged ? Timeout.InfiniteTimeSpan : request.Plan.RunLimit);
+        using CancellationTokenRegistration kill = ending.Token.Register(_process.Kill);
+        Send(RecordCodec.Encode(request));
+        while (_process.StandardOutput.ReadLine() is { } line)
+        {
+            switch (line)
+            {
+                case [ParentChannel.Mark, ParentChannel.Result or ParentChannel.LastResult, .. var content, ParentChannel.Mark]:
+                    AcceptsMore = line[1] == ParentChannel.Result && kill.Unregister();
+                    return RecordCodec.Decode<RunResult>(content);
+                case [ParentChannel.Mark, ParentChannel.Event, .. var content, ParentChannel.Mark]:
+                    caller.TraceListener!(RecordCodec.Decode<TraceRecord>(content));
+                    break;
+                case [ParentChannel.Mark, ParentChannel.Choice, .. var content, ParentChannel.Mark]:
+                    Answer(content.Split(' ', 4), caller.Choices!);
+                    break;
+                case not [ParentChannel.Mark, ..]:
+                    print(line);
+                    break;
+            }
+        }
+
+        // Also waits for the end of standard error, where the runtime reports a crash.
+        _process.WaitForExit();
+        string ended = string.Join('\n', _errors.Prepend("the process of the run ended before it could say why"));
+        Violation failure = ending.IsCancellationRequested ? Stuck(request.Plan.RunLimit)
+            : Violation(ViolationClass.Harness, "hosted.process-ended", ended);
+        return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure);
+    }
+
+    public void Dispose()
+    {
+        AppDomain.CurrentDomain.ProcessExit -= Kill;
+        _process.Kill();
+        _process.WaitForExit();
+        _process.StandardInput.BaseStream.Dispose();
+        _process.StandardOutput.Dispose();
+        _process.Dispose();
+    }
+
+    private void Kill(object? sender, EventArgs e) => _process.Kill();
+
+    private void Answer(string[] question, IChoiceSource choices)
+    {
+        CultureInfo culture = CultureInfo.InvariantCulture;
+        var site = new ChoiceSite(question[3], index: 0);
+        Send(choices.Next(site, int.Parse(question[0], culture), ulong.Parse(question[1], culture), uint.Parse(question[2], culture))
+            .ToString(culture));
+    }
+
+    private void Send(string line)
+    {
         try
         {
-            await process.WaitForExitAsync(ending.Token);
+            _process.StandardInput.WriteLine(line);
         }
-        catch (OperationCanceledException)
+        catch (IOException)
         {
-            process.Kill();
-            await process.WaitForExitAsync(CancellationToken.None);
-            await reading;
-            return cancellation.IsCancellationRequested ? ResultOf(request.Seed, null)
-                : ResultOf(request.Seed, Stuck(request.Plan.RunLimit));
-        }
-        finally
-        {
-            AppDomain.CurrentDomain.ProcessExit -= Kill;
-        }
-
-        await reading;
-        const string Ended = "the process of the run ended before it could say why";
-        return result ?? ResultOf(request.Seed, Violation(ViolationClass.Harness, "hosted.process-ended", Ended));
-
-        async Task ReadAsync(StreamReader reader)
-        {
-            while (await reader.ReadLineAsync(CancellationToken.None) is { } line)
-            {
-                lock (gate)
-                {
-                    if (ReportLines.TryReadEvent(line, out TraceRecord? happened))
-                    {
-                        listen?.Invoke(happened);
-                    }
-                    else if (ReportLines.TryReadResult(line, out RunResult? last))
-                    {
-                        result = last;
-                    }
-                    else if (!ReportLines.IsReport(line))
-                    {
-                        print(line);
-                    }
-                }
-            }
+            // The process has ended, which the next read reports.
         }
     }
 
@@ -102,35 +124,4 @@ internal sealed class RunProcess(PrivateRuntime runtime, IReadOnlyList<string> m
         Counters = new Dictionary<string, long>(),
         Checkpoints = [],
     };
-
-    private ProcessStartInfo StartInfoOf(HostedRequest request)
-    {
-        var info = new ProcessStartInfo(runtime.Dotnet)
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        foreach (string argument in (string[])
-            ["exec", "--runtimeconfig", _configuration, typeof(RunProcess).Assembly.Location, PlanText.Write(request)])
-        {
-            info.ArgumentList.Add(argument);
-        }
-
-        info.Environment["DOTNET_PROCESSOR_COUNT"] = (machines.Count + SpareProcessors).ToString(CultureInfo.InvariantCulture);
-
-        // What the runtime does by itself must not depend on how fast the machine is.
-        info.Environment["DOTNET_TieredPGO"] = "0";
-        info.Environment["DOTNET_EnableDiagnostics"] = "0";
-
-        // Real configuration files cannot change in a run, and watching them would list every folder below the content root.
-        info.Environment["DOTNET_hostBuilder__reloadConfigOnChange"] = "false";
-        foreach (string proxy in (string[])["http_proxy", "https_proxy", "all_proxy", "no_proxy"])
-        {
-            info.Environment.Remove(proxy);
-            info.Environment.Remove(proxy.ToUpperInvariant());
-        }
-
-        return info;
-    }
 }

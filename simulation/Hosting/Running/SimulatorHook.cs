@@ -12,15 +12,22 @@ internal static class SimulatorHook
 
     /// <summary>From here on the runtime asks before it makes a system call, or blocks a thread.</summary>
     /// <exception cref="InvalidOperationException">This runtime is the installed one.</exception>
-    public static ThreadControl Install(Scheduler scheduler)
+    public static ThreadControl Install(World world)
     {
         Type hook = typeof(object).Assembly.GetType(TypeName)
             ?? throw new InvalidOperationException("hosted programs need a private runtime: start them with 'simgraph host'");
         int[] processor = [0];
-        var threads = new ThreadControl(scheduler, processor);
+        var threads = new ThreadControl(world, processor);
         SystemCalls.Begin(threads);
         ThreadCalls.Begin(threads);
         hook.GetField("Processor")!.SetValue(null, processor);
+        if ((bool)hook.GetField("IsActive")!.GetValue(null)!)
+        {
+            return threads;
+        }
+
+        // Draws a seed for the whole process, which is a constant only until the handlers are set.
+        RuntimeHelpers.RunClassConstructor(typeof(HashCode).TypeHandle);
         foreach (MethodInfo call in typeof(SystemCalls).GetMethods(BindingFlags.Static | BindingFlags.Public | BindingFlags.DeclaredOnly))
         {
             // Compiled now: in the middle of a call, compiling would make calls of its own.

@@ -2,6 +2,7 @@
 
 using System.Reflection;
 using System.Runtime.InteropServices;
+using System.Runtime.Loader;
 
 namespace SimGraph.Hosting.Threads;
 
@@ -29,6 +30,9 @@ internal static class CoreLibrary
 
     /// <summary>Processes that can run at a time: each needs a processor of its own for its timers, and 0 is the simulator's.</summary>
     public static int ProcessorsMax => TimerQueues.Length;
+
+    private static System.Collections.IDictionary SignalRegistrations =>
+        (System.Collections.IDictionary)typeof(PosixSignalRegistration).GetField("s_registrations", Any)!.GetValue(null)!;
 
     public static void RunWorkItem(object work, Thread thread) => Dispatch(work, thread);
 
@@ -62,12 +66,29 @@ internal static class CoreLibrary
     /// <summary>The handlers that were registered for a signal.</summary>
     public static IEnumerable<Action<PosixSignalContext>> HandlersOf(PosixSignal signal)
     {
-        var all = (System.Collections.IDictionary)typeof(PosixSignalRegistration).GetField("s_registrations", Any)!.GetValue(null)!;
-        return from tokens in all.Values.Cast<System.Collections.IEnumerable>()
+        return from tokens in SignalRegistrations.Values.Cast<System.Collections.IEnumerable>()
                from token in tokens.Cast<object>()
                where (PosixSignal)token.GetType().GetProperty("Signal", Any)!.GetValue(token)! == signal
-               select (Action<PosixSignalContext>)token.GetType().GetProperty("Handler", Any)!.GetValue(token)!;
+               select HandlerOf(token);
     }
+
+    /// <summary>Removes the signal handlers of a process that has ended.</summary>
+    public static void RemoveHandlers(AssemblyLoadContext assemblies)
+    {
+        foreach (System.Collections.IList tokens in SignalRegistrations.Values)
+        {
+            foreach (object token in tokens.Cast<object>().ToArray())
+            {
+                if (AssemblyLoadContext.GetLoadContext(HandlerOf(token).Method.Module.Assembly) == assemblies)
+                {
+                    tokens.Remove(token);
+                }
+            }
+        }
+    }
+
+    private static Action<PosixSignalContext> HandlerOf(object token) =>
+        (Action<PosixSignalContext>)token.GetType().GetProperty("Handler", Any)!.GetValue(token)!;
 
     private static Type TypeOf(string name) => Library.GetType(name, throwOnError: true)!;
 

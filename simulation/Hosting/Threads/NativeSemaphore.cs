@@ -12,6 +12,7 @@ internal sealed unsafe partial class NativeSemaphore
     private const int Bytes = 64;
 
     private readonly void* _semaphore = NativeMemory.AllocZeroed(Bytes);
+    private bool _endsWaiter;
 
     public NativeSemaphore() => _ = Initialize(_semaphore, 0, 0);
 
@@ -25,7 +26,22 @@ internal sealed unsafe partial class NativeSemaphore
         while (Wait(_semaphore) != 0)
         {
         }
+
+        if (_endsWaiter)
+        {
+            ExitThread(0);
+        }
     }
+
+    /// <summary>Ends the thread that waits. Unlike an exception, this runs no catch or finally block of its program.</summary>
+    public void EndWaiter()
+    {
+        _endsWaiter = true;
+        Pass();
+    }
+
+    [LibraryImport("libc", EntryPoint = "pthread_exit")]
+    private static partial void ExitThread(nint result);
 
     [LibraryImport("libc", EntryPoint = "sem_init")]
     private static partial int Initialize(void* semaphore, int isShared, uint value);

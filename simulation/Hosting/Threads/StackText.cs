@@ -26,6 +26,7 @@ internal static class StackText
     public static string OfProgram(StackTrace stack)
     {
         IEnumerable<string> lines = stack.ToString().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)
+            .TakeWhile(static line => !line.Contains(" SimGraph.Simulation.", StringComparison.Ordinal))
             .Where(static line => !IsCallOfMain(line))
             .SkipWhile(static line => line.Contains(" System.Threading.", StringComparison.Ordinal))
             .Take(FramesMax);

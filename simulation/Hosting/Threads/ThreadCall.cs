@@ -52,4 +52,7 @@ internal enum ThreadCall
 
     /// <summary>Last instruction of it.</summary>
     EndInitializer = 15,
+
+    /// <summary>A type of a reusable assembly is about to initialize its static fields: its handle.</summary>
+    UseStatics = 16,
 }

@@ -2,6 +2,7 @@
 
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
 
 namespace SimGraph.Hosting.Threads;
 
@@ -15,11 +16,22 @@ internal static class ThreadCalls
     private static readonly ConditionalWeakTable<object, List<PulseWait>> WaitsForPulse = [];
     private static ThreadControl? s_control;
 
-    public static void Begin(ThreadControl control) => s_control = control;
+    public static void Begin(ThreadControl control)
+    {
+        s_control = control;
+        Started.Clear();
+        WaitsForPulse.Clear();
+    }
 
     /// <summary>What the hook of the private runtime calls.</summary>
     public static int Answer(int call, object? subject, int milliseconds)
     {
+        if ((ThreadCall)call == ThreadCall.UseStatics)
+        {
+            UsedStatics.Add((RuntimeTypeHandle)subject!);
+            return Done;
+        }
+
         ThreadControl control = s_control!;
         if (control.Current is not { } process)
         {
@@ -30,7 +42,9 @@ internal static class ThreadCalls
         {
             case ThreadCall.Start:
                 var thread = (Thread)subject!;
-                Started.AddOrUpdate(thread, process.Adopt(thread));
+                HostedThread adopted = process.Adopt(thread);
+                Started.AddOrUpdate(thread, adopted);
+                control.Add(adopted, thread);
                 return Unanswered;
             case ThreadCall.Begin:
                 return BeginThread();

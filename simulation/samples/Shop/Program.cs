@@ -5,6 +5,7 @@ const int Stock = 3;
 const string Sales = "sales";
 var app = WebApplication.Create(args);
 using var turn = new SemaphoreSlim(app.Configuration.GetValue<bool>("fixed") ? 1 : int.MaxValue);
+app.MapGet("/", () => "open");
 app.MapPost("/buy", async () =>
 {
     await turn.WaitAsync();

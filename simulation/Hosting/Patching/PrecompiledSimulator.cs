@@ -1,0 +1,52 @@
+using System.Reflection;
+using System.Security.Cryptography;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Hosting.Patching;
+
+/// <summary>A precompiled copy of the simulator's assemblies inside a private runtime. Without it, every run compiles them.</summary>
+internal static class PrecompiledSimulator
+{
+    /// <summary>The path of the program to start: of the copy, or of the original if there can be no copy.</summary>
+    public static string Ensure(PrivateRuntime runtime, CancellationToken cancellation)
+    {
+        Assembly simulator = typeof(PrecompiledSimulator).Assembly;
+        if (runtime.Compiler is not { } compiler)
+        {
+            return simulator.Location;
+        }
+
+        IReadOnlyList<KeyValuePair<string, Guid>> modules = BuildIdentity.Of(simulator).Modules;
+        byte[] hash = SHA256.HashData([.. modules.SelectMany(static module => module.Value.ToByteArray())]);
+        string root = Path.GetDirectoryName(runtime.Dotnet)!;
+        string folder = Path.Join(root, "simulators", $"{runtime.Version}-{Convert.ToHexStringLower(hash, 0, 8)}");
+        try
+        {
+            if (!Directory.Exists(folder))
+            {
+                RuntimeBuilder.CreateAtomically(folder, Fill);
+            }
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The runtime of another user is read-only.
+            return simulator.Location;
+        }
+
+        RuntimeCache.MarkAsUsed(folder);
+        RuntimeCache.RemoveOld(Path.GetDirectoryName(folder)!);
+        return Path.Join(folder, Path.GetFileName(simulator.Location));
+
+        void Fill(string temporary)
+        {
+            foreach ((string name, _) in modules)
+            {
+                File.Copy(Assembly.Load(name).Location, Path.Join(temporary, $"{name}.dll"));
+            }
+
+            // The framework of a private runtime never changes, so its generic code may be compiled into these assemblies.
+            string framework = Path.Join(root, "shared", "Microsoft.NETCore.App", runtime.Version, "*.dll");
+            compiler.Compile(Directory.GetFiles(temporary), ["--reference", framework, "--inputbubble"], static _ => { }, cancellation);
+        }
+    }
+}

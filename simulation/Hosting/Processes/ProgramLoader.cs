@@ -1,0 +1,49 @@
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Threads;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Processes;
+
+/// <summary>Gives each hosted process its assemblies: new copies or, if warm, those of an ended process with their statics reset.</summary>
+internal sealed class ProgramLoader
+{
+    private readonly ProgramPatcher _patcher;
+    private readonly ReusableAssemblies? _reusable;
+    private readonly CoreState? _core;
+    private readonly List<Copy> _copies = [];
+
+    public ProgramLoader(bool findsRaces, bool isWarm)
+    {
+        _patcher = new ProgramPatcher(findsRaces, ProcessAssemblies.Frameworks);
+        _reusable = isWarm ? new ReusableAssemblies(_patcher, ProcessAssemblies.Frameworks) : null;
+        _core = isWarm ? new CoreState() : null;
+    }
+
+    public ProcessAssemblies Load(string program, Incarnation process)
+    {
+        if (_reusable is not null && _copies.Find(copy => copy.Program == program && copy.User is not { IsAlive: true }) is { } free)
+        {
+            free.User = process;
+            free.Assemblies.Statics!.Reset();
+            CoreLibrary.RemoveHandlers(free.Assemblies);
+            return free.Assemblies;
+        }
+
+        var assemblies = new ProcessAssemblies(program, _copies.Count, _patcher.PatchFolder(Path.GetDirectoryName(program)!), _reusable);
+        _copies.Add(new Copy(program, assemblies) { User = process });
+        return assemblies;
+    }
+
+    /// <summary>No process of the last run will execute again.</summary>
+    public void EndRun()
+    {
+        _copies.ForEach(static copy => copy.User = null);
+        _core?.Restore();
+    }
+
+    private sealed record Copy(string Program, ProcessAssemblies Assemblies)
+    {
+        public Incarnation? User { get; set; }
+    }
+}

@@ -1,0 +1,26 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+
+namespace SimGraph.Hosting.Reuse;
+
+/// <summary>A private runtime runs no finalizers, so the objects that wait for one would keep all earlier runs in memory.</summary>
+internal static unsafe class FinalizerQueue
+{
+    private static readonly nint TakeNext = typeof(GC).GetMethods(BindingFlags.Static | BindingFlags.NonPublic)
+        .Single(static method => method.Name.Contains("GetNextFinaliz", StringComparison.Ordinal)).MethodHandle.GetFunctionPointer();
+
+    /// <summary>Empties it between two runs. Only finalizers that free resources of the runtime itself are called.</summary>
+    public static void Drain()
+    {
+        object? target = null;
+        while (((delegate*<void*, nint>)TakeNext)(Unsafe.AsPointer(ref target)) is not 0 and nint finalizer)
+        {
+            Type type = target!.GetType();
+            if (type.Assembly == typeof(object).Assembly
+                && (target is Thread || type.Namespace is "System.Reflection.Emit" or "System.Runtime.CompilerServices"))
+            {
+                ((delegate*<object, void>)finalizer)(target);
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+// What a seed does is defined by its run in a new process. A warm process cannot reset everything, such as thread ids and the hash codes
+// of objects. So its result counts only if the run passes, and samples are compared with new processes. One difference ends all reuse.
+
+using System.Collections.Concurrent;
+using SimGraph.Hosting.Running;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Reuse;
+
+/// <summary>Processes that execute many runs of one campaign: at most one for each thread that calls.</summary>
+/// <param name="report">Is told once if reuse ends.</param>
+internal sealed class WarmPool(Action<string> report) : IDisposable
+{
+    /// <summary>A few early runs are compared, and later one in this many.</summary>
+    private const int ComparisonInterval = 512;
+
+    private readonly ConcurrentQueue<RunProcess> _idle = new();
+    private readonly ThreadLocal<RunResult?> _previous = new();
+    private long _runs;
+    private bool _hasDiverged;
+
+    public RunResult Run(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)
+    {
+        RunResult? previous = _previous.Value;
+        RunResult result = Volatile.Read(ref _hasDiverged) ? launcher.RunOnce(request, run) : RunChecked(request, launcher, run);
+        _previous.Value = result;
+        if (previous?.Seed != request.Seed || Agree(previous, result))
+        {
+            return result;
+        }
+
+        // The campaign repeats a seed, and will report a difference as nondeterminism. That is wrong if new processes agree.
+        Diverge(result);
+        RunResult fresh = launcher.RunOnce(request, run);
+        return fresh.Violation is not null ? fresh : Agree(fresh, launcher.RunOnce(request, run)) ? previous : result;
+    }
+
+    public void Dispose()
+    {
+        EndIdleProcesses();
+        _previous.Dispose();
+    }
+
+    private static bool Agree(RunResult first, RunResult second) =>
+        first.Stopped || second.Stopped || (first.Hash == second.Hash && first.Violation?.Name == second.Violation?.Name);
+
+    private RunResult RunChecked(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)
+    {
+        RunResult warm = RunWarm(request with { IsWarm = true }, launcher, run);
+        long number = Interlocked.Increment(ref _runs);
+        if (warm.Stopped || (warm.Violation is null && number is not (2 or 8 or 32 or 128) && number % ComparisonInterval != 0))
+        {
+            return warm;
+        }
+
+        RunResult fresh = launcher.RunOnce(request, run);
+        if (!Agree(warm, fresh))
+        {
+            Diverge(warm);
+        }
+
+        return fresh;
+    }
+
+    private RunResult RunWarm(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)
+    {
+        RunProcess process = _idle.TryDequeue(out RunProcess? idle) ? idle : launcher.Start(request);
+        try
+        {
+            return run(process, request);
+        }
+        finally
+        {
+            if (process.AcceptsMore)
+            {
+                _idle.Enqueue(process);
+            }
+            else
+            {
+                process.Dispose();
+            }
+        }
+    }
+
+    private void Diverge(RunResult warm)
+    {
+        if (!Interlocked.Exchange(ref _hasDiverged, true))
+        {
+            report($"Seed {warm.Seed} ran differently in a warm process, so each run now gets a new process. {warm.Violation?.Message}");
+        }
+
+        EndIdleProcesses();
+    }
+
+    private void EndIdleProcesses()
+    {
+        while (_idle.TryDequeue(out RunProcess? process))
+        {
+            process.Dispose();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using System.Text;
+using SimGraph.Hosting.Processes;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Hosting.Running;
+
+/// <summary>
+/// Standard input and output of the process of a run; <see cref="RunProcess"/> is the other end. A line is output of a program, or a
+/// message: a mark, its kind, its content and another mark. Uses the C library, because calls of the framework would be simulated.
+/// </summary>
+internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSource
+{
+    public const char Mark = '\u0001';
+    public const char Event = 'e';
+    public const char Choice = 'c';
+    public const char Result = 'r';
+    public const char LastResult = 'l';
+    private const int BlockLength = 1 << 14;
+
+    private readonly StringBuilder _unsent = new();
+    private readonly byte[] _received = new byte[BlockLength];
+    private bool _buffersOutput;
+
+    /// <summary>Null when the parent has no more.</summary>
+    public HostedRequest? ReadRequest()
+    {
+        HostedRequest? request = ReadLine() is { } line ? RecordCodec.Decode<HostedRequest>(line) : null;
+
+        // The last lines of a run that is killed matter, but such a warm run is repeated anyway.
+        _buffersOutput = request is { IsWarm: true };
+        return request;
+    }
+
+    public void Write(TimeSpan time, string machine, bool isError, string text)
+    {
+        string seconds = time.TotalSeconds.ToString("0.0000", CultureInfo.InvariantCulture).PadLeft(9);
+        foreach (string line in text.Split('\n'))
+        {
+            _unsent.Append(seconds).Append(' ').Append(machine).Append(" | ").Append(line.Replace(Mark, '\uFFFD')).Append('\n');
+        }
+
+        if (!_buffersOutput || _unsent.Length >= BlockLength)
+        {
+            Flush();
+        }
+    }
+
+    public void SendEvent(TraceRecord happened) => Send(Event, RecordCodec.Encode(happened));
+
+    public void SendResult(RunResult result, bool isLast) => Send(isLast ? LastResult : Result, RecordCodec.Encode(result));
+
+    public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound)
+    {
+        Send(Choice, string.Create(CultureInfo.InvariantCulture, $"{machine} {ordinal} {bound} {site.Name}"));
+        return uint.Parse(ReadLine() ?? throw new EndOfStreamException("the parent process has ended"), CultureInfo.InvariantCulture);
+    }
+
+    private void Send(char kind, string content)
+    {
+        _unsent.Append(Mark).Append(kind).Append(content).Append(Mark).Append('\n');
+        if (kind != Event || _unsent.Length >= BlockLength)
+        {
+            Flush();
+        }
+    }
+
+    private void Flush()
+    {
+        byte[] bytes = Encoding.UTF8.GetBytes(_unsent.ToString());
+        _unsent.Clear();
+        fixed (byte* first = bytes)
+        {
+            nint written = 0;
+            while (written < bytes.Length && Write(1, first + written, bytes.Length - written) is > 0 and var count)
+            {
+                written += count;
+            }
+        }
+    }
+
+    // The parent sends one line and then waits, so a read never goes beyond the end of a line.
+    private string? ReadLine()
+    {
+        string line = string.Empty;
+        fixed (byte* first = _received)
+        {
+            while (!line.EndsWith('\n'))
+            {
+                int count = (int)Read(0, first, _received.Length);
+                if (count <= 0)
+                {
+                    return null;
+                }
+
+                line += Encoding.UTF8.GetString(first, count);
+            }
+        }
+
+        return line[..^1];
+    }
+
+    [LibraryImport("libc", EntryPoint = "write")]
+    private static partial nint Write(int descriptor, byte* bytes, nint count);
+
+    [LibraryImport("libc", EntryPoint = "read")]
+    private static partial nint Read(int descriptor, byte* bytes, nint count);
+}

@@ -1,0 +1,58 @@
+using System.Diagnostics;
+using System.Globalization;
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Processes;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Running;
+
+/// <summary>Starts processes for runs on the private runtime.</summary>
+/// <param name="runtime">Made for this version of the simulator.</param>
+/// <param name="machines">Commands, in their text form.</param>
+/// <param name="cancellation">Cancels the preparation.</param>
+internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> machines, CancellationToken cancellation)
+{
+    // Each hosted process needs one for itself, and the simulator has the first.
+    private const int SpareProcessors = 9;
+
+    private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
+    private readonly string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
+
+    /// <summary>Gives a run a new process.</summary>
+    public RunResult RunOnce(HostedRequest request, Func<RunProcess, HostedRequest, RunResult> run)
+    {
+        using RunProcess process = Start(request);
+        return run(process, request);
+    }
+
+    public RunProcess Start(HostedRequest request)
+    {
+        var info = new ProcessStartInfo(runtime.Dotnet, ["exec", "--runtimeconfig", _configuration, _simulator])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        info.Environment["DOTNET_PROCESSOR_COUNT"] = (request.Plan.Machines.Count + SpareProcessors).ToString(CultureInfo.InvariantCulture);
+
+        // What the runtime does by itself must not depend on how fast the machine is.
+        info.Environment["DOTNET_TieredPGO"] = "0";
+        info.Environment["DOTNET_EnableDiagnostics"] = request.IsDebugged ? "1" : "0";
+
+        // Most of a run is loading and compiling. So code pages are not remapped for each method, only very hot methods are compiled
+        // twice, and a short run needs no garbage collection. The numbers are hexadecimal.
+        info.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
+        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "400");
+        info.Environment.TryAdd("DOTNET_GCgen0size", "4000000");
+
+        // Real configuration files cannot change in a run, and watching them would list every folder below the content root.
+        info.Environment["DOTNET_hostBuilder__reloadConfigOnChange"] = "false";
+        foreach (string proxy in (string[])["http_proxy", "https_proxy", "all_proxy", "no_proxy"])
+        {
+            info.Environment.Remove(proxy);
+            info.Environment.Remove(proxy.ToUpperInvariant());
+        }
+
+        return new RunProcess(info);
+    }
+}
