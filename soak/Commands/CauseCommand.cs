@@ -40,9 +40,9 @@ internal static class CauseCommand
         command.SetAction(parsed =>
         {
             var failing = FailingTarget.Of(what.Of(parsed), parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile));
-            if (failing.Scenario is HostedScenario)
+            if (failing.Scenario is HostedScenario hosted)
             {
-                throw new UsageException("the choices of hosted programs cannot be varied one by one; try `shrink` or `repro --picture`");
+                hosted.ForwardsChoices = true;
             }
 
             var options = new CauseOptions

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using SimGraph.Hosting.Running;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -166,7 +167,8 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
 
     private ScenarioOutcome ShowEvents(Func<ScenarioRequest, ScenarioOutcome> run, ScenarioRequest request)
     {
-        if (options.Break)
+        // Hosted programs run in another process, which waits itself.
+        if (options.Break && scenario is not HostedScenario)
         {
             WaitForDebugger();
         }

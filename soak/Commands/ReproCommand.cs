@@ -63,9 +63,9 @@ internal static class ReproCommand
             Check(parsed, what.Scenario, artifact.Scenario);
             Check(parsed, profile, artifact.Profile);
             IScenario scenario = what.Of(parsed).Of(artifact, options.Events && !options.StopsEarly ? null : terminal.Out.WriteLine);
-            if (scenario is HostedScenario && (options.Break || options.Stacks))
+            if (scenario is HostedScenario && options.Stacks)
             {
-                throw new UsageException("--break and --stacks do not work with hosted programs");
+                throw new UsageException("--stacks does not work with hosted programs");
             }
 
             return new Repro(scenario, options, terminal).OfArtifact(artifact);

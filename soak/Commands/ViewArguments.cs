@@ -42,7 +42,7 @@ internal sealed class ViewArguments
         Add(command, _twice, _until, _break, _events, _noEvents, _output, _history, _picture, _stacks);
 
     /// <summary>For hosted programs, whose output is printed instead of the events.</summary>
-    public void AddHostedTo(Command command) => Add(command, _twice, _until, _events, _output, _picture);
+    public void AddHostedTo(Command command) => Add(command, _twice, _until, _break, _events, _output, _picture);
 
     /// <exception cref="UsageException">They do not go together.</exception>
     public ReproOptions Of(ParseResult parsed, bool printsEvents)
