@@ -45,7 +45,27 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
     {
         string text = Encoding.UTF8.GetString(_pending.WrittenSpan);
         _pending.ResetWrittenCount();
-        machine.World.Trace.Emit(TraceKind.Output, machine, (long)StableHash.Of(text), 0, text);
+        foreach (string line in text.Split('\n'))
+        {
+            Trace(line);
+        }
+
         output.Write(machine.World.Now, machine.Name, isError, text);
+    }
+
+    // Stack traces depend on what the JIT compiler has inlined so far, so they are not part of the hash.
+    private void Trace(string line)
+    {
+        TraceRecorder trace = machine.World.Trace;
+        int frames = line.IndexOf("   at ", StringComparison.Ordinal);
+        string stable = frames < 0 ? line : line[..frames].TrimEnd();
+        if (frames < 0 || stable.Length > 0)
+        {
+            trace.Emit(TraceKind.Output, machine, (long)StableHash.Of(stable), 0, line);
+        }
+        else if (trace.IsRecording)
+        {
+            trace.Note(machine, "stack", line.TrimStart());
+        }
     }
 }

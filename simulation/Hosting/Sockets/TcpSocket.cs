@@ -4,6 +4,7 @@
 using SimGraph.Hosting.Processes;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Sockets;
 
@@ -150,7 +151,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
     {
         try
         {
-            IConnection connection = await Process.Platform.Network.ConnectAsync(target, cancellationToken);
+            IConnection connection = await Begin(() => Process.Platform.Network.ConnectAsync(target, cancellationToken));
             LocalPort = connection.LocalAddress.Port;
             Enter(connection);
             Tell(SocketEvents.Write);
@@ -233,7 +234,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
                 int count = _sending.Take(buffer);
                 if (count > 0)
                 {
-                    await connection.WriteAsync(buffer.AsMemory(0, count), cancellationToken);
+                    await Begin(() => connection.WriteAsync(buffer.AsMemory(0, count), cancellationToken));
                     Tell(SocketEvents.Write);
                 }
                 else if (_writesCompleted)
@@ -250,6 +251,27 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
         catch (NetworkException failure)
         {
             Break(ErrorOf(failure.Error));
+        }
+    }
+
+    // The network draws its faults when a call begins. Connections within a machine get none: libraries use them to wake their threads.
+    private T Begin<T>(Func<T> call)
+    {
+        if (!MachineAddresses.IsLoopback(RemoteAddress) && RemoteAddress != MachineAddresses.Of(Process.Machine))
+        {
+            return call();
+        }
+
+        SimulatedNetwork network = Process.Machine.World.Network;
+        NetworkFaultOptions faults = network.FaultOptions;
+        network.FaultOptions = NetworkFaultOptions.None;
+        try
+        {
+            return call();
+        }
+        finally
+        {
+            network.FaultOptions = faults;
         }
     }
 

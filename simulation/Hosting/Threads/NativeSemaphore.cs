@@ -4,7 +4,7 @@ namespace SimGraph.Hosting.Threads;
 
 /// <summary>
 /// A semaphore of the C library. The runtime's own wait handles ask the simulator, which waits by this. Never freed: a thread of a machine
-/// that has died waits for ever.
+/// that has died may wait for ever.
 /// </summary>
 internal sealed unsafe partial class NativeSemaphore
 {

@@ -11,7 +11,7 @@ internal static class StackText
     private static readonly string[] CallsOfMain =
     [
         " SimGraph.Hosting.", " System.RuntimeMethodHandle.InvokeMethod(", " System.Reflection.MethodBaseInvoker.",
-        " System.Reflection.RuntimeMethodInfo.Invoke(",
+        " System.Reflection.RuntimeMethodInfo.Invoke(", " InvokeStub_",
     ];
 
     /// <summary>The text of an exception without the frames of the simulator.</summary>
