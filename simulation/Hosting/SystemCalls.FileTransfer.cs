@@ -129,6 +129,7 @@ internal static unsafe partial class SystemCalls
             return Fail(ErrorNumber.BadDescriptor);
         }
 
+        Caller!.Writers.CheckWrite(Caller.Machine, open.Path);
         byte[] bytes = new ReadOnlySpan<byte>(buffer, count).ToArray();
         int error = Caller!.Disk.Wait((_, token) => file.WriteAsync(offset, bytes, token));
         if (error != 0)

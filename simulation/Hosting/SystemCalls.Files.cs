@@ -80,15 +80,19 @@ internal static unsafe partial class SystemCalls
             case FileWatcher watcher:
                 process.Descriptors.Watchers.Remove(watcher);
                 break;
-            case HostedFile { File: not null, Inode: { } inode } open:
-                process.Descriptors.Locks.Release(open, inode);
+            case HostedFile { File: not null, Inode: not null } open:
+                process.Locks.Release(open);
                 return Release(open);
         }
 
         return 0;
     }
 
-    public static int FSync(nint descriptor, ref bool real)
+    // The native library of .NET 10.0.12 returns 1 for a failure, which the framework takes for success. A program must see the same
+    // here, so the result is that of a real call that fails.
+    public static int FSync(nint descriptor, ref bool real) => FlushDescriptor(descriptor, ref real) == 0 ? 0 : RealFSync(-1);
+
+    private static int FlushDescriptor(nint descriptor, ref bool real)
     {
         if (File(descriptor, ref real) is not { } open)
         {
@@ -145,7 +149,7 @@ internal static unsafe partial class SystemCalls
     }
 
     public static int FLock(nint descriptor, int operation, ref bool real) =>
-        File(descriptor, ref real) is not { Inode: { } inode } file || Caller!.Descriptors.Locks.TryChange(file, inode, operation) ? 0
+        File(descriptor, ref real) is not { Inode: not null } file || Caller!.Locks.TryChange(Caller, file, operation) ? 0
             : Fail(ErrorNumber.TryAgain);
 
     public static int PosixFAdvise(nint descriptor, long offset, long length, int advice, ref bool real) => Accepted(descriptor, ref real);
@@ -181,6 +185,9 @@ internal static unsafe partial class SystemCalls
             return RealAccess(first, 0) == 0;
         }
     }
+
+    [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_FSync")]
+    private static partial int RealFSync(nint descriptor);
 
     [LibraryImport("libc", EntryPoint = "access")]
     private static partial int RealAccess(byte* path, int mode);

@@ -43,7 +43,7 @@ internal static unsafe partial class SystemCalls
         return (int)Open(path, 0, 0, ref real);
     }
 
-    public static int LibcFsync(int descriptor, ref bool real) => FSync(descriptor, ref real);
+    public static int LibcFsync(int descriptor, ref bool real) => FlushDescriptor(descriptor, ref real);
 
     public static int LibcFlock(int descriptor, int operation, ref bool real) => FLock(descriptor, operation, ref real);
 

@@ -25,6 +25,7 @@ internal static class HostCommand
         new(Shop + "--seeds 1000", "a thousand runs of a web shop and its client"),
         new(Shop + "--seed 42", "run seed 42 and see what the programs print"),
         new(Shop + "--seed 42 --picture 42.html", "what happened on each machine, as a picture"),
+        new("simgraph host --shipped --time 10m", "the database server of this checkout, under faults"),
     ];
 
     public static Command Create(Terminal terminal)
@@ -52,25 +53,23 @@ internal static class HostCommand
         campaign.AddTo(command, measuresCpuTime: false);
         command.SetAction(parsed =>
         {
-            HostedPlan plan = programs.Of(parsed);
             ReproOptions shown = view.Of(parsed, printsEvents: false);
             string profileName = parsed.GetRequiredValue(profile);
             if (parsed.GetValue(seed) is { } single)
             {
-                HostedScenario one = HostedPrograms.Prepare(
-                    new HostedScenario(plan) { Print = terminal.Out.WriteLine }, terminal.Interrupted);
+                HostedScenario one = HostedPrograms.Prepare(programs.Of(parsed, terminal.Out.WriteLine, warm: null), terminal.Interrupted);
                 return new Repro(one, shown, terminal).OfSeed(single, profileName);
             }
 
-            if (shown.Twice || shown.StopsEarly || shown.Events || shown.Picture is not null)
+            if (shown.Twice || shown.StopsEarly || shown.Break || shown.Events || shown.Picture is not null)
             {
-                throw new UsageException("--twice, --until, --events, --output and --picture need --seed SEED");
+                throw new UsageException("--twice, --until, --break, --events, --output and --picture need --seed SEED");
             }
 
             // A run has a limit of its own.
             ExplorerOptions options = campaign.Of(parsed, profileName) with { RunTimeMax = TimeSpan.MaxValue };
             using WarmPool? pool = parsed.GetValue(warm) ? new WarmPool(terminal.Error.WriteLine) : null;
-            HostedScenario scenario = HostedPrograms.Prepare(new HostedScenario(plan) { Warm = pool }, terminal.Interrupted);
+            HostedScenario scenario = HostedPrograms.Prepare(programs.Of(parsed, print: null, pool), terminal.Interrupted);
             return RunCommand.Run(scenario, options, campaign.SummaryOf(parsed), terminal);
         });
         return command;

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
+using SimGraph.Soak.Shipped;
 
 namespace SimGraph.Soak.Commands;
 
@@ -11,7 +13,13 @@ internal sealed class HostedArguments
     {
         Description = "A machine, its program and arguments. The name is also its host name. Repeat it for each machine.",
         HelpName = "NAME=PROGRAM.dll ARGUMENT...",
-        Required = true,
+        DefaultValueFactory = static _ => [],
+    };
+
+    private readonly Option<bool> _shipped = new("--shipped")
+    {
+        Description = "Instead of --machine: a cluster of this checkout's simgraph-server with TLS, a read replica, backups and "
+            + "membership changes, under faults.",
     };
 
     private readonly Option<string[]> _unreliable = new("--unreliable")
@@ -34,24 +42,23 @@ internal sealed class HostedArguments
             + "file beside them.",
     };
 
-    private readonly Option<TimeSpan> _limit = new("--run-limit")
+    private readonly Option<TimeSpan?> _limit = new("--run-limit")
     {
-        Description = "Real time that a run may take before it is killed.",
+        Description = "Real time that a run may take before it is killed: 1m, or 10m with --shipped.",
         HelpName = "TIME",
         CustomParser = static result => Parsing.Duration(result, "--run-limit"),
-        DefaultValueFactory = static _ => new HostedPlan().RunLimit,
     };
 
     public void AddTo(Command command)
     {
-        foreach (Option option in (Option[])[_machines, _unreliable, _leaks, _races, _limit])
+        foreach (Option option in (Option[])[_machines, _shipped, _unreliable, _leaks, _races, _limit])
         {
             command.Options.Add(option);
         }
     }
 
     /// <exception cref="UsageException">There are no such programs or machines.</exception>
-    public HostedPlan Of(ParseResult parsed)
+    public HostedScenario Of(ParseResult parsed, Action<string>? print, WarmPool? warm)
     {
         var plan = new HostedPlan
         {
@@ -59,14 +66,26 @@ internal sealed class HostedArguments
             Unreliable = parsed.GetRequiredValue(_unreliable),
             ChecksLeaks = parsed.GetValue(_leaks),
             FindsRaces = parsed.GetValue(_races),
-            RunLimit = parsed.GetValue(_limit),
+            RunLimit = parsed.GetValue(_limit) ?? new HostedPlan().RunLimit,
         };
+        if (parsed.GetValue(_shipped))
+        {
+            return plan is { Machines: [], Unreliable: [], ChecksLeaks: false, FindsRaces: false }
+                ? HostedPrograms.Shipped(parsed.GetValue(_limit) ?? ShippedScenario.DefaultRunLimit, print, warm)
+                : throw new UsageException("--shipped cannot be combined with --machine, --unreliable, --leaks or --races");
+        }
+
         Check(plan);
-        return plan;
+        return new HostedScenario(plan) { Print = print, Warm = warm };
     }
 
     private static void Check(HostedPlan plan)
     {
+        if (plan.Machines.Count == 0)
+        {
+            throw new UsageException("--machine or --shipped is required");
+        }
+
         try
         {
             string[] names = [.. plan.Machines.Select(static machine => HostedCommandText.Parse(machine).Machine)];

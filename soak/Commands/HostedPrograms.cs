@@ -1,6 +1,9 @@
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Shipped;
 
 namespace SimGraph.Soak.Commands;
 
@@ -11,19 +14,29 @@ internal static class HostedPrograms
     /// <exception cref="UsageException">The programs are gone, or cannot run here.</exception>
     public static IScenario? Of(RunArtifact artifact, Action<string>? print)
     {
-        if (artifact is not { Scenario: HostedScenario.ScenarioName, Plan: { } plan })
+        if (artifact is not { Scenario: HostedScenario.ScenarioName or ShippedScenario.ShippedName, Plan: { } plan })
         {
             return null;
         }
 
         try
         {
-            return Prepare(HostedScenario.Of(plan, print: print), CancellationToken.None);
+            HostedScenario recorded = HostedScenario.Of(plan, print: print);
+            bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
+            return Prepare(isShipped ? Shipped(ShippedScenario.DefaultRunLimit, print, warm: null) : recorded, CancellationToken.None);
         }
         catch (FormatException exception)
         {
             throw new UsageException(exception.Message);
         }
+    }
+
+    /// <exception cref="UsageException">The current folder is not in a built checkout.</exception>
+    public static HostedScenario Shipped(TimeSpan runLimit, Action<string>? print, WarmPool? warm)
+    {
+        Checkout checkout = Checkout.TryFind(Environment.CurrentDirectory)
+            ?? throw new UsageException("--shipped must be run in a checkout of SimGraph");
+        return new ShippedScenario(new ShippedCluster(checkout.Root, "Release"), runLimit) { Print = print, Warm = warm };
     }
 
     /// <summary>Creates the private runtime, if there is none yet.</summary>

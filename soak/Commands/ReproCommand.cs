@@ -62,7 +62,8 @@ internal static class ReproCommand
             RunArtifact artifact = RunArtifact.Load(wanted);
             Check(parsed, what.Scenario, artifact.Scenario);
             Check(parsed, profile, artifact.Profile);
-            IScenario scenario = what.Of(parsed).Of(artifact, options.Events && !options.StopsEarly ? null : terminal.Out.WriteLine);
+            bool eventsSuffice = options is { Events: true, StopsEarly: false, Break: false };
+            IScenario scenario = what.Of(parsed).Of(artifact, eventsSuffice ? null : terminal.Out.WriteLine);
             if (scenario is HostedScenario && options.Stacks)
             {
                 throw new UsageException("--stacks does not work with hosted programs");

@@ -1,38 +1,47 @@
 using System.Globalization;
 using System.Net.Http.Json;
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 
 namespace SimGraph.HostedPrograms;
 
 /// <summary>
-/// Clients of the graph database, over HTTP. They set and read numbers of two nodes, and print what they asked and were told, as a history
-/// of the model 'graph'. Each asks one server after the other.
+/// Clients of the graph database, over HTTPS. They set and read numbers of some nodes, and print what they asked and were told, as a
+/// history of the model 'graph'. Each asks one server after the other.
 /// </summary>
 internal sealed class GraphClients(HttpClient http, string[] servers)
 {
     private const int Clients = 4;
-    private const int NodeCount = 2;
-    private static readonly TimeSpan Duration = TimeSpan.FromSeconds(20);
+    private const int RequestsPerTurn = 40;
+    private const int NodeCount = 8;
+    private static readonly TimeSpan RecoveryLimit = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(1);
 
     private readonly string[] _nodes = new string[NodeCount];
     private int _value;
     private int _turn;
 
-    public static async Task<int> RunAsync(string[] servers)
+    /// <param name="certificates">Their folder.</param>
+    /// <param name="duration">Of the workload. After it, the cluster must recover.</param>
+    /// <param name="servers">Host names.</param>
+    /// <param name="removed">The server that may have left the cluster by then.</param>
+    /// <param name="replica">A read replica, which must catch up.</param>
+    public static async Task<int> RunAsync(string certificates, TimeSpan duration, string[] servers, string removed, string replica)
     {
-        using var handler = new SocketsHttpHandler { ConnectTimeout = RequestLimit };
+        using var handler = new SocketsHttpHandler { ConnectTimeout = RequestLimit, SslOptions = TlsOptions(certificates) };
         using var http = new HttpClient(handler) { Timeout = RequestLimit };
         var clients = new GraphClients(http, servers);
+        Task end = Task.Delay(duration);
         for (int i = 0; i < NodeCount; i++)
         {
-            clients._nodes[i] = await clients.CreateNodeAsync();
+            await EventuallyAsync("no node can be created", () => clients.CreateNodeAsync(i));
         }
 
         Console.WriteLine("simgraph-history 1");
-        DateTime end = DateTime.UtcNow + Duration;
         await Task.WhenAll(Enumerable.Range(0, Clients).Select(client => clients.WorkAsync(client, end)));
+        await clients.CheckRecoveryAsync([.. servers.Where(server => server != removed)], replica);
 
         // An attempt to connect outlives the request that began it, and the disposal of the client too; nothing says when it ends. The
         // program runs in the simulator, where this takes no real time.
@@ -40,49 +49,86 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
         return 0;
     }
 
-    private string NextServer() => $"http://{servers[_turn++ % servers.Length]}";
-
-    private async Task<string> CreateNodeAsync()
+    private static SslClientAuthenticationOptions TlsOptions(string folder) => new()
     {
-        while (true)
+        ClientCertificateContext = SslStreamCertificateContext.Create(
+            X509Certificate2.CreateFromPemFile(Path.Join(folder, "node.pem"), Path.Join(folder, "node.key")), null, offline: true),
+        CertificateChainPolicy = new X509ChainPolicy
         {
-            try
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            CustomTrustStore = { X509CertificateLoader.LoadCertificateFromFile(Path.Join(folder, "ca.pem")) },
+            RevocationMode = X509RevocationMode.NoCheck,
+        },
+    };
+
+    private static async Task EventuallyAsync(string failure, Func<Task<bool>> attempt)
+    {
+        using var limit = new CancellationTokenSource(RecoveryLimit);
+        while (!await attempt())
+        {
+            if (limit.IsCancellationRequested)
             {
-                using HttpResponseMessage answer = await http.PostAsJsonAsync($"{NextServer()}/nodes", new { });
-                if (answer.IsSuccessStatusCode)
-                {
-                    return (await answer.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("node").GetString()!;
-                }
-            }
-            catch (Exception exception) when (IsOfNetwork(exception))
-            {
-                // There is no leader yet.
+                throw new TimeoutException($"{failure} after {RecoveryLimit.TotalMinutes} minutes");
             }
 
-            await Task.Delay(Pause);
+            await Task.Delay(5 * Pause);
         }
     }
 
-    private async Task WorkAsync(int client, DateTime end)
+    private string NextServer() => servers[_turn++ % servers.Length];
+
+    private async Task<bool> CreateNodeAsync(int node)
     {
-        while (DateTime.UtcNow < end)
+        try
         {
-            int node = Random.Shared.Next(NodeCount);
-            bool isAnswered = Random.Shared.Next(2) == 0 ? await SetAsync(client, node) : await GetAsync(client, node);
-            if (!isAnswered)
+            using HttpResponseMessage answer = await http.PostAsJsonAsync($"https://{servers[0]}/nodes", new { });
+            JsonElement created = await answer.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>();
+            _nodes[node] = created.GetProperty("node").GetString()!;
+            return true;
+        }
+        catch (Exception exception) when (IsOfNetwork(exception))
+        {
+            // There is no leader yet.
+            return false;
+        }
+    }
+
+    private async Task WorkAsync(int client, Task end)
+    {
+        while (!end.IsCompleted)
+        {
+            // Stays with a server that answers, or most of the time would be spent waiting for one that does not.
+            string server = NextServer();
+            bool isAnswered = true;
+            for (int i = 0; i < RequestsPerTurn && isAnswered; i++)
             {
-                await Task.Delay(Pause);
+                int node = Random.Shared.Next(NodeCount);
+                isAnswered = Random.Shared.Next(2) == 0 ? await SetAsync(client, server, node) : await GetAsync(client, server, node);
+                await Task.Delay(Random.Shared.NextDouble() * Pause);
             }
         }
     }
 
-    private async Task<bool> SetAsync(int client, int node)
+    private async Task CheckRecoveryAsync(string[] members, string replica)
+    {
+        for (int node = 0; node < NodeCount; node++)
+        {
+            string member = members[node % members.Length];
+            await EventuallyAsync($"{member} answers no read", () => GetAsync(0, member, node));
+            await EventuallyAsync($"{member} accepts no write", () => SetAsync(0, member, node));
+            await EventuallyAsync(
+                $"{replica} differs from {member}",
+                async () => await ReadAsync(member, node) is { } value && await ReadAsync(replica, node) == value);
+        }
+    }
+
+    private async Task<bool> SetAsync(int client, string server, int node)
     {
         int value = ++_value;
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{client} call set n{node}.k {value}"));
         try
         {
-            using HttpResponseMessage answer = await http.PutAsJsonAsync($"{NextServer()}/nodes/{_nodes[node]}/properties/k", value);
+            using HttpResponseMessage answer = await http.PutAsJsonAsync($"https://{server}/nodes/{_nodes[node]}/properties/k", value);
             if (answer.IsSuccessStatusCode)
             {
                 Console.WriteLine($"{client} ok");
@@ -98,21 +144,25 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
         return false;
     }
 
-    private async Task<bool> GetAsync(int client, int node)
+    private async Task<bool> GetAsync(int client, string server, int node)
     {
         Console.WriteLine($"{client} call get n{node}.k");
+        int? value = await ReadAsync(server, node);
+        Console.WriteLine(value is null ? $"{client} unknown" : string.Create(CultureInfo.InvariantCulture, $"{client} ok {value}"));
+        return value is not null;
+    }
+
+    private async Task<int?> ReadAsync(string server, int node)
+    {
         try
         {
-            JsonElement found = await http.GetFromJsonAsync<JsonElement>($"{NextServer()}/nodes/{_nodes[node]}");
+            JsonElement found = await http.GetFromJsonAsync<JsonElement>($"https://{server}/nodes/{_nodes[node]}");
             JsonElement properties = found.GetProperty("properties");
-            int value = properties.TryGetProperty("k", out JsonElement number) ? number.GetProperty("int64").GetInt32() : 0;
-            Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{client} ok {value}"));
-            return true;
+            return properties.TryGetProperty("k", out JsonElement number) ? number.GetProperty("int64").GetInt32() : 0;
         }
         catch (Exception exception) when (IsOfNetwork(exception))
         {
-            Console.WriteLine($"{client} unknown");
-            return false;
+            return null;
         }
     }
 

@@ -2,13 +2,14 @@ using SimGraph.HostedPrograms;
 
 return args[0] switch
 {
-    "exit" => int.Parse(args[1], System.Globalization.CultureInfo.InvariantCulture),
+    "exit" => Number(1),
     "throw" => throw new InvalidOperationException("thrown on purpose"),
     "unsupported" => Unsupported.AskForFreeSpace(),
     "print" => Printing.WriteInParts(),
-    "requests" => await Requests.SendAsync(args[1], int.Parse(args[2], System.Globalization.CultureInfo.InvariantCulture)),
+    "requests" => await Requests.SendAsync(args[1], Number(2)),
     "statics" => await Statics.CountAsync(),
     "interned" => Statics.Intern(),
+    "loopback" => await Loopback.SendAsync(),
     "list" => Files.List(args[1]),
     "watch" => Watching.Run(args[1]),
     "map" => Mapping.Run(args[1]),
@@ -25,8 +26,10 @@ return args[0] switch
     "clock" => await Clocks.WaitAsync(),
     "package" => Packages.Locate(),
     "echo" => await Echo.ServeAsync(),
-    "graph-clients" => await GraphClients.RunAsync(args[1..]),
+    "graph-clients" => await GraphClients.RunAsync(args[1], TimeSpan.FromSeconds(Number(2)), args[3].Split(','), args[4], args[5]),
     "leak" => await Leaks.ServeAsync(args[1]),
     "caller" => await Echo.CallAsync(args[1]),
     _ => throw new ArgumentException($"there is no program '{args[0]}'"),
 };
+
+int Number(int index) => int.Parse(args[index], System.Globalization.CultureInfo.InvariantCulture);

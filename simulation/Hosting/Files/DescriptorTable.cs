@@ -34,9 +34,6 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
 
     public List<FileWatcher> Watchers { get; } = [];
 
-    /// <summary>Which files are locked.</summary>
-    public FileLocks Locks { get; } = new();
-
     /// <summary>The number of the event port; each process has one, and asks for it once.</summary>
     public static nint EventPortNumber => First - 1;
 

@@ -1,45 +1,35 @@
-using SimGraph.Simulation.Disk;
+using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting.Files;
 
-/// <summary>Advisory locks of a process, as <c>flock</c> has them: one owner, or any number that share.</summary>
+/// <summary>Advisory locks, as <c>flock</c> has them: one owner, or any number that share.</summary>
 internal sealed class FileLocks
 {
     private const int Exclusive = 2;
     private const int Unlock = 8;
-    private readonly Dictionary<DiskInode, HashSet<HostedFile>> _owners = [];
-    private readonly HashSet<DiskInode> _exclusive = [];
+    private readonly List<Held> _held = [];
 
     /// <summary>Takes or releases a lock; false if another owner has one that excludes it.</summary>
-    public bool TryChange(HostedFile file, DiskInode inode, int operation)
+    public bool TryChange(HostedProcess process, HostedFile file, int operation)
     {
-        Release(file, inode);
+        Release(file);
         if ((operation & Unlock) != 0)
         {
             return true;
         }
 
         bool isExclusive = (operation & Exclusive) != 0;
-        if (_owners.TryGetValue(inode, out HashSet<HostedFile>? owners) && (isExclusive || _exclusive.Contains(inode)))
+        if (_held.Exists(other => other.File.Inode == file.Inode && (isExclusive || other.IsExclusive)))
         {
             return false;
         }
 
-        (owners ?? (_owners[inode] = [])).Add(file);
-        if (isExclusive)
-        {
-            _exclusive.Add(inode);
-        }
-
+        _held.Add(new Held(process, file, isExclusive));
         return true;
     }
 
-    public void Release(HostedFile file, DiskInode inode)
-    {
-        if (_owners.TryGetValue(inode, out HashSet<HostedFile>? owners) && owners.Remove(file) && owners.Count == 0)
-        {
-            _owners.Remove(inode);
-            _exclusive.Remove(inode);
-        }
-    }
+    /// <summary>Also drops the locks of processes that have ended.</summary>
+    public void Release(HostedFile file) => _held.RemoveAll(held => held.File == file || !held.Process.IsAlive);
+
+    private sealed record Held(HostedProcess Process, HostedFile File, bool IsExclusive);
 }

@@ -27,7 +27,8 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
     /// <param name="number">Unique in the operating system process.</param>
     /// <param name="patched">Those of its assemblies that are not taken from their files.</param>
     /// <param name="reusable">Null if the assemblies serve one process only.</param>
-    public ProcessAssemblies(string program, int number, IReadOnlyDictionary<string, PatchedAssembly> patched, ReusableAssemblies? reusable)
+    public ProcessAssemblies(
+        string program, int number, IReadOnlyDictionary<string, PatchedAssembly> patched, ReusableAssemblies? reusable)
         : base(Path.GetFileNameWithoutExtension(program))
     {
         _program = program;

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Processes;
 
-/// <summary>Gives each hosted process its assemblies: new copies or, if warm, those of an ended process with their statics reset.</summary>
+/// <summary>Gives each hosted process its assemblies: new copies or, if warm, those of an ended process with statics reset.</summary>
 internal sealed class ProgramLoader
 {
     private readonly ProgramPatcher _patcher;

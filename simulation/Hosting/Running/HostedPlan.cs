@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Services;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Network;
 
@@ -21,12 +22,23 @@ internal sealed record HostedPlan
     [KeptInShrinking]
     public bool ChecksLeaks { get; init; }
 
+    /// <summary>Names of the machines that <see cref="ChecksLeaks"/> only stops.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> MayLeak { get; init; } = [];
+
+    /// <summary>Additional environment variables of all programs, as <c>NAME=VALUE</c>.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> Variables { get; init; } = [];
+
     /// <summary>Whether threads are also switched between accesses to what they share.</summary>
     [KeptInShrinking]
     public bool FindsRaces { get; init; }
 
     /// <summary>Whether the clocks of all machines drift, and their wall clocks jump.</summary>
     public bool HasClockFaults { get; init; }
+
+    /// <summary>Null if programs are not restarted when they end.</summary>
+    public ServicePlan? Services { get; init; }
 
     /// <summary>What happens in the network.</summary>
     public NetworkFaultOptions Network { get; init; } = NetworkFaultOptions.None;

@@ -15,7 +15,7 @@ namespace SimGraph.Hosting.Running;
 
 /// <summary>Runs of .NET programs as they were built.</summary>
 /// <param name="plan">What to run. The profile of a request sets the faults of network and clocks.</param>
-internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IPlannedScenario
+internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IPlannedScenario
 {
     public const string ScenarioName = "host";
 
@@ -50,6 +50,9 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
 
     BuildIdentity IScenario.Build => ProgramIdentity.Of(plan.Machines);
 
+    /// <summary>The machine whose output is given to <see cref="Judge"/>; null for none.</summary>
+    protected virtual string? HistoryMachine => null;
+
     /// <summary>The scenario of a recorded run.</summary>
     /// <exception cref="FormatException">Its programs are not there, or the plan is of another kind.</exception>
     public static HostedScenario Of(string plan, PrivateRuntime? runtime = null, Action<string>? print = null)
@@ -64,7 +67,7 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     }
 
     /// <summary>The options of <c>simgraph host</c> that name the same machines.</summary>
-    public string ToOptions() => string.Join(
+    public virtual string ToOptions() => string.Join(
         ' ',
         [
             .. plan.Machines.Select(static machine => $"--machine {Quote(machine)}"),
@@ -83,6 +86,7 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
     {
         var printed = new Queue<string>();
+        var history = new List<string>();
         var wanted = new HostedRequest(request.Seed, plan)
         {
             StopAtStep = request.StopAtStep,
@@ -99,16 +103,25 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
             result = result with { Violation = violation with { Message = message } };
         }
 
+        history.ForEach(line => request.HistoryListener?.Invoke(line));
         return new ScenarioOutcome(result, PlanListing.Of(plan));
 
         RunResult RunIn(RunProcess process, HostedRequest run)
         {
             printed.Clear();
-            return process.Run(run, request, Keep);
+            history.Clear();
+            RunResult ended = process.Run(run, request, Keep);
+            return ended is { Violation: null, Stopped: false } ? Judge(ended, [.. history]) : ended;
         }
 
         void Keep(string line)
         {
+            if (HistoryMachine is { } name && line.TrimStart().Split(' ', 4) is [_, var machine, "|", var text] && machine == name)
+            {
+                history.Add(text);
+                return;
+            }
+
             Print?.Invoke(line);
             printed.Enqueue(line);
             if (printed.Count > PrintedMax)
@@ -118,7 +131,12 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
         }
     }
 
-    protected override HostedPlan Draw(PlanChoices choices, string profile) => plan with
+    /// <summary>Checks the output of <see cref="HistoryMachine"/> in a run that has passed so far.</summary>
+    public virtual RunResult Judge(RunResult result, string[] history) => result;
+
+    protected override HostedPlan Draw(PlanChoices choices, string profile) => WithProfile(plan, profile);
+
+    protected static HostedPlan WithProfile(HostedPlan plan, string profile) => plan with
     {
         HasClockFaults = profile == Profiles.Brutal,
         Network = profile switch

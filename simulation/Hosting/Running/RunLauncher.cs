@@ -33,7 +33,8 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        info.Environment["DOTNET_PROCESSOR_COUNT"] = (request.Plan.Machines.Count + SpareProcessors).ToString(CultureInfo.InvariantCulture);
+        info.Environment["DOTNET_PROCESSOR_COUNT"] =
+            (request.Plan.Machines.Count + SpareProcessors).ToString(CultureInfo.InvariantCulture);
 
         // What the runtime does by itself must not depend on how fast the machine is.
         info.Environment["DOTNET_TieredPGO"] = "0";
@@ -51,6 +52,11 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         {
             info.Environment.Remove(proxy);
             info.Environment.Remove(proxy.ToUpperInvariant());
+        }
+
+        foreach (string[] variable in request.Plan.Variables.Select(static text => text.Split('=', 2)))
+        {
+            info.Environment[variable[0]] = variable[1];
         }
 
         return new RunProcess(info);

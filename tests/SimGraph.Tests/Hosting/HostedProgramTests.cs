@@ -1,6 +1,8 @@
 using System.Text;
 using SimGraph.Hosting;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
@@ -184,6 +186,52 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Contains(again, violation.Message, StringComparison.Ordinal);
         world = new HostedWorld { Runtime = fixture.Runtime }.Add("m", new HostedProgram(Programs, "threads"));
         Assert.Contains("counted 1 of 4", await world.RunAsync(Seed, TestContext.Current.CancellationToken), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Network_faults_spare_connections_within_a_machine()
+    {
+        var always = new NetworkFaultOptions { ConnectRefusedPartsPerMillion = 1_000_000, ResetPartsPerMillion = 1_000_000 };
+        var plan = new HostedPlan { Machines = [$"m={Programs} loopback"], Network = always };
+        Assert.Null(ScenarioOf([.. plan.Machines]).Run(new ScenarioRequest { Seed = Seed }, plan).Result.Violation);
+    }
+
+    [Theory]
+    [InlineData("statics", 6, 0)]
+    [InlineData("interned", 2, 1)]
+    public void A_warm_process_is_reset_or_given_up_without_a_false_alarm(string program, int seeds, int differences)
+    {
+        var reports = new List<string>();
+        using var pool = new WarmPool(reports.Add);
+        var scenario = new HostedScenario(new() { Machines = [$"m={Programs} {program}"] }) { Runtime = fixture.Runtime, Warm = pool };
+        var options = new ExplorerOptions { Seeds = seeds, Jobs = 1 };
+        Assert.Empty(new Explorer(scenario, options).Run(TestContext.Current.CancellationToken).Violations);
+        Assert.True(reports.Count == differences, string.Concat(reports));
+    }
+
+    [Fact]
+    public void Forwarded_choices_decide_a_run_instead_of_its_seed()
+    {
+        HostedScenario scenario = ScenarioOf($"m={Programs} clock");
+        ulong hash = scenario.Run(new ScenarioRequest { Seed = Seed }).Result.Hash;
+        scenario.ForwardsChoices = true;
+        Assert.Equal(hash, scenario.Run(new ScenarioRequest { Seed = Seed + 1, Choices = new SeededChoices(Seed) }).Result.Hash);
+    }
+
+    [Fact]
+    public void A_run_with_a_break_waits_for_a_debugger_until_it_is_interrupted()
+    {
+        using var interrupt = new CancellationTokenSource();
+        string printed = string.Empty;
+        var request = new ScenarioRequest { Seed = Seed, BreakAtStep = 2, Abort = interrupt.Token };
+        Assert.True(ScenarioOf(Interrupt, $"m={Programs} exit 0").Run(request).Result.Stopped);
+        Assert.Matches("Attach a debugger to process [0-9]+;", printed);
+
+        void Interrupt(string line)
+        {
+            printed += line;
+            interrupt.Cancel();
+        }
     }
 
     private (RunResult Result, string Output) Run(ulong seed, params string[] machines)

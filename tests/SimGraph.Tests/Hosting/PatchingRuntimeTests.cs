@@ -69,7 +69,7 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
         Assert.SkipWhen(compiler is null, $"the package {ReadyToRunCompiler.Package} is not in the package folder");
         string assembly = Path.Join(fixture.Framework, "System.Net.Ping.dll");
         Assert.False(IsPrecompiled(assembly));
-        compiler.Compile([assembly], Assert.Fail, TestContext.Current.CancellationToken);
+        compiler.Compile([assembly], [], Assert.Fail, TestContext.Current.CancellationToken);
         Assert.True(IsPrecompiled(assembly));
     }
 

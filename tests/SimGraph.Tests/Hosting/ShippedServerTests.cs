@@ -1,7 +1,10 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting;
-using SimGraph.Properties.Linearizability;
-using SimGraph.Simulation.Linearizability;
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Services;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+using SimGraph.Soak.Shipped;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -13,39 +16,45 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
     private const ulong Seed = 3;
     private const int OperationsMin = 100;
     private static readonly string Configuration = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
-    private static readonly string[] Machines = ["n1", "n2", "n3"];
 
     [Fact]
-    public async Task Three_servers_stay_linearizable_while_they_crash_and_lose_their_power()
+    public void The_cluster_stays_linearizable_after_a_second_start_and_a_storage_outage()
     {
-        string server = RepositoryFiles.Find("system", "Server", "bin", Configuration, "net10.0", "simgraph-server.dll");
-        string clients = RepositoryFiles.Find("tests", "HostedPrograms", "bin", Configuration, "net10.0", "SimGraph.HostedPrograms.dll");
-        string[] members = [.. Machines.SelectMany(static (name, i) => (string[])["--member", $"{i + 1}={name}:9101"])];
-        var world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = TimeSpan.FromMinutes(5), ChecksLeaks = true };
-        for (int i = 0; i < Machines.Length; i++)
+        var cluster = new ShippedCluster(Path.GetDirectoryName(RepositoryFiles.Find("SimGraph.sln"))!, Configuration);
+        var scenario = new ShippedScenario(cluster, ShippedScenario.DefaultRunLimit) { Runtime = fixture.Runtime };
+        ServiceFault[] faults =
+        [
+            new(ServiceFaultKind.SecondStart, Service: 2, TimeSpan.FromSeconds(8.1), TimeSpan.FromSeconds(1)),
+            new(ServiceFaultKind.StorageOutage, Service: 0, TimeSpan.FromSeconds(4.5), TimeSpan.FromSeconds(1)),
+        ];
+        HostedPlan plan = cluster.Plan(ShippedCluster.NodesMin);
+        plan = plan with
         {
-            string[] arguments = ["--id", $"{i + 1}", "--data", "/data", .. members, "--http", $"{Machines[i]}:80"];
-            world.Add(Machines[i], new HostedProgram(server, arguments), isUnreliable: true);
-        }
-
-        world.Add("clients", new HostedProgram(clients, ["graph-clients", .. Machines]));
-        string output = await world.RunAsync(Seed, TestContext.Current.CancellationToken);
-        string[] history = [.. LineOfClients().Matches(output).Select(static line => line.Groups[1].Value)];
-        HistoryReport report = Judge(history);
-        Assert.Equal(Verdict.Linearizable, report.Verdict);
-        Assert.InRange(report.Operations, OperationsMin, int.MaxValue);
+            RunLimit = ShippedScenario.DefaultRunLimit,
+            Network = NetworkFaultOptions.Lite,
+            Services = plan.Services! with { Faults = faults },
+        };
+        var history = new List<string>();
+        var request = new ScenarioRequest { Seed = Seed, HistoryListener = history.Add, Abort = TestContext.Current.CancellationToken };
+        RunResult result = scenario.Run(request, plan).Result;
+        Assert.True(result.Violation is null, result.Violation?.Message);
+        Assert.Equal(0, result.Counters["history.unknown"]);
+        Assert.InRange(result.Counters["history.operations"], OperationsMin, int.MaxValue);
+        Assert.Equal(plan.Services.Jobs.Count, result.Counters["jobs.succeeded"]);
+        Assert.Contains("disk.failed-flush", result.Faults);
 
         // A wrong answer is noticed: a number that nobody has set.
-        int read = Array.FindIndex(history, static line => AnswerOfRead().IsMatch(line));
+        int read = history.FindIndex(static line => AnswerOfRead().IsMatch(line));
         history[read] = AnswerOfRead().Replace(history[read], "$1 ok 987654321");
-        Assert.Equal(Verdict.NotLinearizable, Judge(history).Verdict);
+        Assert.Contains("987654321", scenario.Judge(result, [.. history]).Violation?.Message, StringComparison.Ordinal);
     }
 
-    private static HistoryReport Judge(string[] history) =>
-        HistoryModels.All.Single(static model => model.Name == "graph").Judge("history", history, new CheckLimits()).Verdict;
-
-    [GeneratedRegex(@"clients \| (.*)")]
-    private static partial Regex LineOfClients();
+    [Fact]
+    public void Only_unknown_writes_that_nobody_has_read_count_as_failed()
+    {
+        string[] start = ["0 call set n.k 1", "1 call set n.k 2", "0 unknown", "2 call get n.k", "2 ok 1", "2 call set n.k 3", "2 ok"];
+        Assert.Equal([.. start, "1 failed"], UnobservedWrites.MarkAsFailed([.. start, "1 unknown"]));
+    }
 
     [GeneratedRegex("^([0-9]+) ok [0-9]+$")]
     private static partial Regex AnswerOfRead();

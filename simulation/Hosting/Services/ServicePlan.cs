@@ -1,0 +1,21 @@
+using SimGraph.Simulation.Exploration.Shrinking;
+
+namespace SimGraph.Hosting.Services;
+
+/// <summary>Treats all programs of a run but the last as services: they suffer planned faults, and are restarted when they end.</summary>
+internal sealed record ServicePlan
+{
+    /// <summary>The exit code of a service or job that gives up in order. A violation only if it persists after the faults.</summary>
+    [KeptInShrinking]
+    public int FailureCode { get; init; }
+
+    /// <summary>When all faults end, counted from the start of the last program.</summary>
+    [KeptInShrinking]
+    public TimeSpan FaultTime { get; init; }
+
+    public IReadOnlyList<ServiceFault> Faults { get; init; } = [];
+
+    /// <summary>Run one after the other, during the faults. The run waits for them.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<OperatorJob> Jobs { get; init; } = [];
+}
