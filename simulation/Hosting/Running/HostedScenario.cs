@@ -1,9 +1,10 @@
 // Hosted programs are a scenario like any other, so campaigns, recordings, replays, shrinking, event logs and pictures are those of all
-// scenarios. Only the world is in another process. It takes its choices from the seed: a source of choices cannot be passed to it.
+// scenarios. Only the world is in another process.
 
 using System.Globalization;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -14,7 +15,7 @@ namespace SimGraph.Hosting.Running;
 
 /// <summary>Runs of .NET programs as they were built.</summary>
 /// <param name="plan">What to run. The profile of a request sets the faults of network and clocks.</param>
-internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IPlannedScenario
+internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IPlannedScenario
 {
     public const string ScenarioName = "host";
 
@@ -22,13 +23,22 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     private const int PrintedMax = 20;
 
     private readonly Lock _gate = new();
-    private RunProcess? _process;
+    private RunLauncher? _launcher;
 
     /// <summary>The private runtime, if there is one already.</summary>
     public PrivateRuntime? Runtime { get; init; }
 
     /// <summary>Is given each line that a program prints, on any thread. Without it, a violation has the last ones.</summary>
     public Action<string>? Print { get; init; }
+
+    /// <summary>Executes the runs of a campaign, if set. The caller disposes it.</summary>
+    public WarmPool? Warm { get; init; }
+
+    /// <summary>
+    /// Whether the choice source of a request answers the choices, at the cost of a round trip for each. Otherwise the seed does, and so a
+    /// recording stays usable when the programs change.
+    /// </summary>
+    public bool ForwardsChoices { get; set; }
 
     public override string Name => ScenarioName;
 
@@ -39,6 +49,9 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     bool IPlannedScenario.IsPlanRecorded => true;
 
     BuildIdentity IScenario.Build => ProgramIdentity.Of(plan.Machines);
+
+    /// <summary>The machine whose output is given to <see cref="Judge"/>; null for none.</summary>
+    protected virtual string? HistoryMachine => null;
 
     /// <summary>The scenario of a recorded run.</summary>
     /// <exception cref="FormatException">Its programs are not there, or the plan is of another kind.</exception>
@@ -54,7 +67,7 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     }
 
     /// <summary>The options of <c>simgraph host</c> that name the same machines.</summary>
-    public string ToOptions() => string.Join(
+    public virtual string ToOptions() => string.Join(
         ' ',
         [
             .. plan.Machines.Select(static machine => $"--machine {Quote(machine)}"),
@@ -68,25 +81,47 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     /// <summary>Creates the private runtime, if there is none yet.</summary>
     /// <exception cref="PrivateRuntimeException">There can be none on this machine.</exception>
     /// <exception cref="FormatException">The programs cannot share one.</exception>
-    public void Prepare(CancellationToken cancellation) => GetProcess(cancellation);
+    public void Prepare(CancellationToken cancellation) => GetLauncher(cancellation);
 
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
     {
         var printed = new Queue<string>();
-        var wanted = new HostedRequest(request.Seed, plan, request.StopAtStep, request.TraceListener is not null);
-#pragma warning disable VSTHRD002 // A run takes the thread on which it is called, in another process too.
-        RunResult result = GetProcess(request.Abort).RunAsync(wanted, Keep, request.TraceListener, request.Abort).GetAwaiter().GetResult();
-#pragma warning restore VSTHRD002
+        var history = new List<string>();
+        var wanted = new HostedRequest(request.Seed, plan)
+        {
+            StopAtStep = request.StopAtStep,
+            BreakAtStep = request.BreakAtStep,
+            SendsEvents = request.TraceListener is not null,
+            AsksForChoices = ForwardsChoices && request.Choices is not null,
+        };
+        RunLauncher launcher = GetLauncher(request.Abort);
+        bool isOfCampaign = Print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, plan);
+        RunResult result = Warm is not null && isOfCampaign ? Warm.Run(wanted, launcher, RunIn) : launcher.RunOnce(wanted, RunIn);
         if (Print is null && result.Violation is { } violation && printed.Count > 0)
         {
             string message = string.Join('\n', [violation.Message, "The programs printed, at the end:", .. printed]);
             result = result with { Violation = violation with { Message = message } };
         }
 
+        history.ForEach(line => request.HistoryListener?.Invoke(line));
         return new ScenarioOutcome(result, PlanListing.Of(plan));
+
+        RunResult RunIn(RunProcess process, HostedRequest run)
+        {
+            printed.Clear();
+            history.Clear();
+            RunResult ended = process.Run(run, request, Keep);
+            return ended is { Violation: null, Stopped: false } ? Judge(ended, [.. history]) : ended;
+        }
 
         void Keep(string line)
         {
+            if (HistoryMachine is { } name && line.TrimStart().Split(' ', 4) is [_, var machine, "|", var text] && machine == name)
+            {
+                history.Add(text);
+                return;
+            }
+
             Print?.Invoke(line);
             printed.Enqueue(line);
             if (printed.Count > PrintedMax)
@@ -96,7 +131,12 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
         }
     }
 
-    protected override HostedPlan Draw(PlanChoices choices, string profile) => plan with
+    /// <summary>Checks the output of <see cref="HistoryMachine"/> in a run that has passed so far.</summary>
+    public virtual RunResult Judge(RunResult result, string[] history) => result;
+
+    protected override HostedPlan Draw(PlanChoices choices, string profile) => WithProfile(plan, profile);
+
+    protected static HostedPlan WithProfile(HostedPlan plan, string profile) => plan with
     {
         HasClockFaults = profile == Profiles.Brutal,
         Network = profile switch
@@ -111,12 +151,12 @@ internal sealed class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPl
     private static string Quote(string text) =>
         $"\"{string.Concat(text.Select(static letter => letter is '"' or '\\' or '$' or '`' ? $"\\{letter}" : $"{letter}"))}\"";
 
-    private RunProcess GetProcess(CancellationToken cancellation)
+    private RunLauncher GetLauncher(CancellationToken cancellation)
     {
         lock (_gate)
         {
-            return _process ??= new RunProcess(
-                Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation), plan.Machines);
+            return _launcher ??= new RunLauncher(
+                Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation), plan.Machines, cancellation);
         }
     }
 }

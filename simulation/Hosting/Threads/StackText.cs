@@ -11,7 +11,7 @@ internal static class StackText
     private static readonly string[] CallsOfMain =
     [
         " SimGraph.Hosting.", " System.RuntimeMethodHandle.InvokeMethod(", " System.Reflection.MethodBaseInvoker.",
-        " System.Reflection.RuntimeMethodInfo.Invoke(",
+        " System.Reflection.RuntimeMethodInfo.Invoke(", " InvokeStub_",
     ];
 
     /// <summary>The text of an exception without the frames of the simulator.</summary>
@@ -26,6 +26,7 @@ internal static class StackText
     public static string OfProgram(StackTrace stack)
     {
         IEnumerable<string> lines = stack.ToString().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)
+            .TakeWhile(static line => !line.Contains(" SimGraph.Simulation.", StringComparison.Ordinal))
             .Where(static line => !IsCallOfMain(line))
             .SkipWhile(static line => line.Contains(" System.Threading.", StringComparison.Ordinal))
             .Take(FramesMax);
