@@ -19,6 +19,7 @@ internal sealed class HttpVisitor(
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan FollowTimeMax = TimeSpan.FromSeconds(6);
+    private static readonly TimeSpan OverloadTimeMax = TimeSpan.FromMinutes(1);
     private IPlatform? _platform;
     private Random? _random;
     private HttpCaller? _caller;
@@ -59,6 +60,12 @@ internal sealed class HttpVisitor(
         if (counter.Node is not { } node)
         {
             return CreateAsync(stop);
+        }
+
+        // A busy service refuses requests in no fair order, so long requests of other clients can starve this one.
+        if (plan.Clients > plan.Members * plan.RequestsMax && world.Now > plan.SafetyTime + OverloadTimeMax)
+        {
+            return IncrementAsync(node, stop);
         }
 
         return _random!.Next(11) switch
