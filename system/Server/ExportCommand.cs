@@ -5,7 +5,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Production;
 using SimGraph.Transfer;
 using SimGraph.Transfer.Exporting;
 
@@ -56,7 +58,11 @@ internal sealed class ExportCommand : Command
         {
             targets.AddRange(files.Select(static file => File.Create(file + Unfinished)));
             await ExportAsync(parsed, formats[0], targets, cancellationToken);
-            targets.ForEach(static target => target.Flush(flushToDisk: true));
+            await EndAsync(targets);
+            foreach (string file in files)
+            {
+                await FlushAsync(Path.GetFullPath(file + Unfinished), cancellationToken);
+            }
         }
         catch
         {
@@ -65,8 +71,15 @@ internal sealed class ExportCommand : Command
             throw;
         }
 
-        await EndAsync(targets);
         Array.ForEach(files, static file => File.Move(file + Unfinished, file, overwrite: true));
+    }
+
+    // FileStream.Flush does not report every failure of fsync.
+    private static async Task FlushAsync(string path, CancellationToken cancellationToken)
+    {
+        var disk = new FileSystemDisk(Path.GetDirectoryName(path)!);
+        await using IFile file = await disk.OpenAsync(Path.GetFileName(path), FileOpenMode.Existing, cancellationToken);
+        await file.FlushAsync(cancellationToken);
     }
 
     private static async Task EndAsync(List<FileStream> targets)
