@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
 // Ended programs leave native memory and pinned buffers, so a warm process must be replaced in time.
@@ -14,6 +15,9 @@ ProgramLoader? loader = null;
 while (parent.ReadRequest() is { } request)
 {
     loader ??= new ProgramLoader(request.Plan.FindsRaces, request.IsWarm);
+
+    // Warm runs are short, and between them the kernel can move this process to a free processor.
+    using ProcessorPin? pin = request.IsWarm ? new ProcessorPin() : null;
     var run = new HostedRun(request, loader, parent);
     RunResult result = run.Run();
     bool continues = request.IsWarm && Environment.WorkingSet < MemoryBytesMax;

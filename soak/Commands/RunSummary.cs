@@ -19,6 +19,9 @@ internal sealed record RunSummary
 
     public required long Runs { get; init; }
 
+    /// <summary>Of all events of all runs, in hexadecimal: equal for the same seeds and build.</summary>
+    public string? Hash { get; init; }
+
     public required long RunsTwice { get; init; }
 
     public required long Steps { get; init; }
@@ -45,6 +48,7 @@ internal sealed record RunSummary
         FromSeed = report.FromSeed,
         Jobs = options.Jobs,
         Runs = report.Runs,
+        Hash = $"{report.Hash:x16}",
         RunsTwice = report.RunsTwice,
         Steps = report.Steps + report.RepeatedSteps,
         VirtualSeconds = report.VirtualTime.TotalSeconds,

@@ -1,5 +1,6 @@
 // What a seed does is defined by its run in a new process. A warm process cannot reset everything, such as thread ids and the hash codes
-// of objects. So its result counts only if the run passes, and samples are compared with new processes. One difference ends all reuse.
+// of objects. So the failure that a campaign reports for each check, and samples of all other runs, are compared with new processes. One
+// difference ends all reuse.
 
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Running;
@@ -16,6 +17,7 @@ internal sealed class WarmPool(Action<string> report) : IDisposable
 
     private readonly ConcurrentQueue<RunProcess> _idle = new();
     private readonly ThreadLocal<RunResult?> _previous = new();
+    private readonly ConcurrentDictionary<string, ulong> _firstFailures = new(StringComparer.Ordinal);
     private long _runs;
     private bool _hasDiverged;
 
@@ -48,7 +50,7 @@ internal sealed class WarmPool(Action<string> report) : IDisposable
     {
         RunResult warm = RunWarm(request with { IsWarm = true }, launcher, run);
         long number = Interlocked.Increment(ref _runs);
-        if (warm.Stopped || (warm.Violation is null && number is not (2 or 8 or 32 or 128) && number % ComparisonInterval != 0))
+        if (warm.Stopped || (!IsFirstFailure(warm) && number is not (2 or 8 or 32 or 128) && number % ComparisonInterval != 0))
         {
             return warm;
         }
@@ -61,6 +63,9 @@ internal sealed class WarmPool(Action<string> report) : IDisposable
 
         return fresh;
     }
+
+    private bool IsFirstFailure(RunResult run) => run.Violation is { } violation
+        && _firstFailures.AddOrUpdate(violation.Name, run.Seed, (_, first) => Math.Min(first, run.Seed)) == run.Seed;
 
     private RunResult RunWarm(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)
     {
