@@ -1,5 +1,7 @@
 using System.CommandLine;
+using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
@@ -24,10 +26,14 @@ internal static class RunCommand
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
         var campaign = new CampaignOptions();
-        var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile };
+
+        // For `soak`, which bisects with it.
+        var variant = new Option<string>("--variant") { Hidden = true, DefaultValueFactory = static _ => Variant.Run };
+        var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile, variant };
         campaign.AddTo(command);
         command.SetAction(parsed => Run(
-            what.Of(parsed).Wanted, campaign.Of(parsed, parsed.GetRequiredValue(profile)), campaign.SummaryOf(parsed), terminal));
+            Variant.Parse(parsed.GetRequiredValue(variant)).Apply(what.Of(parsed).Wanted),
+            campaign.Of(parsed, parsed.GetRequiredValue(profile)), campaign.SummaryOf(parsed), terminal));
         return command;
     }
 
@@ -45,7 +51,7 @@ internal static class RunCommand
 
         using FileStream? summary = Parsing.Create("--summary", summaryPath);
         var campaign = new BackgroundCampaign(new Explorer(scenario, options), terminal.Interrupted);
-        var heading = new CampaignHeading(scenario.Name, options);
+        var heading = new CampaignHeading(scenario.Name, options) { KnowsCpuTime = scenario is not HostedScenario };
         if (terminal.IsInteractive)
         {
             LiveView.Watch(campaign, heading, terminal.Console);

@@ -4,6 +4,7 @@ using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly;
+using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
@@ -51,6 +52,11 @@ internal sealed class SoakArguments
         HelpName = "NAME",
     };
 
+    private readonly Option<string[]> _method = new Option<string[]>("--method")
+    {
+        Description = "Explore like this command. Repeat it for more. Default: all if --time is 1h or more, otherwise run.",
+    }.AcceptOnlyFromAmong([.. Variant.Methods]);
+
     private readonly Option<TimeSpan?> _runLimit = Parsing.DurationOption(
         "--run-limit", "A run that takes more real time is a failure. Default 10m.");
 
@@ -96,7 +102,7 @@ internal sealed class SoakArguments
     public IEnumerable<Option> Options =>
     [
         _time, _jobs, _assembly, _scenario, State, _change, _shard, Merge, _artifacts, _onNew, _runLimit, _memoryLimit, _bisect, _planted,
-        _build,
+        _build, _method,
     ];
 
     /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
@@ -115,6 +121,12 @@ internal sealed class SoakArguments
             throw new UsageException("--postgres replaces --state and --shard; --merge copies a file into the database");
         }
 
+        string[] methods = parsed.GetValue(_method) ?? [];
+        if (isFleet && methods.Any(static method => method != Variant.Run))
+        {
+            throw new UsageException("--postgres supports only --method run");
+        }
+
         string? assembly = parsed.GetValue(_assembly);
         bool isNight = parsed.GetValue(_time) >= Night;
         bool plantsOwn = isNight && assembly is null && parsed.GetResult(_scenario) is null;
@@ -123,6 +135,7 @@ internal sealed class SoakArguments
         return new SoakOptions
         {
             Time = parsed.GetValue(_time),
+            Methods = methods.Length > 0 ? methods : isNight && !isFleet ? Variant.Methods : [Variant.Run],
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
             FirstSeed = first,
             LastSeed = first + (1UL << SeedBits) - 1,

@@ -30,18 +30,20 @@ internal static class LocalSchedule
         await session.RunCanaryAsync(cancellation);
 
         // Sessions that are short or often killed must not always explore the same first scenarios.
-        var order = new TurnOrder(session.Subjects.OrderBy(one => state.History.TurnsOf(one.Scenario, one.Profile)));
+        var order = new TurnOrder(session.Subjects.OrderBy(state.History.TurnsOf));
         long share = options.Time.Ticks / TurnsPerSubjectMin / session.Subjects.Count();
         do
         {
-            (string scenario, string profile) = order.Next();
+            Subject subject = order.Next();
+            (string scenario, string profile, _) = subject;
             TimeSpan begun = clock.Elapsed;
             var turn = new Turn(scenario, profile, state.History.NextSeed(scenario, profile, options.FirstSeed, options.LastSeed))
             {
+                Variant = state.History.NextVariant(subject),
                 Time = new TimeSpan(Math.Clamp(Math.Min(share, (options.Time - before - begun).Ticks), TurnMin.Ticks, TurnMax.Ticks)),
             };
             TurnResult result = await session.RunTurnAsync(state.Turns, turn, cancellation);
-            order.Add(turn, result, clock.Elapsed - begun, hasNewFailure: await session.DiagnoseAsync(cancellation));
+            order.Add(subject, result, clock.Elapsed - begun, hasNewFailure: await session.DiagnoseAsync(cancellation));
             state.Elapsed = before + clock.Elapsed;
         }
         while (before + clock.Elapsed < options.Time);

@@ -6,6 +6,9 @@ internal sealed record SoakOptions
     /// <summary>For how long turns begin.</summary>
     public required TimeSpan Time { get; init; }
 
+    /// <summary>The ways to explore that share the time.</summary>
+    public required IReadOnlyList<string> Methods { get; init; }
+
     /// <summary>Runs at a time.</summary>
     public required int Jobs { get; init; }
 

@@ -3,6 +3,7 @@ using SimGraph.Soak.Commands;
 using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Rendering;
 
@@ -18,14 +19,18 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
     private readonly IsolatedRuns _runs = new(options);
     private readonly ScratchClone _clone = new(options, terminal.Error);
 
-    /// <summary>The scenarios and profiles to explore.</summary>
-    public IEnumerable<(string Scenario, string Profile)> Subjects =>
-        ((string[])[Profiles.Swarm, Profiles.Brutal]).SelectMany(profile => scenarios.Select(scenario => (scenario.Name, profile)));
+    /// <summary>What to explore. A scenario without plans cannot be guided, and runs as it is instead.</summary>
+    public IEnumerable<Subject> Subjects => (
+        from method in options.Methods
+        from profile in method == Variant.Run ? [Profiles.Swarm, Profiles.Brutal] : new[] { Profiles.Swarm }
+        from scenario in scenarios
+        select new Subject(scenario.Name, profile, method == Variant.Guide && scenario is not IPlannedScenario ? Variant.Run : method))
+        .Distinct();
 
     /// <summary>The last failed run of each failure that this session has not shown yet.</summary>
     public IEnumerable<Turn> Repetitions() => state.History.Failures()
         .Where(failure => !failure.Occurred && scenarios.Any(scenario => scenario.Name == failure.Scenario))
-        .Select(static failure => new Turn(failure.Scenario, failure.Profile, failure.Seed) { Seeds = 1, IsRepetition = true });
+        .Select(static failure => failure.ToTurn() with { Seeds = 1, IsRepetition = true });
 
     public async Task<TurnResult> RunTurnAsync(long number, Turn turn, CancellationToken cancellation)
     {
@@ -33,8 +38,9 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
         state.Add(number, turn, result);
         string failed = result.Violations.Count == 0 ? "no violation"
             : $"violations: {string.Join(", ", result.Violations.Select(static group => $"{group.Name} ({group.Runs})"))}";
+        string method = turn.Variant.Method == Variant.Run ? string.Empty : $", {turn.Variant.Method}";
         terminal.Out.WriteLine(
-            $"{turn.Scenario}, profile {turn.Profile}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs)} runs, {failed}");
+            $"{turn.Scenario}, profile {turn.Profile}{method}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs)} runs, {failed}");
         return result;
     }
 
@@ -95,7 +101,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
                 // Operating systems limit the length of a variable.
                 ["SIMGRAPH_MESSAGE"] = failure.Message[..Math.Min(failure.Message.Length, 16_000)],
                 ["SIMGRAPH_ORIGIN"] = origin,
-                ["SIMGRAPH_REPRODUCE"] = ReproduceCommand.For(Parsing.Find(scenarios, failure.Scenario), failure.Profile, failure.Seed),
+                ["SIMGRAPH_REPRODUCE"] = failure.ToCommand(Parsing.Find(scenarios, failure.Scenario)),
             },
         };
         if (await ChildProcess.RunAsync(command, cancellation) is { Succeeded: false } result)

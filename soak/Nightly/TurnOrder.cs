@@ -1,13 +1,14 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
 
 namespace SimGraph.Soak.Nightly;
 
 /// <summary>
-/// Shares the time among scenarios and profiles by stride scheduling. <see cref="Profiles.Swarm"/> has a double share. A share shrinks with
-/// the runs since the last new failure or probe, so small scenarios, which are soon exhausted, leave their time to large ones.
+/// Shares the time by stride scheduling. Plain runs of <see cref="Profiles.Swarm"/> have a double share. A share shrinks with the runs
+/// since the last new failure, probe or corpus entry, so small scenarios, which are soon exhausted, leave their time to large ones.
 /// </summary>
-internal sealed class TurnOrder(IEnumerable<(string Scenario, string Profile)> subjects)
+internal sealed class TurnOrder(IEnumerable<Subject> subjects)
 {
     private const double RunsForHalfShare = 5_000;
     private const double StrideMax = 16;
@@ -16,21 +17,23 @@ internal sealed class TurnOrder(IEnumerable<(string Scenario, string Profile)> s
     private readonly HashSet<(string Scenario, string Probe)> _probes = [];
 
     /// <summary>The one that has had the least of its share.</summary>
-    public (string Scenario, string Profile) Next() => _shares.MinBy(static share => share.Used)!.Subject;
+    public Subject Next() => _shares.MinBy(static share => share.Used)!.Subject;
 
     /// <summary>A turn is over.</summary>
-    public void Add(Turn turn, TurnResult result, TimeSpan time, bool hasNewFailure)
+    public void Add(Subject subject, TurnResult result, TimeSpan time, bool hasNewFailure)
     {
-        Share share = _shares.Single(one => one.Subject == (turn.Scenario, turn.Profile));
+        Share share = _shares.Single(one => one.Subject == subject);
         int before = _probes.Count;
-        _probes.UnionWith(result.ProbesHit.Select(probe => (turn.Scenario, probe)));
-        share.RunsWithoutNews = hasNewFailure || _probes.Count > before ? 0 : share.RunsWithoutNews + result.Runs;
-        share.Used += time * Math.Min(1 + (share.RunsWithoutNews / RunsForHalfShare), StrideMax) / (turn.Profile == Profiles.Swarm ? 2 : 1);
+        _probes.UnionWith(result.ProbesHit.Select(probe => (subject.Scenario, probe)));
+        bool hasNews = hasNewFailure || _probes.Count > before || result.NovelSeeds.Count > 0;
+        int weight = subject is { Profile: Profiles.Swarm, Method: Variant.Run } ? 2 : 1;
+        share.RunsWithoutNews = hasNews ? 0 : share.RunsWithoutNews + result.Runs;
+        share.Used += time * Math.Min(1 + (share.RunsWithoutNews / RunsForHalfShare), StrideMax) / weight;
     }
 
-    private sealed class Share((string Scenario, string Profile) subject)
+    private sealed class Share(Subject subject)
     {
-        public (string Scenario, string Profile) Subject => subject;
+        public Subject Subject => subject;
 
         public TimeSpan Used { get; set; }
 

@@ -6,6 +6,9 @@ namespace SimGraph.Soak.Rendering;
 /// <summary>Which campaign this is, and how long it goes on.</summary>
 internal sealed class CampaignHeading(string scenario, ExplorerOptions options)
 {
+    /// <summary>False if the runs are in other processes, whose CPU time is not counted.</summary>
+    public bool KnowsCpuTime { get; init; } = true;
+
     public string Title => string.Create(
         CultureInfo.InvariantCulture,
         $"{scenario}, profile {options.Profile}, seeds from {options.FromSeed}, {options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}");

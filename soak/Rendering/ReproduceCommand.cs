@@ -19,6 +19,11 @@ internal static class ReproduceCommand
             : FormattableString.Invariant(
                 $"{Invocation()} repro {seed} --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)}");
 
+    /// <summary>For a varied run of a soak session that has no recording.</summary>
+    public static string ForVariant(IScenario scenario, string profile, ulong seed, string variant) =>
+        $"{Invocation()} run --from {seed} --seeds 1 --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)} "
+            + $"--variant \"{variant}\"";
+
     /// <summary>For a recorded run.</summary>
     public static string For(string artifactPath, IScenario scenario) => $"{For(artifactPath)}{AssemblyOf(scenario)}";
 

@@ -16,13 +16,13 @@ internal static class SummaryView
         }
 
         console.WriteLine();
-        WriteNumbers(report, console);
+        WriteNumbers(report, console, heading.KnowsCpuTime);
         WriteFaults(report, console);
         WriteProbes(report, console);
         WriteVerdict(report, console);
     }
 
-    private static void WriteNumbers(CampaignReport report, IAnsiConsole console)
+    private static void WriteNumbers(CampaignReport report, IAnsiConsole console, bool knowsCpuTime)
     {
         Grid grid = new Grid()
             .AddColumn(new GridColumn().NoWrap().PadLeft(2).PadRight(2))
@@ -31,14 +31,16 @@ internal static class SummaryView
         double wallSeconds = Math.Max(0.001, report.WallTime.TotalSeconds);
         double cpuSeconds = Math.Max(0.001, report.CpuTime.TotalSeconds);
         double virtualSeconds = report.VirtualTime.TotalSeconds;
+        string OfCpu(string text) => knowsCpuTime ? text : string.Empty;
         grid.AddRow("runs", Quantity.Count(report.Runs), $"{Quantity.Count(report.RunsTwice)} run twice and compared{Unfinished(report)}");
         grid.AddRow(
             "steps", Quantity.Count(report.Steps + report.RepeatedSteps),
-            $"{Quantity.About(report.StepsPerWallSecond)}/s, {Quantity.About(report.StepsPerCpuSecond)} per CPU second");
+            $"{Quantity.About(report.StepsPerWallSecond)}/s" + OfCpu($", {Quantity.About(report.StepsPerCpuSecond)} per CPU second"));
         grid.AddRow(
             "virtual time", Quantity.Time(report.VirtualTime),
-            $"{Quantity.About(virtualSeconds / wallSeconds)} × real time, {Quantity.About(virtualSeconds / cpuSeconds)} × CPU time");
-        grid.AddRow("real time", Quantity.Time(report.WallTime), $"{Quantity.Time(report.CpuTime)} of CPU time");
+            $"{Quantity.About(virtualSeconds / wallSeconds)} × real time"
+                + OfCpu($", {Quantity.About(virtualSeconds / cpuSeconds)} × CPU time"));
+        grid.AddRow("real time", Quantity.Time(report.WallTime), OfCpu($"{Quantity.Time(report.CpuTime)} of CPU time"));
         foreach ((string name, long count) in report.Counters.OrderBy(counter => counter.Key == Counters.Commits ? 0 : 1))
         {
             string label = name == Counters.Commits ? "commits" : name;

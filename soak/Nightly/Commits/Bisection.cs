@@ -66,7 +66,7 @@ internal sealed class Bisection(SoakFailure failure, ScratchClone clone, TextWri
         // The seed that failed comes first, and alone: it usually decides.
         foreach (long seeds in (long[])[1, CleanRuns])
         {
-            var turn = new Turn(failure.Scenario, failure.Profile, failure.Seed) { Seeds = seeds };
+            Turn turn = failure.ToTurn() with { Seeds = seeds };
             if (await clone.RunAsync(turn, cancellation) is not { } summary)
             {
                 _problem = $"the runs of {commit} ended without a result";

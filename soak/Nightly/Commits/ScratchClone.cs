@@ -1,5 +1,6 @@
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
 
 namespace SimGraph.Soak.Nightly.Commits;
@@ -50,6 +51,7 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
         [
             "exec", .. program, "--scenario", turn.Scenario, "--profile", turn.Profile, "--from", $"{turn.FromSeed}",
             "--seeds", $"{turn.Seeds}", "--keep-going", "--jobs", $"{options.Jobs}", "--artifacts", Workspace.Folder, "--summary", summary,
+            .. turn.Variant.Method == Variant.Run ? [] : new[] { "--variant", turn.Variant.ToString() },
         ];
         var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder!, CommandLimit) { Environment = options.Limits };
         await ChildProcess.RunAsync(command, cancellation);

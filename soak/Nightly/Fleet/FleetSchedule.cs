@@ -141,7 +141,7 @@ internal sealed class FleetSchedule(string id, SoakSession session, SoakState st
         long size = Math.Max(BlockSeedsMin, (seeds + BlocksPerSubjectMax - 1) / BlocksPerSubjectMax);
         for (long done = 0; done < seeds; done += size)
         {
-            foreach ((string scenario, string profile) in session.Subjects)
+            foreach ((string scenario, string profile, _) in session.Subjects)
             {
                 yield return new Turn(scenario, profile, first + (ulong)done) { Seeds = Math.Min(size, seeds - done) };
             }

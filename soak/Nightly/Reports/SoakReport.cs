@@ -67,7 +67,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     public string DetailsOf(SoakFailure failure)
     {
         string command = scenarios.FirstOrDefault(one => one.Name == failure.Scenario) is { } scenario
-            ? ReproduceCommand.For(scenario, failure.Profile, failure.Seed) : $"there is no scenario {failure.Scenario} any more";
+            ? failure.ToCommand(scenario) : $"there is no scenario {failure.Scenario} any more";
         string events = failure.Diagnosis is { Events.Length: > 0 }
             ? $"What led to it when it was new:\n{failure.Diagnosis.Events}\n\n" : "";
         return Printable($"{failure.Class}: {failure.Message}\n\n{events}Repeat it: {command}");

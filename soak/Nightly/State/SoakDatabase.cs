@@ -7,7 +7,7 @@ namespace SimGraph.Soak.Nightly.State;
 /// <summary>A connection to a SQLite file or a PostgreSQL database with the tables of soak sessions. Not thread-safe.</summary>
 internal sealed class SoakDatabase : IDisposable
 {
-    private const long FileVersion = 2;
+    private const long FileVersion = 3;
 
     private const string Tables =
         """
@@ -19,6 +19,9 @@ internal sealed class SoakDatabase : IDisposable
         CREATE TABLE IF NOT EXISTS failure (
             session TEXT NOT NULL, number BIGINT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL, seed BIGINT NOT NULL,
             runs BIGINT NOT NULL, message TEXT NOT NULL, artifact TEXT, PRIMARY KEY (session, number, class, name));
+        CREATE TABLE IF NOT EXISTS variant (
+            session TEXT NOT NULL, number BIGINT NOT NULL, method TEXT NOT NULL, corpus TEXT NOT NULL, novel TEXT NOT NULL,
+            PRIMARY KEY (session, number));
         CREATE TABLE IF NOT EXISTS probe (
             session TEXT NOT NULL, scenario TEXT NOT NULL, name TEXT NOT NULL, hit BIGINT NOT NULL,
             PRIMARY KEY (session, scenario, name, hit));
@@ -48,9 +51,9 @@ internal sealed class SoakDatabase : IDisposable
             long version = (long)database.Query("PRAGMA user_version")[0][0];
             bool isEmpty = version == 0 && database.Query("SELECT 1 FROM sqlite_master").Count == 0;
             bool hasTurns = database.Query("SELECT 1 FROM sqlite_master WHERE name = 'turn'").Count > 0;
-            if (isEmpty || (hasTurns && version == 1))
+            if (isEmpty || (hasTurns && version is 1 or 2))
             {
-                database.Execute($"BEGIN IMMEDIATE; {Tables} {Upgrade} PRAGMA user_version = {FileVersion}; COMMIT");
+                database.Execute($"BEGIN IMMEDIATE; {Tables} {(version == 1 ? Upgrade : "")} PRAGMA user_version = {FileVersion}; COMMIT");
             }
             else if (!hasTurns || version != FileVersion)
             {

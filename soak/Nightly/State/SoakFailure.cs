@@ -1,4 +1,8 @@
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Nightly.Variants;
+using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Nightly.State;
 
@@ -36,6 +40,8 @@ internal sealed record SoakFailure
 
     public required ulong Seed { get; init; }
 
+    public Variant Variant { get; init; } = Variant.Plain;
+
     public required string? Artifact { get; init; }
 
     /// <summary>The commit with which it was first seen.</summary>
@@ -70,4 +76,13 @@ internal sealed record SoakFailure
     public Diagnosis? Diagnosis { get; init; }
 
     public (string Scenario, ViolationClass Class, string Name) Signature => (Scenario, Class, Name);
+
+    /// <summary>A turn that begins with its run.</summary>
+    public Turn ToTurn() => new(Scenario, Profile, Seed) { Variant = Variant };
+
+    /// <summary>The command that repeats its run.</summary>
+    public string ToCommand(IScenario scenario) =>
+        Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, Profile, Seed)
+        : Artifact is not null ? ReproduceCommand.For(Artifact, scenario)
+        : ReproduceCommand.ForVariant(scenario, Profile, Seed, Variant.ToString());
 }

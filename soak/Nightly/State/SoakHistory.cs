@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.Commits;
+using SimGraph.Soak.Nightly.Variants;
 
 namespace SimGraph.Soak.Nightly.State;
 
@@ -13,9 +14,27 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
             + "WHERE explores = 1 AND scenario = @p0 AND profile = @p1 AND first_seed BETWEEN @p2 AND @p3",
         scenario, profile, (long)first, (long)last)[0][0] is long seed ? (ulong)seed : first;
 
-    /// <summary>How many turns all sessions have explored of a scenario and profile.</summary>
-    public long TurnsOf(string scenario, string profile) =>
-        (long)database.Query("SELECT count(*) FROM turn WHERE explores = 1 AND scenario = @p0 AND profile = @p1", scenario, profile)[0][0];
+    /// <summary>How many turns all sessions have explored of a subject.</summary>
+    public long TurnsOf(Subject subject) => (long)database.Query(
+        """
+        SELECT count(*) FROM turn t LEFT JOIN variant v ON v.session = t.session AND v.number = t.number
+        WHERE explores = 1 AND scenario = @p0 AND profile = @p1 AND coalesce(method, 'run') = @p2
+        """,
+        subject.Scenario, subject.Profile, subject.Method)[0][0];
+
+    /// <summary>The variant for the next turn of a subject: its corpus is that of the last turn, and what that turn found.</summary>
+    public Variant NextVariant(Subject subject)
+    {
+        List<object[]> last = database.Query(
+            """
+            SELECT v.corpus || ' ' || v.novel
+            FROM variant v JOIN turn t ON t.session = v.session AND t.number = v.number JOIN session s ON s.id = v.session
+            WHERE explores = 1 AND scenario = @p0 AND profile = @p1 AND method = @p2 ORDER BY s.started DESC, v.number DESC LIMIT 1
+            """,
+            subject.Scenario, subject.Profile, subject.Method);
+        Variant all = Variant.Parse($"{subject.Method} {last.FirstOrDefault()?[0]}");
+        return all with { Corpus = [.. all.Corpus.TakeLast(Variant.CorpusMax)] };
+    }
 
     /// <summary>The planted defect of this session; null if it has none.</summary>
     public CanaryResult? Canary() =>
@@ -59,8 +78,10 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
             .. database.Query(
                 """
                 SELECT
-                    t.scenario, f.class, f.name, f.message, t.profile, f.seed, f.artifact, s.revision, s.started, f.runs * t.explores, s.id
+                    t.scenario, f.class, f.name, f.message, t.profile, f.seed, f.artifact, s.revision, s.started, f.runs * t.explores, s.id,
+                    v.method || ' ' || v.corpus
                 FROM failure f JOIN turn t ON t.session = f.session AND t.number = f.number JOIN session s ON s.id = f.session
+                    LEFT JOIN variant v ON v.session = f.session AND v.number = f.number
                 ORDER BY s.started, f.number
                 """)
                 .Select(OccurrenceOf)
@@ -77,6 +98,7 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
         Message = (string)row[3],
         Profile = (string)row[4],
         Seed = (ulong)(long)row[5],
+        Variant = row[11] is string variant ? Variant.Parse(variant) : Variant.Plain,
         Artifact = row[6] as string,
         FirstRevision = (string)row[7],
         FirstSeen = TimeOf(row[8]),

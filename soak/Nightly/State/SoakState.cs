@@ -4,6 +4,7 @@ using System.Data.Common;
 using System.Globalization;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.Commits;
+using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
 
 namespace SimGraph.Soak.Nightly.State;
@@ -50,7 +51,7 @@ internal sealed class SoakState(SoakDatabase database, string session)
         int Copy(string table) => other.Query($"SELECT * FROM {table}").Count(row => database.TryInsert(table, row));
         using DbTransaction transaction = database.BeginTransaction();
         int sessions = Copy("session");
-        Array.ForEach(["turn", "failure", "probe", "diagnosis", "canary"], table => Copy(table));
+        Array.ForEach(["turn", "variant", "failure", "probe", "diagnosis", "canary"], table => Copy(table));
         transaction.Commit();
         return sessions;
     }
@@ -75,6 +76,12 @@ internal sealed class SoakState(SoakDatabase database, string session)
             result.VirtualTime.TotalSeconds, result.CpuTime.TotalSeconds))
         {
             return;
+        }
+
+        if (turn.Variant is { Method: not Variant.Run } variant)
+        {
+            database.TryInsert(
+                "variant", session, number, variant.Method, string.Join(' ', variant.Corpus), string.Join(' ', result.NovelSeeds));
         }
 
         foreach (RunSummaryViolation violation in result.Violations)

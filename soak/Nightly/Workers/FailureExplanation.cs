@@ -4,6 +4,7 @@ using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Picture;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Variants;
 
 namespace SimGraph.Soak.Nightly.Workers;
 
@@ -17,9 +18,14 @@ internal static class FailureExplanation
         string path = Path.Combine(Directory.CreateDirectory(work.Folder).FullName, name);
         var request = new ScenarioRequest { Seed = turn.FromSeed, Profile = turn.Profile };
         List<TraceRecord> events = [];
-        if (scenario is IPlannedScenario planned)
+        IScenario varied = turn.Variant.Apply(scenario);
+
+        // The picks of a strategy mean nothing in a smaller run.
+        IPlannedScenario? planned = varied is StrategyRuns ? null : scenario as IPlannedScenario;
+        if (planned is not null)
         {
-            var target = new FailingTarget(planned, FailingCase.Of(turn.FromSeed, planned.Plan(request)), turn.Profile);
+            object plan = varied is GuidedRuns guided ? guided.PlanOf(turn.FromSeed, turn.Profile) : planned.Plan(request);
+            var target = new FailingTarget(planned, FailingCase.Of(turn.FromSeed, plan), turn.Profile);
             var silent = Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None);
             var shrink = new Shrink(target, new ShrinkOptions { Time = turn.Time!.Value, Jobs = work.Jobs }, silent);
             shrink.Run(work.Folder, $"{path}.cs", summaryFile: null);
@@ -27,12 +33,12 @@ internal static class FailureExplanation
         }
         else
         {
-            scenario.Run(request with { TraceListener = events.Add });
+            varied.Run(request with { TraceListener = events.Add });
         }
 
         var summary = new EventSummary();
         events.ForEach(summary.Add);
-        string picture = RunPicture.Draw(events, name, scenario is IPlannedScenario ? "The failed run, shrunk" : "The failed run");
+        string picture = RunPicture.Draw(events, name, planned is not null ? "The failed run, shrunk" : "The failed run");
         File.WriteAllText($"{path}.html", picture);
         return new Diagnosis(string.Join('\n', summary.Lines()), picture);
     }

@@ -48,7 +48,7 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
         try
         {
             TimeSpan time = options.Time < ShrinkLimit ? options.Time : ShrinkLimit;
-            var run = new Turn(failure.Scenario, failure.Profile, failure.Seed) { Time = time };
+            Turn run = failure.ToTurn() with { Time = time };
             return (await CallAsync(WorkKind.Explain, run, cancellation)).Diagnosis!;
         }
         catch (WorkerEndedException ended)

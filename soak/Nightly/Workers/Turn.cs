@@ -1,8 +1,12 @@
+using SimGraph.Soak.Nightly.Variants;
+
 namespace SimGraph.Soak.Nightly.Workers;
 
 /// <summary>Consecutive seeds of a scenario and profile, limited by their number or by time.</summary>
 internal sealed record Turn(string Scenario, string Profile, ulong FromSeed)
 {
+    public Variant Variant { get; init; } = Variant.Plain;
+
     public long? Seeds { get; init; }
 
     public TimeSpan? Time { get; init; }

@@ -10,6 +10,9 @@ internal sealed record TurnResult(
 {
     public static TurnResult Empty { get; } = new(0, TimeSpan.Zero, TimeSpan.Zero, [], [], []);
 
+    /// <summary>Seeds of a guided turn that have shown new behaviour.</summary>
+    public IReadOnlyList<ulong> NovelSeeds { get; init; } = [];
+
     public static TurnResult Of(CampaignReport report) => new(
         report.Runs, report.VirtualTime, report.CpuTime, [.. report.Violations.Select(RunSummaryViolation.Of)],
         [.. report.Probes.Keys.Where(name => report.Probes[name].Hits > 0)], report.RequiredProbesMissed);
@@ -23,5 +26,8 @@ internal sealed record TurnResult(
                 .Select(static group => group.First() with { Runs = group.Sum(static violation => violation.Runs) }),
         ],
         [.. ProbesHit.Union(next.ProbesHit)],
-        [.. ProbesMissed.Union(next.ProbesMissed).Except(ProbesHit).Except(next.ProbesHit)]);
+        [.. ProbesMissed.Union(next.ProbesMissed).Except(ProbesHit).Except(next.ProbesHit)])
+    {
+        NovelSeeds = [.. NovelSeeds, .. next.NovelSeeds],
+    };
 }

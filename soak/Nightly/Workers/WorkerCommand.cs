@@ -3,6 +3,7 @@ using System.CommandLine;
 using System.Text.Json;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Nightly.Workers;
@@ -38,14 +39,17 @@ internal static class WorkerCommand
             output.WriteLine($"\n{WorkerProtocol.ReplyPrefix}{JsonSerializer.Serialize(reply, WorkerProtocol.Default.WorkerReply)}");
         using var requests = new BlockingCollection<string>(boundedCapacity: 1);
         new Thread(() => ReadRequests(requests)) { IsBackground = true }.Start();
+        var seen = new Dictionary<string, SeenBehaviour>(StringComparer.Ordinal);
         foreach (string line in requests.GetConsumingEnumerable())
         {
             WorkerRequest request = JsonSerializer.Deserialize(line, WorkerProtocol.Default.WorkerRequest)!;
             IScenario scenario = Parsing.Find(scenarios, request.Turn.Scenario);
+            seen.TryAdd(scenario.Name, new SeenBehaviour());
+            SeenBehaviour behaviour = seen[scenario.Name];
             Reply(request.Kind switch
             {
-                WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request)),
-                WorkKind.ExploreOneByOne => new WorkerReply(Result: Explore(new AnnouncedRuns(scenario, Reply), request with { Jobs = 1 })),
+                WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request, behaviour, announce: null)),
+                WorkKind.ExploreOneByOne => new WorkerReply(Result: Explore(scenario, request with { Jobs = 1 }, behaviour, Reply)),
                 _ => new WorkerReply(Diagnosis: FailureExplanation.Write(scenario, request)),
             });
         }
@@ -61,8 +65,11 @@ internal static class WorkerCommand
         Environment.Exit(ExitCodes.Held);
     }
 
-    private static TurnResult Explore(IScenario scenario, WorkerRequest request)
+    private static TurnResult Explore(IScenario original, WorkerRequest request, SeenBehaviour behaviour, Action<WorkerReply>? announce)
     {
+        IScenario scenario = request.Turn.Variant.Apply(original, behaviour);
+        bool isVaried = scenario != original;
+        scenario = announce is null ? scenario : new AnnouncedRuns(scenario, announce);
         var options = new ExplorerOptions
         {
             Profile = request.Turn.Profile,
@@ -71,7 +78,7 @@ internal static class WorkerCommand
             Time = request.Turn.Time,
             Jobs = request.Jobs,
             KeepGoing = true,
-            ArtifactFolder = request.Folder,
+            ArtifactFolder = isVaried ? null : request.Folder,
             RunTimeMax = request.RunLimit,
 
             // Every run that begins is counted: it ends, or exceeds its limit. So the next turn neither skips nor repeats a seed.
@@ -80,22 +87,18 @@ internal static class WorkerCommand
         CampaignReport report = new Explorer(scenario, options).Run(CancellationToken.None);
 
         // On a busy machine, a short turn can be over before its first run.
-        return TurnResult.Of(
-            report.Runs > 0 ? report : new Explorer(scenario, options with { Seeds = 1, Time = null }).Run(CancellationToken.None));
+        report = report.Runs > 0 ? report : new Explorer(scenario, options with { Seeds = 1, Time = null }).Run(CancellationToken.None);
+        ViolationGroup Recorded(ViolationGroup one) => isVaried ? VariantRecording.Save(one, original, request.Turn, request.Folder) : one;
+        report = report with { Violations = [.. report.Violations.Select(Recorded)] };
+        return TurnResult.Of(report) with { NovelSeeds = behaviour.TakeNovelSeeds() };
     }
 
-    private sealed class AnnouncedRuns(IScenario scenario, Action<WorkerReply> reply) : IScenario
+    private sealed class AnnouncedRuns(IScenario scenario, Action<WorkerReply> reply) : ScenarioDecorator<IScenario>(scenario)
     {
-        public string Name => scenario.Name;
-
-        public string Description => scenario.Description;
-
-        public IReadOnlyList<string> RequiredProbes => scenario.RequiredProbes;
-
-        public ScenarioOutcome Run(ScenarioRequest request)
+        public override ScenarioOutcome Run(ScenarioRequest request)
         {
             reply(new WorkerReply(request.Seed));
-            return scenario.Run(request);
+            return Inner.Run(request);
         }
     }
 }

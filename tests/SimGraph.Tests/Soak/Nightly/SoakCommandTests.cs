@@ -63,6 +63,17 @@ public sealed class SoakCommandTests : IDisposable
         Assert.Matches(@"First bad commit: \w+ \(plant\)", await _project.SoakAsync(2, "--bisect", "5m", "--build", SoakProject.Build));
     }
 
+    [Fact]
+    public async Task A_failure_of_a_strategy_is_bisected_and_repeated_with_that_strategy()
+    {
+        await _project.CommitAsync("good", "true");
+        await _project.CommitAsync("plant", "echo lost > 1.defect");
+        Assert.Matches(
+            @"(?s)First bad commit: \w+ \(plant\).*repro \S+explore\.simgraph",
+            await _project.SoakAsync(2, "--method", "explore", "--bisect", "5m", "--build", SoakProject.Build));
+        Assert.Contains("explore, seeds from 1: 1 runs, violations: test.lost", await _project.SoakAsync(2));
+    }
+
     [Theory]
     [InlineData("1.defect", 0, "was found by the check test.canary")]
     [InlineData("harmless", 7, "Invalid")]
@@ -85,6 +96,8 @@ public sealed class SoakCommandTests : IDisposable
 
     [Theory]
     [InlineData("--shard 4/3", "--shard")]
+    [InlineData("--method other", "other")]
+    [InlineData("--postgres x --campaign c --seeds 1 --method guide", "only --method run")]
     [InlineData("--seeds 5", "need --postgres")]
     [InlineData("--postgres x", "needs --campaign")]
     [InlineData("--postgres x --campaign c --seeds 1", "not of the form")]

@@ -1,6 +1,8 @@
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -31,20 +33,33 @@ public sealed class SoakHistoryTests
     }
 
     [Fact]
-    public void The_failures_of_a_file_of_version_1_stay_and_are_not_announced_again()
+    public void The_corpus_of_a_session_and_what_it_found_go_to_the_next_one()
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+        var guided = new Turn("s", "swarm", 11) { Variant = new Variant(Variant.Guide, [3]) };
+        Session(database, runs: 10, fails: false).Add(1, guided, TurnResult.Empty with { NovelSeeds = [13] });
+        SoakHistory next = Session(database, runs: 10, fails: false).History;
+        Assert.Equal("guide 3 13", next.NextVariant(new Subject("s", "swarm", Variant.Guide)).ToString());
+        Assert.Equal([2, 0, 1], Variant.Methods.Select(method => next.TurnsOf(new Subject("s", "swarm", method))));
+    }
+
+    [Theory]
+    [InlineData(1, "DROP TABLE probe; DROP TABLE diagnosis; DROP TABLE canary; DROP TABLE unfinished;")]
+    [InlineData(2, "")]
+    public void The_failures_of_an_older_file_stay_and_those_of_version_1_count_as_announced(int version, string downgrade)
     {
         using var folder = new TemporaryFolder();
         string path = Path.Join(folder.Path, "soak.db");
         using (var old = SoakDatabase.OpenFile(path))
         {
             Session(old, runs: 10, fails: true);
-            old.Execute("DROP TABLE probe; DROP TABLE diagnosis; DROP TABLE canary; DROP TABLE unfinished; PRAGMA user_version = 1");
+            old.Execute($"DROP TABLE variant; {downgrade} PRAGMA user_version = {version}");
         }
 
         using var database = SoakDatabase.OpenFile(path);
         SoakFailure failure = Session(database, runs: 10, fails: true).History.Failures().Single();
         Assert.Equal(FailureStatus.Known, failure.Status);
-        Assert.NotNull(failure.Diagnosis);
+        Assert.Equal(version == 1, failure.Diagnosis is not null);
     }
 
     private static SoakState Session(SoakDatabase database, long runs, bool fails)

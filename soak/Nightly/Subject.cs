@@ -1,0 +1,4 @@
+namespace SimGraph.Soak.Nightly;
+
+/// <summary>What gets a share of a session's time.</summary>
+internal sealed record Subject(string Scenario, string Profile, string Method);

@@ -1,0 +1,42 @@
+using System.Globalization;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Soak.Nightly.Variants;
+
+/// <summary>
+/// How the seeds of a turn become runs. Each run depends only on its seed and on this, so it can be repeated in other commits.
+/// </summary>
+/// <param name="Method">One of <see cref="Methods"/>.</param>
+/// <param name="Corpus">For <see cref="Guide"/>: seeds whose runs have shown new behaviour.</param>
+internal sealed record Variant(string Method, IReadOnlyList<ulong> Corpus)
+{
+    public const string Run = "run";
+    public const string Explore = "explore";
+    public const string Guide = "guide";
+    public const int CorpusMax = 200;
+
+    public static IReadOnlyList<string> Methods { get; } = [Run, Explore, Guide];
+
+    public static Variant Plain { get; } = new(Run, []);
+
+    /// <summary>Reads the text of <see cref="ToString"/>.</summary>
+    /// <exception cref="UsageException">It is another text.</exception>
+    public static Variant Parse(string text)
+    {
+        string[] words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return words is [var method, .. var seeds] && Methods.Contains(method) && seeds.All(static seed => ulong.TryParse(seed, out _))
+            ? new Variant(method, [.. seeds.Select(static seed => ulong.Parse(seed, CultureInfo.InvariantCulture))])
+            : throw new UsageException($"'{text}' is not a variant of a scenario");
+    }
+
+    /// <param name="scenario">What to vary.</param>
+    /// <param name="behaviour">Collects what guided runs show.</param>
+    public IScenario Apply(IScenario scenario, SeenBehaviour? behaviour = null) => Method switch
+    {
+        Explore => new StrategyRuns(scenario),
+        Guide when scenario is IPlannedScenario planned => new GuidedRuns(planned, Corpus, behaviour),
+        _ => scenario,
+    };
+
+    public override string ToString() => string.Join(' ', [Method, .. Corpus.Select(static seed => $"{seed}")]);
+}
