@@ -12,7 +12,7 @@ internal sealed class Cause(FailingTarget target, CauseOptions options, Terminal
         terminal.Out.WriteLine(string.Create(
             CultureInfo.InvariantCulture,
             $"{target.Scenario.Name}, profile {target.Profile}, seed {target.Case.Seed}: for {Quantity.Time(options.Time)} at most, "
-                + $"{options.Courses} other courses at each place, {options.Jobs} at a time"));
+                + $"{options.Courses} variants at each choice, {options.Jobs} at a time"));
         CauseView.Write(Search(), terminal);
 
         // What it had when it was interrupted is not lost.

@@ -129,7 +129,7 @@ public sealed class CauseSearch
     /// <summary>Null when the time was up before all courses had been tried.</summary>
     private CauseTrial? TryFrom(long choices)
     {
-        Progress?.Invoke($"other courses behind choice {choices}", _runs);
+        Progress?.Invoke($"variants after choice {choices}", _runs);
         int failing = Failing([.. OtherSeeds().Select(seed => (Func<ScenarioOutcome?>)(() => _same!.Find(
             _case.Seed, new SwitchedChoices(_case.CreateChoices(), new SeededChoices(seed), choices), _case.Plan, _stepsMax)))]);
         if (IsOver)

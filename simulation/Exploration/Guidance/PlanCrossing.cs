@@ -20,7 +20,7 @@ internal static class PlanCrossing
     {
         PropertyInfo[] parts =
             [.. PlanRecords.PropertiesOf(plan.GetType())
-                .Where(property => PlanRecords.IsList(property) || PlanRecords.IsRecord(property.PropertyType))];
+                .Where(property => IsScript(property) || PlanRecords.IsRecord(property.PropertyType))];
         if (parts.Length == 0)
         {
             return plan;
@@ -37,6 +37,10 @@ internal static class PlanCrossing
 
         return crossed;
     }
+
+    // A list of lists describes a structure: it may have one row for each node, for instance.
+    private static bool IsScript(PropertyInfo property) =>
+        PlanRecords.IsList(property) && !PlanLists.IsList(PlanLists.ItemOf(property.PropertyType));
 
     private static IList ItemsOf(object plan, PropertyInfo list) => PlanLists.ItemsOf(list.GetValue(plan)) ?? Array.Empty<object>();
 

@@ -1,3 +1,4 @@
+using SimGraph.Properties.Discovery;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
@@ -32,6 +33,14 @@ public sealed class VariantTests
         ulong HashOf(string method) => Explore(Variant.Parse(method).Apply(races), 9).Hash;
         Assert.Equal(HashOf(Variant.Explore), HashOf(Variant.Explore));
         Assert.NotEqual(HashOf(Variant.Run), HashOf(Variant.Explore));
+    }
+
+    [Fact]
+    public void A_varied_plan_keeps_a_list_that_has_one_item_for_each_node()
+    {
+        var guided = new GuidedRuns(new DiscoveryScenario(), [1, 2, 3, 4], behaviour: null);
+        IEnumerable<DiscoveryPlan> plans = Enumerable.Range(1, 200).Select(seed => (DiscoveryPlan)guided.PlanOf((ulong)seed, "swarm"));
+        Assert.All(plans, static plan => Assert.Equal(plan.Nodes, plan.Seeds.Count));
     }
 
     private static CampaignReport Explore(IScenario scenario, long seeds) =>
