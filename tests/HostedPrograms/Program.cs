@@ -23,6 +23,7 @@ return args[0] switch
     "threads" => Threads.Count(),
     "race" => Threads.Race(isLocked: args is [_, "locked"]),
     "deadlock" => Threads.Deadlock(),
+    "disposed-event" => Threads.DisposeDuringWait(),
     "clock" => await Clocks.WaitAsync(),
     "package" => Packages.Locate(),
     "echo" => await Echo.ServeAsync(),

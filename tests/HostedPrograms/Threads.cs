@@ -66,6 +66,27 @@ internal static class Threads
         return 0;
     }
 
+    /// <summary>Disposes an event for which another thread waits, with and without setting it first.</summary>
+    public static int DisposeDuringWait()
+    {
+        foreach (bool sets in (bool[])[true, false])
+        {
+            var signal = new AutoResetEvent(false);
+            var waiter = new Thread(() => Console.WriteLine($"signaled: {signal.WaitOne(1000)}"));
+            waiter.Start();
+            Thread.Sleep(100);
+            if (sets)
+            {
+                signal.Set();
+            }
+
+            signal.Dispose();
+            waiter.Join();
+        }
+
+        return 0;
+    }
+
     private static void Take(object outer, object inner)
     {
         lock (outer)

@@ -1,6 +1,7 @@
 // The answers to the methods of the runtime that start, block and wake threads. A negative answer lets the method run as it is.
 
 using System.Runtime.CompilerServices;
+using Microsoft.Win32.SafeHandles;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
 
@@ -77,10 +78,7 @@ internal static class ThreadCalls
                 return !Started.TryGetValue((Thread)subject!, out HostedThread? other) ? Unanswered
                     : other.HasEnded || control.Wait(() => other.HasEnded, milliseconds, $"thread '{other.Name}' to end") ? Done : 0;
             case ThreadCall.WaitOne:
-                var handle = (WaitHandle)subject!;
-                return milliseconds == 0 ? Unanswered
-                    : handle.WaitOne(0) || control.Wait(() => handle.WaitOne(0), milliseconds, $"a {handle.GetType().Name}") ? Done
-                    : 0;
+                return milliseconds == 0 ? Unanswered : WaitOne(control, (WaitHandle)subject!, milliseconds) ? Done : 0;
             case ThreadCall.EnterLock:
                 EnterLock(control, subject!);
                 return Done;
@@ -121,6 +119,22 @@ internal static class ThreadCalls
         }
 
         return Unanswered;
+    }
+
+    private static bool WaitOne(ThreadControl control, WaitHandle handle, int milliseconds)
+    {
+        // As in the runtime, the handle stays open during the wait, even if another thread disposes it.
+        SafeWaitHandle native = handle.SafeWaitHandle;
+        bool isHeld = false;
+        native.DangerousAddRef(ref isHeld);
+        try
+        {
+            return handle.WaitOne(0) || control.Wait(() => handle.WaitOne(0), milliseconds, $"a {handle.GetType().Name}");
+        }
+        finally
+        {
+            native.DangerousRelease();
+        }
     }
 
     private static void EnterLock(ThreadControl control, object subject)

@@ -51,6 +51,9 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
         AssertPrints("map", "other view 1, read 1", "written 2, private 9", "after close 010203");
 
     [Fact]
+    public void A_wait_outlasts_the_disposal_of_its_handle() => AssertPrints("disposed-event", "signaled: True", "signaled: False");
+
+    [Fact]
     public void Datagrams_are_lost_duplicated_and_reordered()
     {
         var plan = new HostedPlan { Machines = [$"server={Programs} udp-print", $"m={Programs} udp-send server"] };
