@@ -6,6 +6,8 @@ internal static unsafe partial class SystemCalls
 {
     private const int Peek = 2;
     private const int DontWait = 0x1000;
+    private const int InstantReadsAtEnd = 100;
+    private const int ReadAtEndMilliseconds = 10;
 
     /// <summary>One part of a message.</summary>
     public struct IOVector
@@ -151,6 +153,12 @@ internal static unsafe partial class SystemCalls
         }
 
         received = socket.Receive(target, (flags & Peek) != 0);
+        if (received == 0 && !target.IsEmpty && ++socket.ReadsAtEnd > InstantReadsAtEnd)
+        {
+            // A busy loop. Time must pass, so that the program's timeouts can end it, as they do on a real machine.
+            s_threads!.Wait(static () => false, ReadAtEndMilliseconds, "a read after the end of a stream");
+        }
+
         return 0;
     }
 

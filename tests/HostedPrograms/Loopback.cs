@@ -19,4 +19,23 @@ internal static class Loopback
         await server.SendAsync(one);
         return await client.ReceiveAsync(one) == 1 ? 0 : 1;
     }
+
+    /// <summary>Ignores the end of a stream, and reads until a timeout.</summary>
+    public static int ReadPastEnd()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        using var client = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        client.Connect(listener.LocalEndpoint);
+        listener.AcceptSocket().Dispose();
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(1));
+        int bytes = 0;
+        while (!timeout.IsCancellationRequested)
+        {
+            bytes += client.Receive(new byte[1]);
+        }
+
+        Console.WriteLine($"timed out after {bytes} bytes");
+        return 0;
+    }
 }

@@ -10,6 +10,7 @@ return args[0] switch
     "statics" => await Statics.CountAsync(),
     "interned" => Statics.Intern(),
     "loopback" => await Loopback.SendAsync(),
+    "past-end" => Loopback.ReadPastEnd(),
     "list" => Files.List(args[1]),
     "watch" => Watching.Run(args[1]),
     "map" => Mapping.Run(args[1]),

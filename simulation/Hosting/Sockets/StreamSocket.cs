@@ -10,6 +10,9 @@ internal abstract class StreamSocket(HostedProcess process, bool isV6) : HostedS
     /// <summary>Whether a send fails with EPIPE.</summary>
     public virtual bool IsBroken => false;
 
+    /// <summary>How many reads have reported the end of the stream.</summary>
+    public int ReadsAtEnd { get; set; }
+
     public abstract bool TryAccept(out StreamSocket? accepted);
 
     public abstract int Receive(Span<byte> target, bool peeks);

@@ -54,6 +54,9 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     public void A_wait_outlasts_the_disposal_of_its_handle() => AssertPrints("disposed-event", "signaled: True", "signaled: False");
 
     [Fact]
+    public void Time_passes_in_a_loop_that_reads_past_the_end_of_a_stream() => AssertPrints("past-end", "timed out after 0 bytes");
+
+    [Fact]
     public void Datagrams_are_lost_duplicated_and_reordered()
     {
         var plan = new HostedPlan { Machines = [$"server={Programs} udp-print", $"m={Programs} udp-send server"] };
