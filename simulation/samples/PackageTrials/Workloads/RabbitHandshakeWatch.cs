@@ -1,0 +1,27 @@
+using RabbitMQ.Client;
+
+namespace PackageTrials.Workloads;
+
+/// <summary>Ends a run that meets the finding rabbit-stuck-recovery, so that other failures to recover stand out.</summary>
+internal sealed class RabbitHandshakeWatch(string server) : IEndpointResolver, IAuthMechanismFactory, IDisposable
+{
+    private readonly Timer _timer = new(static _ => Check.EndAtKnownFinding("rabbit-stuck-recovery"));
+
+    public string Name => "PLAIN";
+
+    /// <summary>An attempt to connect begins.</summary>
+    public IEnumerable<AmqpTcpEndpoint> All()
+    {
+        _timer.Change(TimeSpan.FromMinutes(3), Timeout.InfiniteTimeSpan);
+        return [new AmqpTcpEndpoint(server)];
+    }
+
+    /// <summary>The broker's first frame has arrived.</summary>
+    public IAuthMechanism GetInstance()
+    {
+        _timer.Change(Timeout.Infinite, Timeout.Infinite);
+        return new PlainMechanism();
+    }
+
+    public void Dispose() => _timer.Dispose();
+}
