@@ -25,12 +25,13 @@ internal sealed class HttpCaller(IPlatform platform, HttpPlan plan)
             wasSent = true;
             string headers = string.IsNullOrEmpty(request.Token)
                 ? request.Headers : $"Authorization: Bearer {request.Token}\n{request.Headers}";
+            headers = request.IsCompressed ? $"Content-Encoding: gzip\n{headers}" : headers;
             foreach (string part in new[] { request.Method, request.Target, headers })
             {
                 await messages.SendAsync(Encoding.UTF8.GetBytes(part), deadline.Token);
             }
 
-            byte[] body = Encoding.UTF8.GetBytes(request.Body);
+            byte[] body = request.EncodeBody();
             if (request.IsHalfSent)
             {
                 byte[] begun = [.. BitConverter.GetBytes(body.Length), .. body[..(body.Length / 2)]];

@@ -10,11 +10,12 @@ namespace SimGraph.Properties.Http;
 internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
     private readonly HttpValueCheck _values = new(world, ask);
+    private HttpQueryCheck? _queries;
     private ulong _importedAt;
     private bool _hasIndex;
     private string[] _edges = [];
 
-    public Task StepAsync(Random random, CancellationToken stop) => random.Next(12) switch
+    public Task StepAsync(Random random, CancellationToken stop) => random.Next(16) switch
     {
         0 => ExportAsync(stop),
         var step when step == 1 || _importedAt == 0 => ImportAsync(random, stop),
@@ -22,7 +23,8 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         2 => ListEdgesAsync(random, stop),
         3 or 4 when !_hasIndex => DefineIndexAsync(stop),
         < 8 => SearchAsync(random, stop),
-        _ => _values.TryAsync(random, stop),
+        < 12 => _values.TryAsync(random, stop),
+        _ => (_queries ??= new HttpQueryCheck(world, graph, SendAsync)).StepAsync(random, _importedAt, _hasIndex, stop),
     };
 
     private async Task ImportAsync(Random random, CancellationToken stop)
@@ -136,11 +138,14 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
     private static string Text(JsonElement line, string member) => line.GetProperty(member).GetString()!;
 
     /// <summary>The lines of a successful answer; none if a fault prevented it.</summary>
-    private async Task<JsonElement[]> AskAsync(HttpRequest request, CancellationToken stop)
+    private async Task<JsonElement[]> AskAsync(HttpRequest request, CancellationToken stop) =>
+        await SendAsync(request, stop) is { IsWhole: true, Status: 200 } reply ? reply.Lines : [];
+
+    private async Task<HttpReply> SendAsync(HttpRequest request, CancellationToken stop)
     {
         HttpReply reply = await ask(request, stop);
         Require(reply.Status == 200 || reply.IsCausedByFault, "http.unexpected-answer", $"{request.Target}: {reply.Status} {reply.Text}");
-        return reply is { IsWhole: true, Status: 200 } ? reply.Lines : [];
+        return reply;
     }
 
     private void Require(bool condition, string violation, string detail)

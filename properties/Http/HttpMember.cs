@@ -15,7 +15,7 @@ namespace SimGraph.Properties.Http;
 
 /// <summary>A member that answers HTTP: the machine and its program.</summary>
 internal sealed class HttpMember(
-    Machine machine, HttpPlan plan, FixedCluster cluster, HttpOptions http, AccessTokens tokens, AuditOptions audit)
+    Machine machine, HttpPlan plan, FixedCluster cluster, HttpOptions http, string tokens, AuditOptions audit)
     : IMachineProgram
 {
     public const int Port = 8080;
@@ -43,7 +43,9 @@ internal sealed class HttpMember(
             return;
         }
 
-        var parts = new HttpParts(node, changes) { Audit = log, Tokens = plan.NeedsTokens ? () => tokens : null };
+        TokenFile? file = plan.NeedsTokens
+            ? await new HttpTokenFile(machine, tokens, platform.Random.Get("token-file")).OpenAsync(platform) : null;
+        var parts = new HttpParts(node, changes) { Audit = log, Tokens = file is null ? null : () => file.Current };
         var service = new HttpService(platform, parts, http with { Cluster = cluster.Client() });
         var front = new WireFront(platform, service, Address, http.StopLimit);
         await using var monitoring = new TaskScope(platform.Tasks, "monitoring");
@@ -74,6 +76,7 @@ internal sealed class HttpMember(
                 await (publisher?.StopAsync() ?? Task.CompletedTask);
                 await node.StopAsync();
                 await log.StopAsync();
+                await (file?.StopAsync() ?? Task.CompletedTask);
             },
             stop);
     }

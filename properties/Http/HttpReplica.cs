@@ -12,9 +12,11 @@ using SimGraph.Simulation.Phases;
 namespace SimGraph.Properties.Http;
 
 /// <summary>A read replica that answers HTTP: the machine and its program.</summary>
-internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, HttpOptions http, AccessTokens tokens)
+internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, HttpOptions http, string tokens)
     : IMachineProgram
 {
+    private readonly AccessTokens _tokens = AccessTokens.Parse(tokens, "tokens");
+
     public Machine Machine => machine;
 
     public NetworkAddress Address => new(machine.Name, HttpMember.Port);
@@ -27,7 +29,7 @@ internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, H
     {
         await using var changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions());
         var replica = new ReadReplica(platform, options, new FollowerTap(changes));
-        var service = new HttpService(platform, new FollowerParts(replica, changes) { Tokens = () => tokens }, http);
+        var service = new HttpService(platform, new FollowerParts(replica, changes) { Tokens = () => _tokens }, http);
         var front = new WireFront(platform, service, Address, http.StopLimit);
         await HostedPrograms.RunAsync(
             platform,

@@ -3,7 +3,6 @@
 
 using System.Collections.Immutable;
 using SimGraph.Http;
-using SimGraph.Http.Access;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Disk;
@@ -27,7 +26,7 @@ internal sealed class HttpRun : ScriptedRun
         var audit = new AuditOptions { FileBytesMax = plan.AuditFileBytes };
         _audit = new HttpAuditCheck(world, audit, plan.NeedsTokens);
         string[] clients = [.. Enumerable.Range(1, plan.Clients).Select(static number => $"c{number}")];
-        AccessTokens tokens = HttpTokens.Of(clients);
+        string tokens = HttpTokens.FileOf(clients);
         HttpOptions http = ServiceOptions(plan);
         DiskFaultOptions disk = DiskFaultOptions.None with { Flush = DiskLatency.Around(plan.FlushTime) };
         Machine AddMachine(string name) => world.AddMachine(name, StrictMachines.Options with { Disk = disk });

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using SimGraph.Http.Access;
 
 namespace SimGraph.Properties.Http;
 
@@ -15,9 +14,8 @@ internal static class HttpTokens
     public const string Ordinary = "write";
 
     /// <summary>What the members know.</summary>
-    public static AccessTokens Of(IEnumerable<string> clients) =>
-        AccessTokens.Parse(
-            string.Join('\n', clients.SelectMany(static client => Roles[1..].Select(role => LineOf(client, role)))), "tokens");
+    public static string FileOf(IEnumerable<string> clients) =>
+        string.Concat(clients.SelectMany(static client => Roles[1..].Select(role => $"{LineOf(client, role)}\n")));
 
     /// <summary>What a client sends.</summary>
     public static string TokenOf(string client, string role) => $"secret-of-{client}-to-{role}";

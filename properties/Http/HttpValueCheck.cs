@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
@@ -26,7 +27,12 @@ internal sealed class HttpValueCheck(World world, Func<HttpRequest, Cancellation
     {
         (string sent, string headers, string? returned) = Cases[random.Next(Cases.Length)];
         string byteOrderMark = random.Next(2) == 0 ? "\uFEFF" : string.Empty;
-        HttpReply reply = await ask(new HttpRequest("POST", "/nodes", $$"""{{byteOrderMark}}{"properties":{"value":{{sent}} } }"""), stop);
+        var request = new HttpRequest("POST", "/nodes", $$"""{{byteOrderMark}}{"properties":{"value":{{sent}} } }""")
+        {
+            Encoding = byteOrderMark.Length > 0 && random.Next(2) == 1 ? Encoding.Unicode : Encoding.UTF8,
+            IsCompressed = random.Next(4) == 1,
+        };
+        HttpReply reply = await ask(request, stop);
         if (returned is not null && reply is { IsWhole: true, Status: 201, Text.Length: > 0 })
         {
             reply = await ask(new HttpRequest("GET", $"/nodes/{reply.Json.GetProperty("node")}") { Headers = headers }, stop);

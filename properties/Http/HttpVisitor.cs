@@ -228,7 +228,7 @@ internal sealed class HttpVisitor(
     private static JsonElement Parse(string line) => JsonDocument.Parse(line).RootElement;
 
     /// <summary>The log entry that created a node.</summary>
-    private static ulong EntryOf(string node) => ulong.Parse(node, System.Globalization.CultureInfo.InvariantCulture) / 4096;
+    public static ulong EntryOf(string node) => ulong.Parse(node, System.Globalization.CultureInfo.InvariantCulture) / 4096;
 
     private static long CountOf(JsonElement node) =>
         node.GetProperty("properties").GetProperty(HttpCounter.Key).GetProperty("int64").GetInt64();

@@ -9,6 +9,9 @@ namespace SimGraph.Properties.Http;
 /// </summary>
 internal sealed class ImportedGraph
 {
+    /// <summary>A text of each node, which a spreadsheet would take for a formula.</summary>
+    public const string Note = "=1+1";
+
     /// <summary>In ascending order. A decimal holds each exactly, which a double does not.</summary>
     public static readonly ImmutableArray<string> Numbers =
         ["-9007199254740993", "-0.5", "5", "10", "10.0", "10.5", "15", "9007199254740992.0", "9007199254740993"];
@@ -19,7 +22,8 @@ internal sealed class ImportedGraph
     {
         Name = $"of-{client}";
         _numbers = [.. Enumerable.Range(0, 2 + random.Next(6)).Select(_ => Numbers[random.Next(Numbers.Length)])];
-        Request = random.Next(3) switch { 0 => AsJsonLines(), 1 => AsCsv(), _ => AsGraphMl() };
+        HttpRequest request = random.Next(3) switch { 0 => AsJsonLines(), 1 => AsCsv(), _ => AsGraphMl() };
+        Request = request with { IsCompressed = random.Next(4) == 1 };
     }
 
     public string Name { get; }
@@ -56,7 +60,8 @@ internal sealed class ImportedGraph
         "jsonl",
         [
             $$"""{"format":"simgraph-graph","version":1,"nodes":{{_numbers.Length}},"edges":{{EdgeCount}},"indexes":0}""",
-            .. Nodes(i => $$"""{"node":"{{i + 1}}","labels":["{{Name}}"],"properties":{"at":{{i}},"{{Name}}":{{_numbers[i]}} } }"""),
+            .. Nodes(i => $$"""{"node":"{{i + 1}}","labels":["{{Name}}"],"""
+                + $$""" "properties":{"note":"{{Note}}","at":{{i}},"{{Name}}":{{_numbers[i]}} } }"""),
             .. Edges(i => $$"""{"edge":"{{i + 100}}","from":"{{i + 1}}","to":"{{i + 2}}","type":"{{Name}}","properties":{} }"""),
         ]);
 
@@ -65,8 +70,8 @@ internal sealed class ImportedGraph
         string part = $"--part\r\nContent-Disposition: form-data; name=\"{Name}\"\r\n";
         string[] lines =
         [
-            part, $":ID,at:int,{Name}:long,{Name}:double",
-            .. Nodes(i => KindOf(i) == "int64" ? $"{i},{i},{_numbers[i]}," : $"{i},{i},,{_numbers[i]}"),
+            part, $":ID,at:int,{Name}:long,{Name}:double,note",
+            .. Nodes(i => KindOf(i) == "int64" ? $"{i},{i},{_numbers[i]},,{Note}" : $"{i},{i},,{_numbers[i]},{Note}"),
             part, "from;to", .. Edges(static i => $"{i};{i + 1}"), "--part--",
         ];
         return Post("csv", lines) with { Headers = "Content-Type: multipart/form-data; boundary=part" };
@@ -76,9 +81,10 @@ internal sealed class ImportedGraph
         "graphml",
         [
             $"<graphml><key id='at' attr.type='int'/><key id='int64' attr.name='{Name}' attr.type='long'/>",
-            $"<key id='float64' attr.name='{Name}' attr.type='double'/><graph>",
+            $"<key id='float64' attr.name='{Name}' attr.type='double'/><key id='note' attr.type='string'/><graph>",
             .. Edges(i => $"<edge source='{i}' target='{i + 1}' label='{Name}'/>"),
-            .. Nodes(i => $"<node id='{i}' labels=':{Name}'><data key='at'>{i}</data><data key='{KindOf(i)}'>{_numbers[i]}</data></node>"),
+            .. Nodes(i => $"<node id='{i}' labels=':{Name}'><data key='at'>{i}</data><data key='note'>{Note}</data>"
+                + $"<data key='{KindOf(i)}'>{_numbers[i]}</data></node>"),
             "</graph></graphml>",
         ]);
 }
