@@ -65,7 +65,8 @@ internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<Http
         IEnumerable<string[]> Rows() => text.Split('\n').Skip(1).Select(static row => row.TrimEnd().Replace("\"", "").Split(','));
         (int expected, int found) = format switch
         {
-            "csv&of=nodes" => (graph.EdgeCount + 1, Rows().Count(row => row.Contains(graph.Name) && row.Contains($"'{ImportedGraph.Note}"))),
+            "csv&of=nodes" =>
+                (graph.EdgeCount + 1, Rows().Count(row => row.Contains(graph.Name) && row.Contains($"'{ImportedGraph.Note}"))),
             "csv&of=edges" => (graph.EdgeCount, Rows().Count(row => row.Contains(graph.Name))),
             _ => ((2 * graph.EdgeCount) + 1, XElement.Parse(text).Descendants().Count(IsOfGraph)),
         };
