@@ -98,6 +98,8 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
             CheckCommand.Create(terminal),
             BenchCommand.Create(clusterBench, terminal),
             MutantsCommand.Create(scenarios, terminal),
+            CoverageCommand.Create(terminal),
+            StatesCommand.Create(terminal),
         };
         HelpWithExamples.AddTo(root, new Dictionary<string, Example[]>
         {
@@ -114,6 +116,8 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
             [ZoomCommand.Name] = ZoomCommand.Examples,
             [CheckCommand.Name] = CheckCommand.Examples,
             [MutantsCommand.Name] = MutantsCommand.Examples,
+            [CoverageCommand.Name] = CoverageCommand.Examples,
+            [StatesCommand.Name] = StatesCommand.Examples,
         });
         string commands = string.Join(", ", root.Subcommands.Select(static command => command.Name));
         root.Add(WorkerCommand.Create(scenarios, terminal));

@@ -21,7 +21,7 @@ internal static class ConsensusText
             MessageKind.PreVoteRequest or MessageKind.VoteRequest =>
                 $"{head} last {Show(message.Previous)}{(message.Transfer ? " transfer" : string.Empty)}",
             MessageKind.PreVoteResponse or MessageKind.VoteResponse => $"{head} {(message.Rejected ? "rejected" : "granted")}",
-            MessageKind.AppendRequest => $"{head} behind {Show(message.Previous)} commit {message.Commit} [{Show(message.Entries)}]",
+            MessageKind.AppendRequest => $"{head} after {Show(message.Previous)} commit {message.Commit} [{Show(message.Entries)}]",
             MessageKind.AppendResponse when message.Rejected =>
                 $"{head} rejected {message.Previous.Index} hint {message.HintIndex}/{message.HintTerm}",
             MessageKind.AppendResponse => $"{head} matched {message.Previous.Index}",

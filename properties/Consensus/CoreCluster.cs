@@ -20,6 +20,7 @@ internal sealed partial class CoreCluster
     private readonly ConsensusOptions[] _options;
     private readonly ProtocolChecker _checker;
     private readonly CoreNetwork _network;
+    private readonly Action<CoreNode> _sendAll;
 
     // Each schedule draws its own intensities, so that some are rough, some are calm, and some lack a kind of fault altogether.
     private readonly int[] _weights;
@@ -71,6 +72,7 @@ internal sealed partial class CoreCluster
 
         _network = new CoreNetwork(
             _random, _nodes, _checker, new CoreNetworkFaults(Pick(0, 0.02, 0.1, 0.3), Pick(0, 0.05, 0.2), Pick(0, 0.1, 0.5, 1)), log);
+        _sendAll = node => _network.Send(node, int.MaxValue);
         int crash = (int)Pick(0, 1, 3, 10);
         _weights =
         [
@@ -259,13 +261,7 @@ internal sealed partial class CoreCluster
         return accepted ? position : null;
     }
 
-    private void Read(CoreNode node)
-    {
-        if (node.Core!.TryRequestRead(++_contexts))
-        {
-            node.PendingReads.Add(_contexts, _checker.CommittedIndex);
-        }
-    }
+    private void Read(CoreNode node) => node.RequestRead(++_contexts, _checker.CommittedIndex);
 
     private void ChangeMembership(CoreNode leader, int target)
     {
@@ -332,38 +328,7 @@ internal sealed partial class CoreCluster
         }
     }
 
-    /// <summary>Carries the work of a node one stage further.</summary>
-    private void Work(CoreNode node)
-    {
-        switch (node.Stage)
-        {
-            case 0 when node.Core is { HasReady: true }:
-                ulong lastBefore = node.Handed.Count > 0 ? node.Handed[^1].Index : Math.Max(node.CompactedTo, node.Snapshot.Index);
-                node.Take();
-                _checker.OnTaken(node, lastBefore);
-                break;
-            case 1:
-                node.Persist();
-                node.Stage = 2;
-                break;
-            case 2:
-                _network.Send(node, int.MaxValue);
-                node.Stage = 3;
-                break;
-            case 3:
-                _checker.OnApply(node);
-                node.Finish();
-                _checker.OnStep(node);
-                if (!node.Core!.HasReady)
-                {
-                    ProtocolChecker.OnIdle(node);
-                }
-
-                break;
-            default:
-                break;
-        }
-    }
+    private void Work(CoreNode node) => node.Work(_checker, _sendAll);
 
     private void Drain()
     {

@@ -117,6 +117,47 @@ internal sealed class CoreNode(NodeId id)
         PendingReads.Clear();
     }
 
+    public void RequestRead(ulong context, ulong committedIndex)
+    {
+        if (Core!.TryRequestRead(context))
+        {
+            PendingReads.Add(context, committedIndex);
+        }
+    }
+
+    /// <summary>Carries its work one stage further.</summary>
+    public void Work(ProtocolChecker checker, Action<CoreNode> send)
+    {
+        switch (Stage)
+        {
+            case 0 when Core is { HasReady: true }:
+                ulong lastBefore = Handed.Count > 0 ? Handed[^1].Index : Math.Max(CompactedTo, Snapshot.Index);
+                Take();
+                checker.OnTaken(this, lastBefore);
+                break;
+            case 1:
+                Persist();
+                Stage = 2;
+                break;
+            case 2:
+                send(this);
+                Stage = 3;
+                break;
+            case 3:
+                checker.OnApply(this);
+                Finish();
+                checker.OnStep(this);
+                if (!Core!.HasReady)
+                {
+                    ProtocolChecker.OnIdle(this);
+                }
+
+                break;
+            default:
+                break;
+        }
+    }
+
     public Ready Take()
     {
         Taken = Core!.TakeReady();

@@ -32,9 +32,10 @@ internal static class ExploreCommand
         Option<TimeSpan?> time = CampaignArguments.Time();
         Option<long?> seeds = CampaignArguments.Seeds("How many runs, each with a seed of its own, over all strategies.");
         Option<ulong> from = CampaignArguments.From();
-        Option<int> depth = Bound("--depth", "Depth of the bugs that pct and fair-pct look for.", new StrategyOptions().Depth, 1, 64);
-        Option<int> delays = Bound("--delays", "Delays of delay-bounded.", new StrategyOptions().Delays, 0, 64);
-        Option<int> decisions = Bound(
+        Option<int> depth = Parsing.Bound(
+            "--depth", "Depth of the bugs that pct and fair-pct look for.", new StrategyOptions().Depth, 1, 64);
+        Option<int> delays = Parsing.Bound("--delays", "Delays of delay-bounded.", new StrategyOptions().Delays, 0, 64);
+        Option<int> decisions = Parsing.Bound(
             "--decisions", "Decisions of a run whose alternatives dfs tries.", new StrategyOptions().DecisionsMax, 1, 1_000_000);
         var keepGoing = new Option<bool>("--keep-going") { Description = "Continue after a violation, to see which strategies find it." };
         Option<string> artifacts = CampaignArguments.Artifacts("Folder for the recordings of failed runs; each strategy has one in it.");
@@ -63,14 +64,6 @@ internal static class ExploreCommand
         });
         return command;
     }
-
-    private static Option<int> Bound(string name, string description, int standard, int least, int most) => new(name)
-    {
-        Description = $"{description} Default {standard}.",
-        HelpName = "N",
-        CustomParser = result => Parsing.Number(result, name, least, most),
-        DefaultValueFactory = _ => standard,
-    };
 
     private static int Run(IScenario scenario, StrategyCampaignOptions options, Terminal terminal)
     {

@@ -26,7 +26,7 @@ internal static class MutantsCommand
         new(
             "simgraph mutants --edit properties/planted/edits/system.patch",
             "check whether seeds still show the defects after an unrelated change of the code"),
-        new("simgraph mutants --generic 120 --time 20s", "120 mistakes in consensus, log, storage and task scopes"),
+        new("simgraph mutants --generic 120 --time 20s", "120 generated mistakes"),
         new("simgraph mutants --generic 120 --time 60s --tests", "the same, and unit tests try what no run finds"),
         new("simgraph mutants --markdown table.md", "all of them, with the table of docs/planted-defects.md"),
     ];
@@ -62,6 +62,7 @@ internal static class MutantsCommand
             HelpName = "N",
             CustomParser = static result => Parsing.Number<int>(result, "--generic", 1, 100_000),
         };
+        Option<int> sample = Parsing.Bound("--sample", "With --generic: another number draws other mistakes.", 0, 0, int.MaxValue);
         var tests = new Option<bool>("--tests")
         {
             Description = "With --generic: let unit tests try what no run finds. Needs a checkout and the .NET SDK.",
@@ -77,7 +78,7 @@ internal static class MutantsCommand
             HelpName = "TIME",
             CustomParser = static result => Parsing.Duration(result, "--shrink"),
         };
-        var command = new Command(Name, Description) { only, time, jobs, keep, markdown, list, generic, tests, edit, shrink };
+        var command = new Command(Name, Description) { only, time, jobs, keep, markdown, list, generic, sample, tests, edit, shrink };
         command.SetAction(async (parsed, _) =>
         {
             string[] names =
@@ -89,7 +90,8 @@ internal static class MutantsCommand
             }
 
             Checkout? checkout = parsed.GetValue(generic) is null ? Checkout.Find(Environment.CurrentDirectory) : null;
-            IReadOnlyList<Mutation> mutations = parsed.GetValue(generic) is { } count ? SelectMutations(count, names) : [];
+            IReadOnlyList<Mutation> mutations =
+                parsed.GetValue(generic) is { } count ? SelectMutations(count, parsed.GetValue(sample), names) : [];
             IReadOnlyList<PlantedDefect> defects = checkout is null ? [.. mutations.Select(mutation => mutation.ToDefect())]
                 : PlantedIndex.Load(checkout.PlantedFolder).Select(names);
             foreach (string scenario in defects.SelectMany(defect => defect.Scenarios))
@@ -122,7 +124,7 @@ internal static class MutantsCommand
         : throw new UsageException($"--edit: there is no file {patch}");
 
     /// <summary>Those of these ids, or a sample.</summary>
-    private static IReadOnlyList<Mutation> SelectMutations(int count, string[] ids)
+    private static IReadOnlyList<Mutation> SelectMutations(int count, int sample, string[] ids)
     {
         IReadOnlyDictionary<string, string> equivalent = EquivalentMutations.Load(Environment.CurrentDirectory);
         IReadOnlyList<Mutation> all = new MutationCatalogue(AppContext.BaseDirectory).FindAll();
@@ -130,7 +132,7 @@ internal static class MutantsCommand
         return unknown is not null ? throw new UsageException(
             $"--only: there is no place for a mistake called '{unknown}'; `simgraph mutants --generic 100000 --list` lists them")
             : ids.Length > 0 ? [.. all.Where(mutation => ids.Contains(mutation.Id, StringComparer.Ordinal))]
-            : MutationCatalogue.Sample([.. all.Where(mutation => !equivalent.ContainsKey(mutation.Id))], count);
+            : MutationCatalogue.Sample([.. all.Where(mutation => !equivalent.ContainsKey(mutation.Id))], count, (ulong)sample);
     }
 
     private static async Task<int> RunAsync(

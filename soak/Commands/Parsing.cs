@@ -44,6 +44,14 @@ internal static class Parsing
         DefaultValueFactory = _ => usual,
     };
 
+    public static Option<int> Bound(string name, string description, int standard, int least, int most) => new(name)
+    {
+        Description = description,
+        HelpName = "N",
+        CustomParser = result => Number(result, name, least, most),
+        DefaultValueFactory = _ => standard,
+    };
+
     /// <summary>A length of time that may be left out.</summary>
     public static Option<TimeSpan?> DurationOption(string name, string description) => new(name)
     {

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace PackageTrials;
 
-/// <summary>Concurrent calls. Each must end in time, with success or an expected exception, and each worker must succeed at last.</summary>
+/// <summary>Concurrent calls. Each must end in time, with success or an expected exception, and each worker must recover.</summary>
 internal sealed class Trial(TimeSpan callLimit, Func<Exception, bool> isExpected)
 {
     public const int Workers = 4;

@@ -14,18 +14,28 @@ internal sealed record MutationArea(string Assembly, string Namespace, params st
     public bool Holds(string typeNamespace) =>
         typeNamespace == Namespace || typeNamespace.StartsWith($"{Namespace}.", StringComparison.Ordinal);
 
-    /// <summary>Consensus, the node around it, its peers, the log, storage and task scopes.</summary>
+    /// <summary>The parts that scenarios run.</summary>
     public static IReadOnlyList<MutationArea> All { get; } =
     [
-        new("SimGraph.Cluster", "SimGraph.Cluster.Consensus", "cluster"),
+        new("SimGraph.Cluster", "SimGraph.Cluster.Consensus", "consensus", "cluster"),
+        new("SimGraph.Cluster", "SimGraph.Cluster.Discovery", "discovery", "cluster"),
         new("SimGraph.Replication", "SimGraph.Replication.Node", "cluster"),
         new("SimGraph.Replication", "SimGraph.Replication.StateMachine", "cluster"),
         new("SimGraph.Replication", "SimGraph.Replication.Peers", "cluster"),
+        new("SimGraph.Replication", "SimGraph.Replication.Discovery", "discovery", "cluster"),
+        new("SimGraph.Replication", "SimGraph.Replication.Client", "cluster", "http"),
+        new("SimGraph.Replication", "SimGraph.Replication.Wire", "cluster"),
+        new("SimGraph.Replication", "SimGraph.Replication.Folder", "cluster"),
+        new("SimGraph.Replication", "SimGraph.Replication.Backup", "backup"),
+        new("SimGraph.Replication", "SimGraph.Replication.Fanout", "fanout"),
         new("SimGraph.Storage", "SimGraph.Storage.Log", "storage-wal", "cluster"),
         new("SimGraph.Storage", "SimGraph.Storage.Lsm", "storage-lsm", "storage-kv"),
         new("SimGraph.Storage", "SimGraph.Storage.Graph", "storage-graph"),
         new("SimGraph.Storage", "SimGraph.Storage.Audit", "storage-audit"),
         new("SimGraph.Runtime", "SimGraph.Runtime.Tasks", "primitives", "query", "cluster"),
         new("SimGraph.Runtime", "SimGraph.Runtime.Concurrency", "primitives", "query", "cluster"),
+        new("SimGraph.Query", "SimGraph.Query", "query", "http"),
+        new("SimGraph.Http", "SimGraph.Http", "http"),
+        new("SimGraph.Transfer", "SimGraph.Transfer", "http"),
     ];
 }

@@ -1,5 +1,5 @@
 // All mistakes that the operators can make in the compiled assemblies, and a sample of them that takes from every area and operator in
-// turn, in an order that only the ids decide. So a change of one method does not change which mutants of the others are tried.
+// turn, in an order that only a seed and the ids decide. So a change of one method does not change the mutants of the others.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -39,13 +39,15 @@ internal sealed class MutationCatalogue(string programFolder)
     }
 
     /// <summary>So many of them: one of each area and operator in turn, until there are enough.</summary>
-    public static IReadOnlyList<Mutation> Sample(IReadOnlyList<Mutation> all, int count)
+    public static IReadOnlyList<Mutation> Sample(IReadOnlyList<Mutation> all, int count, ulong seed = 0)
     {
         var queues = all
             .GroupBy(mutation => (mutation.Area, mutation.Operator))
+            .OrderBy(static group => Seeds.OfText($"{group.Key.Area.Namespace} {group.Key.Operator}"))
             .Select(
                 group => new Queue<Mutation>(
-                    group.OrderBy(mutation => Seeds.OfText(mutation.Id)).ThenBy(mutation => mutation.Id, StringComparer.Ordinal)))
+                    group.OrderBy(mutation => seed == 0 ? Seeds.OfText(mutation.Id) : Seeds.Derive(seed, Seeds.OfText(mutation.Id)))
+                        .ThenBy(mutation => mutation.Id, StringComparer.Ordinal)))
             .ToList();
         var sample = new List<Mutation>();
         while (sample.Count < count && queues.Count > 0)
@@ -80,22 +82,15 @@ internal sealed class MutationCatalogue(string programFolder)
         module.Write(Path.Combine(targetFolder, $"{assembly}.dll"));
     }
 
-    private ModuleDefinition Read(string assembly)
-    {
-        using var resolver = new DefaultAssemblyResolver();
-        resolver.AddSearchDirectory(programFolder);
-        return ModuleDefinition.ReadModule(
-            Path.Combine(programFolder, $"{assembly}.dll"),
-            new ReaderParameters { AssemblyResolver = resolver, InMemory = true, ReadSymbols = true });
-    }
+    private ModuleDefinition Read(string assembly) => SourceMethods.Read(programFolder, assembly);
 
     private static IEnumerable<TypeDefinition> WithNested(TypeDefinition type) => [type, .. type.NestedTypes.SelectMany(WithNested)];
 
     private static IEnumerable<Mutation> In(
         MutationArea area, MethodDefinition method, Dictionary<(string Source, MutationOperator Operator), int> numbers)
     {
-        string name = NameOf(method);
-        if (!method.HasBody || Quiet.Contains(name) || name.StartsWith("op_", StringComparison.Ordinal) || IsGenerated(method))
+        string name = SourceMethods.NameOf(method);
+        if (!SourceMethods.IsWritten(method) || Quiet.Contains(name) || name.StartsWith("op_", StringComparison.Ordinal))
         {
             yield break;
         }
@@ -127,25 +122,6 @@ internal sealed class MutationCatalogue(string programFolder)
             ? points.FirstOrDefault(static candidate => !candidate.IsHidden)
             : points.LastOrDefault(candidate => candidate.Offset <= site.At.Offset);
         return point is null || point.IsHidden ? null : point.StartLine;
-    }
-
-    private static bool IsGenerated(MethodDefinition method) =>
-        IsGeneratedCode(method)
-        || IsInGeneratedCode(method.DeclaringType)
-        || (method.Name != "MoveNext" && !method.Name.StartsWith('<')
-        && method.CustomAttributes.Any(static attribute => attribute.AttributeType.Name == "CompilerGeneratedAttribute"));
-
-    private static bool IsInGeneratedCode(TypeDefinition? type) =>
-        type is not null && (IsGeneratedCode(type) || IsInGeneratedCode(type.DeclaringType));
-
-    private static bool IsGeneratedCode(ICustomAttributeProvider code) =>
-        code.CustomAttributes.Any(static attribute => attribute.AttributeType.Name == "GeneratedCodeAttribute");
-
-    // The code of an async method is in a type that is named after it, and that of a lambda in a method that is.
-    private static string NameOf(MethodDefinition method)
-    {
-        string name = method.Name == "MoveNext" ? method.DeclaringType.Name : method.Name;
-        return name.StartsWith('<') && name.IndexOf('>', StringComparison.Ordinal) is > 1 and int end ? name[1..end] : name;
     }
 
     private static TypeDefinition OuterOf(TypeDefinition type) =>

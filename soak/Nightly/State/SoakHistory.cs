@@ -78,8 +78,8 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
             .. database.Query(
                 """
                 SELECT
-                    t.scenario, f.class, f.name, f.message, t.profile, f.seed, f.artifact, s.revision, s.started, f.runs * t.explores, s.id,
-                    v.method || ' ' || v.corpus
+                    t.scenario, f.class, f.name, f.message, t.profile, f.seed, f.artifact, s.revision, s.started, f.runs * t.explores,
+                    s.id, v.method || ' ' || v.corpus
                 FROM failure f JOIN turn t ON t.session = f.session AND t.number = f.number JOIN session s ON s.id = f.session
                     LEFT JOIN variant v ON v.session = f.session AND v.number = f.number
                 ORDER BY s.started, f.number

@@ -14,6 +14,7 @@
 //   clock I TICKS (its clock goes on, its ticks do not)     lease-read I          drop [KIND] (loses what is under way)
 //   cut I [J]  heal        (what is sent over a cut link is lost)                    crash I   restart I   compact I INDEX
 //   hold I (what I has sent waits)                          release (it goes on)
+//   receive MESSAGE (only this one, as it was printed)      jitter=J after nodes (every member waits T + J ticks)
 //   status  logs           quiet COMMAND (prints nothing)
 
 using System.Globalization;
@@ -35,6 +36,7 @@ internal sealed partial class ConsensusScenario
     private readonly SortedDictionary<int, ConsensusOptions> _options = [];
     private readonly SortedDictionary<int, CoreNode> _nodes = [];
     private readonly CountingProbes _probes = new(() => false);
+    private int _jitter;
 
     public string Run(string command)
     {
@@ -113,6 +115,9 @@ internal sealed partial class ConsensusScenario
             case "deliver":
                 Deliver(words.Length > 1 ? Node(words[1]).Id : null);
                 break;
+            case "receive":
+                Receive(string.Join(' ', words[1..]));
+                break;
             case "stabilize":
                 Stabilize();
                 break;
@@ -144,6 +149,7 @@ internal sealed partial class ConsensusScenario
 
     private void Create(int count, string[] words)
     {
+        _jitter = Argument(words, "jitter", -1);
         string[] priorities = Text(words, "priorities")?.Split(',') ?? [];
         Membership members = new(
             Enumerable.Range(1, count).Select(i => new Member(
@@ -174,7 +180,8 @@ internal sealed partial class ConsensusScenario
         Say(node.Core!.TryLeaseRead(out ulong index) ? $"{node.Id} reads at {index} by its lease" : $"{node.Id} has no lease");
     }
 
-    private void Start(CoreNode node) => node.Start(_options[node.Id.Value], new ScriptedJitter(node.Id.Value - 1), _probes);
+    private void Start(CoreNode node) =>
+        node.Start(_options[node.Id.Value], new ScriptedJitter(_jitter < 0 ? node.Id.Value - 1 : _jitter), _probes);
 
     private void Tick(string[] words)
     {
@@ -283,6 +290,13 @@ internal sealed partial class ConsensusScenario
         }
 
         node.Finish();
+    }
+
+    private void Receive(string text)
+    {
+        (ConsensusMessage message, ulong incarnation) = _transit.First(sent => Show(sent.Message) == text);
+        _transit.Remove((message, incarnation));
+        _nodes[message.To.Value].Receive(message, incarnation);
     }
 
     private void Deliver(NodeId? to)

@@ -32,6 +32,7 @@ public sealed class GenericMutantsTests
         Assert.Equal(Enum.GetValues<MutationOperator>(), sample.Select(mutation => mutation.Operator).Distinct().Order());
         Assert.Equal(MutationArea.All.Count, sample.Select(mutation => mutation.Area).Distinct().Count());
         Assert.Equal(sample, MutationCatalogue.Sample(All, 200).Take(120));
+        Assert.InRange(sample.Intersect(MutationCatalogue.Sample(All, 120, seed: 1)).Count(), 0, 60);
         Assert.Equal(All.Count, MutationCatalogue.Sample(All, int.MaxValue).Count);
     }
 

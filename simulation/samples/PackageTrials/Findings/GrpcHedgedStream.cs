@@ -31,6 +31,6 @@ internal static class GrpcHedgedStream
             NonFatalStatusCodes = { StatusCode.Unavailable },
         };
         var method = new MethodConfig { Names = { MethodName.Default }, HedgingPolicy = hedging };
-        return GrpcChannel.ForAddress(address, new GrpcChannelOptions { ServiceConfig = new ServiceConfig { MethodConfigs = { method } } });
+        return GrpcChannel.ForAddress(address, new GrpcChannelOptions { ServiceConfig = new() { MethodConfigs = { method } } });
     }
 }

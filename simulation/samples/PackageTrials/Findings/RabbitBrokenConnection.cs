@@ -54,7 +54,8 @@ internal static class RabbitBrokenConnection
         await broker.ConnectAsync(server, Port);
         using var stop = new CancellationTokenSource(TimeSpan.FromSeconds(1));
         Task forwarding = Task.WhenAll(
-            client.GetStream().CopyToAsync(broker.GetStream(), stop.Token), broker.GetStream().CopyToAsync(client.GetStream(), stop.Token));
+            client.GetStream().CopyToAsync(broker.GetStream(), stop.Token),
+            broker.GetStream().CopyToAsync(client.GetStream(), stop.Token));
         await forwarding.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await client.GetStream().WriteAsync(lastBytes);
     }

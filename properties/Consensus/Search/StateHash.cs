@@ -1,0 +1,73 @@
+using System.Collections;
+using System.Globalization;
+using System.Reflection;
+using SimGraph.Cluster.Consensus;
+using SimGraph.Runtime.Probes;
+using SimGraph.Simulation.Choices;
+
+namespace SimGraph.Properties.Consensus.Search;
+
+/// <summary>Hashes objects without cycles by all their fields, so that a new field of the core cannot be forgotten.</summary>
+internal sealed class StateHash
+{
+    private readonly Dictionary<Type, FieldInfo[]> _fields = [];
+
+    public ulong Of(object? value) => value switch
+    {
+        ulong number => number,
+        int number => (ulong)number,
+        bool flag => flag ? 1UL : 0,
+        long number => (ulong)number,
+        double number => BitConverter.DoubleToUInt64Bits(number),
+        string text => StableHash.Of(text),
+
+        // Constant, or a buffer whose content has been used.
+        null or ConsensusOptions or Ready or Random or IProbes => ulong.MaxValue,
+        IConvertible small => (ulong)small.ToInt64(CultureInfo.InvariantCulture),
+        ReadOnlyMemory<byte> bytes => StableHash.Of(Convert.ToHexString(bytes.Span)),
+        IDictionary pairs => OfUnordered(pairs),
+        IEnumerable items => OfSequence(items),
+        _ => OfFields(value),
+    };
+
+    public ulong OfUnordered(IEnumerable items)
+    {
+        ulong hash = 0;
+        foreach (object item in items)
+        {
+            hash += Of(item);
+        }
+
+        return hash;
+    }
+
+    private static ulong Append(ulong hash, ulong value) => StableHash.Mix(StableHash.Mix(hash + 0x9E3779B97F4A7C15) ^ value);
+
+    private ulong OfSequence(IEnumerable items)
+    {
+        ulong hash = 0;
+        foreach (object item in items)
+        {
+            hash = Append(hash, Of(item));
+        }
+
+        return hash;
+    }
+
+    private ulong OfFields(object value)
+    {
+        Type type = value.GetType();
+        if (!_fields.TryGetValue(type, out FieldInfo[]? fields))
+        {
+            _fields[type] = fields = type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic);
+        }
+
+        ulong hash = 0;
+        foreach (FieldInfo field in fields)
+        {
+            hash = Append(hash, Of(field.GetValue(value)));
+        }
+
+        return hash;
+    }
+}

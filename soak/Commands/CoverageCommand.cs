@@ -1,0 +1,65 @@
+using System.CommandLine;
+using SimGraph.Soak.Mutants.Generic;
+using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Unexercised;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary><c>simgraph coverage</c>: the code of the database that no run executes.</summary>
+internal static class CoverageCommand
+{
+    public const string Name = "coverage";
+
+    private const string Description =
+        """
+        Runs the scenarios of the database, and reports the branches of its code that none of them takes (docs/planted-defects.md).
+        Exit codes are those of `run`; 7 if no run calls a method that --known does not list.
+        """;
+
+    public static Example[] Examples { get; } =
+    [
+        new("simgraph coverage --known properties/unexercised.txt", "as in CI"),
+        new("simgraph coverage --seeds 2000 --lines gaps.txt", "every statement with a branch that no run takes"),
+    ];
+
+    public static Command Create(Terminal terminal)
+    {
+        Option<int> seeds = Parsing.Bound("--seeds", "Seeds of each scenario; a tenth for those of storage.", 100, 1, int.MaxValue);
+        Option<int?> jobs = CampaignArguments.Jobs();
+        var lines = new Option<string?>("--lines") { Description = "Write the statements to this file.", HelpName = "FILE" };
+        Option<FileInfo> known = new Option<FileInfo>("--known") { Description = "Methods that need not be called.", HelpName = "FILE" }
+            .AcceptExistingOnly();
+        var command = new Command(Name, Description) { seeds, jobs, lines, known };
+        command.SetAction(parsed =>
+        {
+            KnownGaps? gaps = parsed.GetValue(known) is { } file ? new KnownGaps(File.ReadLines(file.FullName)) : null;
+            using var list = new StreamWriter(Parsing.Create("--lines", parsed.GetValue(lines)) ?? Stream.Null);
+            return Run(parsed.GetValue(seeds), parsed.GetValue(jobs) ?? Environment.ProcessorCount, gaps, list, terminal);
+        });
+        return command;
+    }
+
+    private static int Run(int seeds, int jobs, KnownGaps? gaps, TextWriter list, Terminal terminal)
+    {
+        var system = new InstrumentedSystem();
+        foreach (string scenario in MutationArea.All.SelectMany(static area => area.Scenarios).Distinct())
+        {
+            // A run of a storage scenario consists of many worlds.
+            int runs = scenario.StartsWith("storage", StringComparison.Ordinal) ? Math.Max(1, seeds / 10) : seeds;
+            terminal.Out.WriteLine($"{scenario}: seeds 1 to {Quantity.Count(runs)}");
+            if (system.Explore(scenario, runs, jobs, terminal.Interrupted) is var (exitCode, message))
+            {
+                terminal.Out.WriteLine($"Violations: {message}");
+                return exitCode;
+            }
+        }
+
+        CodeBlock[] blocks = [.. system.Blocks.OrderBy(static one => one.File, StringComparer.Ordinal).ThenBy(static one => one.Line)];
+        CoverageView.WriteComponents(blocks, terminal.Out);
+        CoverageView.WriteLines(blocks, list);
+        List<string> unlisted = [.. gaps?.Unlisted(blocks) ?? []];
+        gaps?.Unused(blocks).ToList().ForEach(entry => terminal.Out.WriteLine($"Listed, but called or gone: {entry}"));
+        unlisted.ForEach(method => terminal.Out.WriteLine($"No run calls {method}. Extend a scenario, or list it with the reason."));
+        return unlisted.Count == 0 ? ExitCodes.Held : ExitCodes.Harness;
+    }
+}

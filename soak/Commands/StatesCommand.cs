@@ -1,0 +1,65 @@
+using System.CommandLine;
+using SimGraph.Properties.Consensus.Search;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary><c>simgraph states</c>: model checking of the real consensus core.</summary>
+internal static class StatesCommand
+{
+    public const string Name = "states";
+
+    private const string Description =
+        """
+        Visits every state of a small cluster of consensus cores, with messages lost and in any order (docs/consensus.md).
+        Exit codes: 0 all checks passed, 1 wrong usage, 2 one failed, 7 there are more states than --limit, 130 interrupted.
+        """;
+
+    public static Example[] Examples { get; } =
+    [
+        new("simgraph states", "one election and one write"),
+        new("simgraph states --nodes 2 --timeouts 2 --crashes 1", "two candidates and a crash"),
+    ];
+
+    public static Command Create(Terminal terminal)
+    {
+        Option<int> nodes = Parsing.Bound("--nodes", "Size of the cluster.", 3, 1, 7);
+        Option<int> timeouts = Parsing.Bound("--timeouts", "Election and heartbeat timeouts in a schedule.", 1, 1, 20);
+        Option<int> writes = Parsing.Bound("--writes", "Writes in a schedule.", 1, 0, 20);
+        Option<int> reads = Parsing.Bound("--reads", "Reads in a schedule.", 0, 0, 20);
+        Option<int> crashes = Parsing.Bound("--crashes", "Crashes, each with a restart, in a schedule.", 0, 0, 20);
+        Option<int> limit = Parsing.Bound("--limit", "States at most.", 10_000_000, 1, 500_000_000);
+        var command = new Command(Name, Description) { nodes, timeouts, writes, reads, crashes, limit };
+        command.SetAction(parsed =>
+        {
+            int Of(Option<int> option) => parsed.GetValue(option);
+            var search = new StateSearch(new SearchBounds(Of(nodes), Of(timeouts), Of(writes), Of(reads), Of(crashes)), Of(limit));
+            return Report(Search(search, terminal), terminal);
+        });
+        return command;
+    }
+
+    private static string SizeOf(SearchResult result) => $"{Quantity.Count(result.States)} states, depth {result.Depth}";
+
+    private static SearchResult Search(StateSearch search, Terminal terminal)
+    {
+        using var progress = new SearchProgress(terminal);
+        return search.Run(result => progress.Show(SizeOf(result)), terminal.Interrupted);
+    }
+
+    private static int Report(SearchResult result, Terminal terminal)
+    {
+        if (result.Violation is null)
+        {
+            terminal.Out.WriteLine($"{SizeOf(result)}: no violation, {(result.IsComplete ? "and no state is" : "but states are")} left");
+            return result.IsComplete ? ExitCodes.Held
+                : terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted : ExitCodes.Harness;
+        }
+
+        terminal.Out.WriteLine($"# Violation after {SizeOf(result)}: {result.Violation}");
+        terminal.Out.WriteLine("# Save this in tests/SimGraph.Tests/Cluster/scenarios. UPDATE_GOLDEN=1 fills in the results.");
+        terminal.Out.Write(string.Join('\n', result.Script.Select(static command => $"{command}\n----\nok\n")));
+        return (int)ViolationClass.Safety;
+    }
+}
