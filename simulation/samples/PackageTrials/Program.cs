@@ -19,6 +19,7 @@ await (args switch
     ["nats", string server] => NatsWorkload.RunAsync(server),
     ["rabbit", string server] => RabbitWorkload.RunAsync(server),
     ["redis", string server] => RedisWorkload.RunAsync(server),
+    ["grpc-retried-stream", string server] => GrpcRetriedStream.RunAsync(server),
     ["grpc-lost-message", string server] => GrpcHedgedStream.LoseMessageAsync(server),
     ["mqtt-corrupt-message", string server] => MqttCorruptMessage.RunAsync(server),
     ["rabbit-busy-loop", string server] => RabbitBrokenConnection.SpinAsync(server),
