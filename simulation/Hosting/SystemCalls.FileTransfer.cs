@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Services;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting;
@@ -29,6 +30,7 @@ internal static unsafe partial class SystemCalls
     {
         if (Caller?.Descriptors.Console(descriptor) is { } console)
         {
+            Caller.WaitDuring(SystemCallFault.OutputStall);
             console.Write(new ReadOnlySpan<byte>(buffer, count));
             return count;
         }

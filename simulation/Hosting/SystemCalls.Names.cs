@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using System.Text;
+using SimGraph.Hosting.Services;
 using SimGraph.Hosting.Sockets;
 
 namespace SimGraph.Hosting;
@@ -32,6 +33,7 @@ internal static unsafe partial class SystemCalls
     {
         // An address, whether it is IPv6, and the scope.
         const int AddressBytes = 24;
+        const int TryAgain = 1;
         const int HostNotFound = 5;
         if (Caller is not { } process)
         {
@@ -46,9 +48,28 @@ internal static unsafe partial class SystemCalls
             return HostNotFound;
         }
 
-        entry->IPAddressList = (byte*)NativeMemory.AllocZeroed(AddressBytes);
-        BinaryPrimitives.WriteUInt32BigEndian(new Span<byte>(entry->IPAddressList, sizeof(uint)), address);
-        entry->IPAddressCount = 1;
+        uint[] addresses = [address];
+        if (address != MachineAddresses.Loopback && address != MachineAddresses.Of(process.Machine))
+        {
+            process.WaitDuring(SystemCallFault.DnsStall);
+            if (process.Faults.Strikes(process.Machine, SystemCallFault.DnsFailure))
+            {
+                return TryAgain;
+            }
+
+            if (process.Faults.Strikes(process.Machine, SystemCallFault.DeadAddress))
+            {
+                addresses = [MachineAddresses.Silent, address];
+            }
+        }
+
+        entry->IPAddressList = (byte*)NativeMemory.AllocZeroed((nuint)addresses.Length, AddressBytes);
+        entry->IPAddressCount = addresses.Length;
+        for (int i = 0; i < addresses.Length; i++)
+        {
+            BinaryPrimitives.WriteUInt32BigEndian(new Span<byte>(entry->IPAddressList + (i * AddressBytes), sizeof(uint)), addresses[i]);
+        }
+
         int room = Encoding.UTF8.GetMaxByteCount(asked.Length) + 1;
         entry->CanonicalName = (byte*)NativeMemory.Alloc((nuint)room);
         PutText(asked, entry->CanonicalName, room);

@@ -12,13 +12,15 @@ namespace SimGraph.Soak.Shipped;
 /// <summary>The database server as it ships, under faults. The history of its clients must be linearizable.</summary>
 /// <param name="cluster">Its programs.</param>
 /// <param name="runLimit">Real time that a run may take.</param>
-internal sealed class ShippedScenario(ShippedCluster cluster, TimeSpan runLimit) : HostedScenario(cluster.Plan(ShippedCluster.NodesMax))
+internal sealed class ShippedScenario(ShippedCluster cluster, TimeSpan runLimit)
+    : HostedScenario(cluster.Plan(ShippedCluster.NodesMax, IncidentKind.Membership))
 {
     public const string ShippedName = "shipped";
     public static readonly TimeSpan DefaultRunLimit = TimeSpan.FromMinutes(10);
     private const int DurationMillisecondsMax = 3_000;
     private static readonly CheckLimits Limits = new() { StepsMax = 5_000_000, MemoryBytesMax = 256L << 20 };
     private static readonly ServiceFaultKind[] Kinds = Enum.GetValues<ServiceFaultKind>();
+    private static readonly IncidentKind[] Incidents = Enum.GetValues<IncidentKind>();
 
     public override string Name => ShippedName;
 
@@ -52,7 +54,7 @@ internal sealed class ShippedScenario(ShippedCluster cluster, TimeSpan runLimit)
         int nodes = ShippedCluster.NodesMin + choices.Draw("nodes", ShippedCluster.NodesMax - ShippedCluster.NodesMin + 1);
         int count = profile switch { Profiles.Performance => 0, Profiles.Lite => 3, Profiles.Brutal => 12, _ => 6 };
         ServiceFault[] faults = [.. Enumerable.Range(0, count).Select(_ => DrawFault(choices, nodes + 1)).OrderBy(static one => one.At)];
-        HostedPlan plan = cluster.Plan(nodes);
+        HostedPlan plan = cluster.Plan(nodes, Incidents[choices.Draw("incident", Incidents.Length)]);
         return WithProfile(plan with { RunLimit = runLimit, Services = plan.Services! with { Faults = faults } }, profile);
     }
 

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Soak.Shipped;
 
@@ -10,22 +9,26 @@ namespace SimGraph.Soak.Shipped;
 /// </summary>
 internal static class TestCertificates
 {
-    private const int KeyBits = 2048;
+    // OpenSSL tests the primes whenever it loads a key. With 2048 bits it took a quarter of a run.
+    private const int KeyBits = 1024;
+
+    private const string AllowsShortKeys =
+        """
+        openssl_conf = init
+        [init]
+        ssl_conf = ssl
+        [ssl]
+        system_default = defaults
+        [defaults]
+        CipherString = HIGH:!aNULL:@SECLEVEL=1
+        """;
 
     // Valid in virtual and in real time.
     private static readonly DateTimeOffset From = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly DateTimeOffset Until = From.AddYears(100);
 
-    /// <summary>Creates a folder with <c>ca.pem</c>, <c>node.pem</c> and <c>node.key</c>, unless it exists.</summary>
-    public static void Ensure(string folder, IEnumerable<string> hosts)
-    {
-        if (!Directory.Exists(folder))
-        {
-            RuntimeBuilder.CreateAtomically(folder, temporary => Write(temporary, hosts));
-        }
-    }
-
-    private static void Write(string folder, IEnumerable<string> hosts)
+    /// <summary>Writes <c>ca.pem</c>, <c>node.pem</c>, <c>node.key</c> and <c>openssl.cnf</c>.</summary>
+    public static void Write(string folder, IEnumerable<string> hosts)
     {
         using RSA authorityKey = RSA.Create(KeyBits), key = RSA.Create(KeyBits);
         CertificateRequest root = Request("CN=simulated-authority", authorityKey);
@@ -42,6 +45,7 @@ internal static class TestCertificates
         CertificateRequest leaf = Request("CN=simulated-machine", key);
         leaf.CertificateExtensions.Add(names.Build());
         using X509Certificate2 certificate = leaf.Create(root.SubjectName, signer, From, Until, [2]);
+        File.WriteAllText(Path.Join(folder, "openssl.cnf"), AllowsShortKeys);
         File.WriteAllText(Path.Join(folder, "ca.pem"), authority.ExportCertificatePem());
         File.WriteAllText(Path.Join(folder, "node.pem"), certificate.ExportCertificatePem());
         File.WriteAllText(Path.Join(folder, "node.key"), key.ExportPkcs8PrivateKeyPem());

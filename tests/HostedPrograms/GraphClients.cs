@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net.Http.Json;
 using System.Net.Security;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 
@@ -8,15 +9,15 @@ namespace SimGraph.HostedPrograms;
 
 /// <summary>
 /// Clients of the graph database, over HTTPS. They set and read numbers of some nodes, and print what they asked and were told, as a
-/// history of the model 'graph'. Each asks one server after the other.
+/// history of the model 'graph'. Each asks one server after the other. After SIGTERM they check that the cluster recovers.
 /// </summary>
 internal sealed class GraphClients(HttpClient http, string[] servers)
 {
     private const int Clients = 4;
-    private const int RequestsPerTurn = 40;
+    private const int RequestsPerTurn = 10;
     private const int NodeCount = 8;
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(1);
 
     private readonly string[] _nodes = new string[NodeCount];
@@ -24,24 +25,24 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
     private int _turn;
 
     /// <param name="certificates">Their folder.</param>
-    /// <param name="duration">Of the workload. After it, the cluster must recover.</param>
     /// <param name="servers">Host names.</param>
-    /// <param name="removed">The server that may have left the cluster by then.</param>
+    /// <param name="members">The servers that are certain to be members at the end.</param>
     /// <param name="replica">A read replica, which must catch up.</param>
-    public static async Task<int> RunAsync(string certificates, TimeSpan duration, string[] servers, string removed, string replica)
+    public static async Task<int> RunAsync(string certificates, string[] servers, string[] members, string replica)
     {
         using var handler = new SocketsHttpHandler { ConnectTimeout = RequestLimit, SslOptions = TlsOptions(certificates) };
         using var http = new HttpClient(handler) { Timeout = RequestLimit };
         var clients = new GraphClients(http, servers);
-        Task end = Task.Delay(duration);
+        var end = new TaskCompletionSource();
+        using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => context.Cancel = end.TrySetResult());
         for (int i = 0; i < NodeCount; i++)
         {
             await EventuallyAsync("no node can be created", () => clients.CreateNodeAsync(i));
         }
 
         Console.WriteLine("simgraph-history 1");
-        await Task.WhenAll(Enumerable.Range(0, Clients).Select(client => clients.WorkAsync(client, end)));
-        await clients.CheckRecoveryAsync([.. servers.Where(server => server != removed)], replica);
+        await Task.WhenAll(Enumerable.Range(0, Clients).Select(client => clients.WorkAsync(client, end.Task)));
+        await clients.CheckRecoveryAsync(members, replica);
 
         // An attempt to connect outlives the request that began it, and the disposal of the client too; nothing says when it ends. The
         // program runs in the simulator, where this takes no real time.
@@ -49,7 +50,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
         return 0;
     }
 
-    private static SslClientAuthenticationOptions TlsOptions(string folder) => new()
+    public static SslClientAuthenticationOptions TlsOptions(string folder) => new()
     {
         ClientCertificateContext = SslStreamCertificateContext.Create(
             X509Certificate2.CreateFromPemFile(Path.Join(folder, "node.pem"), Path.Join(folder, "node.key")), null, offline: true),
@@ -71,7 +72,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
                 throw new TimeoutException($"{failure} after {RecoveryLimit.TotalMinutes} minutes");
             }
 
-            await Task.Delay(5 * Pause);
+            await Task.Delay(Pause);
         }
     }
 

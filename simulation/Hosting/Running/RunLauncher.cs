@@ -22,7 +22,9 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     public RunResult RunOnce(HostedRequest request, Func<RunProcess, HostedRequest, RunResult> run)
     {
         using RunProcess process = Start(request);
-        return run(process, request);
+
+        // Services restart often, and compiling their code again would take half of the run.
+        return run(process, request with { IsWarm = request.IsWarm || request.Plan.Services is not null });
     }
 
     public RunProcess Start(HostedRequest request)

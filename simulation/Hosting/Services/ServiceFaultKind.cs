@@ -16,6 +16,10 @@ internal enum ServiceFaultKind
     ReadError,
     WriteError,
     FailedFlush,
+    StatError,
+    DnsFailure,
+    DnsStall,
+    DeadAddress,
 
     /// <summary>Flushes fail on all machines, and then all lose power.</summary>
     StorageOutage,

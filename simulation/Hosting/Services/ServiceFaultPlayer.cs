@@ -9,14 +9,15 @@ namespace SimGraph.Hosting.Services;
 /// <param name="world">Of the run.</param>
 /// <param name="clock">One that no fault touches.</param>
 /// <param name="services">Their machines.</param>
-/// <param name="bootCopy">Starts the command of a service, given by its index, on another machine.</param>
-internal sealed class ServiceFaultPlayer(World world, TimeProvider clock, List<Machine> services, Action<Machine, int> bootCopy)
+/// <param name="starter">Starts their commands.</param>
+/// <param name="calls">Of the run.</param>
+internal sealed class ServiceFaultPlayer(
+    World world, TimeProvider clock, List<Machine> services, ServiceMachines starter, SystemCallFaults calls)
 {
     // Long enough for a stop that other faults delay.
     private static readonly TimeSpan StopLimit = TimeSpan.FromMinutes(2);
 
     private readonly MachineFaultPlayer _machines = new(world, clock, StopLimit, boot: static _ => { });
-    private int _copies;
 
     public async Task PlayAsync(ServiceFault fault, CancellationToken cancellationToken)
     {
@@ -35,6 +36,10 @@ internal sealed class ServiceFaultPlayer(World world, TimeProvider clock, List<M
             ServiceFaultKind.ReadError => OfDiskAsync(() => machine.Disk.FailFromNowOn(DiskFaultKind.ReadError)),
             ServiceFaultKind.WriteError => OfDiskAsync(() => machine.Disk.FailNext(DiskFaultKind.WriteError)),
             ServiceFaultKind.FailedFlush => OfDiskAsync(() => machine.Disk.FailNext(DiskFaultKind.FailedFlush)),
+            ServiceFaultKind.StatError => OfCallsAsync(SystemCallFault.StatError),
+            ServiceFaultKind.DnsFailure => OfCallsAsync(SystemCallFault.DnsFailure),
+            ServiceFaultKind.DnsStall => OfCallsAsync(SystemCallFault.DnsStall),
+            ServiceFaultKind.DeadAddress => OfCallsAsync(SystemCallFault.DeadAddress),
             ServiceFaultKind.StorageOutage => LoseStorageAsync(fault.Duration, cancellationToken),
             ServiceFaultKind.SecondStart => StartAgainAsync(fault, cancellationToken),
             _ => throw new ArgumentOutOfRangeException(nameof(fault), fault.Kind, "not a fault"),
@@ -43,8 +48,12 @@ internal sealed class ServiceFaultPlayer(World world, TimeProvider clock, List<M
         Task OfMachineAsync(MachineFaultKind kind) =>
             _machines.PlayAsync(kind, machine, services[(fault.Service + 1) % services.Count], fault.Duration, cancellationToken);
 
-        Task OfDiskAsync(Action begin) => fault.Duration == TimeSpan.Zero ? Task.CompletedTask
-            : TemporaryFault.RunAsync(clock, begin, machine.Disk.Heal, fault.Duration, cancellationToken);
+        Task OfDiskAsync(Action begin) => ForAsync(begin, machine.Disk.Heal);
+
+        Task OfCallsAsync(SystemCallFault kind) => ForAsync(() => calls.Inject(machine, kind), () => calls.Heal(machine));
+
+        Task ForAsync(Action begin, Action end) => fault.Duration == TimeSpan.Zero ? Task.CompletedTask
+            : TemporaryFault.RunAsync(clock, begin, end, fault.Duration, cancellationToken);
     }
 
     private async Task LoseStorageAsync(TimeSpan duration, CancellationToken cancellationToken)
@@ -63,8 +72,7 @@ internal sealed class ServiceFaultPlayer(World world, TimeProvider clock, List<M
     {
         world.CountFault("second-start");
         Machine first = services[fault.Service];
-        Machine second = world.AddMachine($"{first.Name}-copy{++_copies}", new MachineOptions { SharesDiskOf = first });
-        bootCopy(second, fault.Service);
+        Machine second = starter.StartCopy(first);
         await clock.DelayAsync(fault.Duration, cancellationToken);
         second.Crash();
 

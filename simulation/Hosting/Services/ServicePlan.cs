@@ -9,13 +9,21 @@ internal sealed record ServicePlan
     [KeptInShrinking]
     public int FailureCode { get; init; }
 
-    /// <summary>When all faults end, counted from the start of the last program.</summary>
+    /// <summary>Executed before the services start.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<ScriptStep> Setup { get; init; } = [];
+
+    /// <summary>Executed when the last program has started. Scripts expect exact outcomes, so other faults begin after them.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<ScriptStep> Incident { get; init; } = [];
+
+    /// <summary>When all faults end, counted from the end of the incident.</summary>
     [KeptInShrinking]
     public TimeSpan FaultTime { get; init; }
 
     public IReadOnlyList<ServiceFault> Faults { get; init; } = [];
 
-    /// <summary>Run one after the other, during the faults. The run waits for them.</summary>
+    /// <summary>Run one after the other, during the faults. When both are over, the last program gets SIGTERM.</summary>
     [KeptInShrinking]
     public IReadOnlyList<OperatorJob> Jobs { get; init; } = [];
 }

@@ -3,33 +3,55 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Services;
 
-/// <summary>Carries out a <see cref="ServicePlan"/>: restarts services as systemd does, and runs the jobs and faults.</summary>
-internal sealed class Supervisor(ServicePlan plan, World world, IPlatform harness, Func<Machine, HostedCommand, Incarnation> boot)
+/// <summary>Carries out a <see cref="ServicePlan"/>: restarts services as systemd does, and runs the scripts, jobs and faults.</summary>
+internal sealed class Supervisor(ServicePlan plan, World world, IPlatform harness, ServiceMachines machines, SystemCallFaults calls)
 {
     private const int FailuresMax = 3;
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(2);
 
+    // The client checks the recovery when it is told to stop, and has shorter limits of its own.
+    private static readonly TimeSpan ClientStopLimit = TimeSpan.FromMinutes(30);
+
     // The number of failures that each machine has had since the faults ended.
     private readonly Dictionary<string, int> _failures = new(StringComparer.Ordinal);
     private readonly HashSet<string> _failed = new(StringComparer.Ordinal);
+    private readonly ScriptPlayer _script = new(world, harness.Clock, machines, calls);
+    private readonly NetworkFaultOptions _networkFaults = world.Network.FaultOptions;
+    private bool _haveFaultsBegun;
     private bool _isHealed;
 
-    /// <summary>Returns when the faults, the jobs and <paramref name="client"/> have ended.</summary>
-    public async Task RunAsync(List<Machine> services, IReadOnlyList<HostedCommand> commands, Task client)
+    /// <summary>To be called before the services start.</summary>
+    public Task SetUpAsync()
     {
+        if (plan.Setup.Count + plan.Incident.Count > 0)
+        {
+            world.Network.FaultOptions = NetworkFaultOptions.None;
+        }
+
+        return _script.PlayAsync(plan.Setup);
+    }
+
+    /// <summary>Returns when the incident, the faults, the jobs and <paramref name="client"/> have ended.</summary>
+    public async Task RunAsync(List<Machine> services, Machine client)
+    {
+        await _script.PlayAsync(plan.Incident);
+        _haveFaultsBegun = true;
+        world.Network.FaultOptions = _networkFaults;
         await using var scope = new TaskScope(harness.Tasks, "supervisor");
         services.ForEach(machine => scope.Run(machine.Name, token => KeepRunningAsync(machine, token)));
-        var player = new ServiceFaultPlayer(world, harness.Clock, services, (machine, service) => boot(machine, commands[service]));
+        var player = new ServiceFaultPlayer(world, harness.Clock, services, machines, calls);
         Task jobs = RunJobsAsync();
         Task[] faults = [.. plan.Faults.Select(fault => player.PlayAsync(fault, CancellationToken.None))];
         await harness.Clock.DelayAsync(plan.FaultTime, CancellationToken.None);
         await Task.WhenAll(faults);
         world.HealAll();
         _isHealed = true;
-        await Task.WhenAll(jobs, client);
+        await jobs;
+        await client.StopAsync(ClientStopLimit);
 
         // A service that cannot start must not go unnoticed because the client has ended.
         while (services.Exists(static machine => !machine.IsOn))
@@ -41,6 +63,11 @@ internal sealed class Supervisor(ServicePlan plan, World world, IPlatform harnes
     /// <summary>Whether a program may end with this code, which is not 0.</summary>
     public bool Tolerates(Machine machine, int code)
     {
+        if (!_haveFaultsBegun)
+        {
+            return code == plan.FailureCode && _script.AcceptRefusal(machine);
+        }
+
         _failed.Add(machine.Name);
         int failures = _failures[machine.Name] = _isHealed ? _failures.GetValueOrDefault(machine.Name) + 1 : 0;
         return code == plan.FailureCode && failures <= FailuresMax;
@@ -63,15 +90,13 @@ internal sealed class Supervisor(ServicePlan plan, World world, IPlatform harnes
         foreach (OperatorJob job in plan.Jobs)
         {
             HostedCommand command = HostedCommandText.Parse(job.Command);
-            Machine machine = world.Machines.FirstOrDefault(known => known.Name == command.Machine)
-                ?? world.AddMachine(command.Machine, new MachineOptions());
-            _failures.Remove(machine.Name);
+            _failures.Remove(command.Machine);
             bool hasFailed;
             do
             {
                 await harness.Clock.DelayAsync(Delay, CancellationToken.None);
-                await boot(machine, command).Exited;
-                hasFailed = _failed.Remove(machine.Name);
+                await machines.Start(command).Exited;
+                hasFailed = _failed.Remove(command.Machine);
                 world.Count(hasFailed ? "jobs.failed" : "jobs.succeeded");
             }
             while (hasFailed && job.MustSucceed);

@@ -10,11 +10,25 @@ internal static class MachineAddresses
 {
     public const uint Loopback = 0x7F000001;
     public const uint Broadcast = 0xFFFFFFFF;
+
+    /// <summary>See <see cref="AddSilentMachine"/>. The lowest address, so it stays first if a program sorts them.</summary>
+    public const uint Silent = Network;
+
     private const uint Network = 0x0A000000;
+    private const string SilentName = "dead-address";
 
     public static bool IsLoopback(uint address) => address >> 24 == Loopback >> 24;
 
-    public static uint Of(Machine machine) => Network + (uint)machine.Index;
+    public static uint Of(Machine machine) => machine.Name == SilentName ? Silent : Network + (uint)machine.Index;
+
+    /// <summary>Adds a machine that never boots, so that connects to <see cref="Silent"/> hang. Idempotent.</summary>
+    public static void AddSilentMachine(World world)
+    {
+        if (Of(world, SilentName) is null)
+        {
+            world.AddMachine(SilentName, new MachineOptions());
+        }
+    }
 
     /// <summary>The address of a name; null if nobody has it.</summary>
     public static uint? Of(World world, string name)

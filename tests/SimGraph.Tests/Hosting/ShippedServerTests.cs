@@ -27,7 +27,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
             new(ServiceFaultKind.SecondStart, Service: 2, TimeSpan.FromSeconds(8.1), TimeSpan.FromSeconds(1)),
             new(ServiceFaultKind.StorageOutage, Service: 0, TimeSpan.FromSeconds(4.5), TimeSpan.FromSeconds(1)),
         ];
-        HostedPlan plan = cluster.Plan(ShippedCluster.NodesMin);
+        HostedPlan plan = cluster.Plan(ShippedCluster.NodesMin, IncidentKind.Membership);
         plan = plan with
         {
             RunLimit = ShippedScenario.DefaultRunLimit,

@@ -1,0 +1,25 @@
+namespace SimGraph.Hosting.Services;
+
+/// <summary>What a <see cref="ScriptStep"/> does.</summary>
+internal enum ScriptStepKind
+{
+    Wait,
+
+    /// <summary>Kills the program of the machine, if any, and starts a command. Later restarts use this command.</summary>
+    Start,
+
+    /// <summary>Starts a command, and waits until it has succeeded.</summary>
+    Run,
+
+    /// <summary>Starts a command that must exit with the failure code.</summary>
+    ExpectRefusal,
+    Stop,
+
+    /// <summary>Cuts the power, and replaces the disk by an empty one.</summary>
+    Wipe,
+    Disconnect,
+    Inject,
+
+    /// <summary>Ends <see cref="Disconnect"/> and <see cref="Inject"/>.</summary>
+    Heal,
+}

@@ -1,0 +1,18 @@
+namespace SimGraph.Hosting.Services;
+
+/// <summary>Faults outside the disk and network models. Those of DNS spare a machine's own name, which is in its hosts file.</summary>
+internal enum SystemCallFault
+{
+    None,
+    DnsFailure,
+    DnsStall,
+
+    /// <summary>Each name resolves to a silent address, followed by the right one.</summary>
+    DeadAddress,
+
+    /// <summary><c>stat</c> of a file on the simulated disk fails with EIO.</summary>
+    StatError,
+
+    /// <summary>Writes to standard output and standard error block.</summary>
+    OutputStall,
+}

@@ -1,0 +1,41 @@
+using SimGraph.Hosting.Sockets;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Services;
+
+/// <summary>The active <see cref="SystemCallFault"/>s of a run. They outlast restarts.</summary>
+/// <param name="healed">Wakes blocked calls.</param>
+internal sealed class SystemCallFaults(Action healed)
+{
+    private readonly List<(Machine Machine, SystemCallFault Fault)> _active = [];
+
+    public void Inject(Machine machine, SystemCallFault fault)
+    {
+        if (fault == SystemCallFault.DeadAddress)
+        {
+            MachineAddresses.AddSilentMachine(machine.World);
+        }
+
+        _active.Add((machine, fault));
+    }
+
+    public void Heal(Machine machine)
+    {
+        _active.RemoveAll(active => active.Machine == machine);
+        healed();
+    }
+
+    public bool IsActive(Machine machine, SystemCallFault fault) => _active.Count > 0 && _active.Contains((machine, fault));
+
+    /// <summary>Whether a call suffers the fault, which is then counted.</summary>
+    public bool Strikes(Machine machine, SystemCallFault fault)
+    {
+        bool strikes = IsActive(machine, fault);
+        if (strikes)
+        {
+            machine.World.CountFault($"system-call.{fault}");
+        }
+
+        return strikes;
+    }
+}
