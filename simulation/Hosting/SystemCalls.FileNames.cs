@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Services;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 
@@ -44,18 +43,9 @@ internal static unsafe partial class SystemCalls
     public static int FStat(nint descriptor, FileStatus* status, ref bool real) =>
         File(descriptor, ref real) is { } file ? Tell(Caller!.Machine, file.Inode, status) : 0;
 
-    public static int Stat(byte* path, FileStatus* status, ref bool real)
-    {
-        if (Here(path, ref real) is not { } place)
-        {
-            return 0;
-        }
-
-        Machine machine = Caller!.Machine;
-        DiskInode? file = MachineFiles.Find(machine, place);
-        return file is not null && Caller.Faults.Strikes(machine, SystemCallFault.StatError) ? Fail(ErrorNumber.InputOutput)
-            : Tell(machine, file, status);
-    }
+    public static int Stat(byte* path, FileStatus* status, ref bool real) => Here(path, ref real) is not { } place ? 0
+        : Caller!.Faults.FailsStat(Caller.Machine, place) ? Fail(ErrorNumber.InputOutput)
+        : Tell(Caller.Machine, MachineFiles.Find(Caller.Machine, place), status);
 
     public static int LStat(byte* path, FileStatus* status, ref bool real) => Stat(path, status, ref real);
 

@@ -12,6 +12,8 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
     /// <summary>A cluster of one node, without TLS, for checks that need no more. It ends before the others start.</summary>
     public const string Single = "single";
 
+    public const string UnknownHost = "unresolvable";
+
     private const string Operator = "operator";
     private const string Probe = "probe";
 
@@ -87,7 +89,11 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     private ServicePlan BadDns() => new()
     {
-        Setup = [.. Each(_ids, static node => Inject(node, SystemCallFault.DeadAddress))],
+        Setup =
+        [
+            Start(programs.ReadReplica(UnknownHost)), Wait(SettleSeconds), Stop(Replica),
+            .. Each(_ids, static node => Inject(node, SystemCallFault.DeadAddress)),
+        ],
         Incident =
         [
             Ready($"https://{_last}"), .. Each(_ids, Heal),

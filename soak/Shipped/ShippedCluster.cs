@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Running;
+using SimGraph.Runtime;
 
 namespace SimGraph.Soak.Shipped;
 
@@ -26,7 +27,7 @@ internal sealed class ShippedCluster(string checkout, string configuration)
             Machines =
             [
                 .. ids.Select(id => _programs.Node(id, founders: changesMembers ? nodes - 1 : nodes)),
-                _programs.ReadReplica(incident == IncidentKind.BadDns ? ["unresolvable", "n1"] : ["n1"]),
+                _programs.ReadReplica(incident == IncidentKind.BadDns ? [IncidentScripts.UnknownHost, "n1"] : ["n1"]),
                 _programs.Client(Clients, "graph-clients", _programs.Folder, Hosts(ids), Hosts(remaining), ShippedPrograms.Replica),
             ],
             ChecksLeaks = true,
@@ -37,6 +38,7 @@ internal sealed class ShippedCluster(string checkout, string configuration)
             Services = new IncidentScripts(_programs, nodes).Of(incident) with
             {
                 FailureCode = ServerFailed,
+                ForbiddenOutput = [nameof(InvariantViolationException), nameof(NullReferenceException)],
                 FaultTime = TimeSpan.FromSeconds(FaultSeconds),
             },
         };

@@ -9,6 +9,10 @@ internal sealed record ServicePlan
     [KeptInShrinking]
     public int FailureCode { get; init; }
 
+    /// <summary>Texts that no program may print: they tell a defect from a failure that a fault explains.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> ForbiddenOutput { get; init; } = [];
+
     /// <summary>Executed before the services start.</summary>
     [KeptInShrinking]
     public IReadOnlyList<ScriptStep> Setup { get; init; } = [];

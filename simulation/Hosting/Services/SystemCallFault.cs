@@ -10,7 +10,7 @@ internal enum SystemCallFault
     /// <summary>Each name resolves to a silent address, followed by the right one.</summary>
     DeadAddress,
 
-    /// <summary><c>stat</c> of a file on the simulated disk fails with EIO.</summary>
+    /// <summary><c>stat</c> fails with EIO for the files that were on the simulated disk when the fault began.</summary>
     StatError,
 
     /// <summary>Writes to standard output and standard error block.</summary>

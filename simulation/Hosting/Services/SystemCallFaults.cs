@@ -8,12 +8,17 @@ namespace SimGraph.Hosting.Services;
 internal sealed class SystemCallFaults(Action healed)
 {
     private readonly List<(Machine Machine, SystemCallFault Fault)> _active = [];
+    private readonly Dictionary<Machine, IReadOnlyList<string>> _damagedFiles = [];
 
     public void Inject(Machine machine, SystemCallFault fault)
     {
         if (fault == SystemCallFault.DeadAddress)
         {
             MachineAddresses.AddSilentMachine(machine.World);
+        }
+        else if (fault == SystemCallFault.StatError)
+        {
+            _damagedFiles[machine] = machine.Disk.Files();
         }
 
         _active.Add((machine, fault));
@@ -26,6 +31,9 @@ internal sealed class SystemCallFaults(Action healed)
     }
 
     public bool IsActive(Machine machine, SystemCallFault fault) => _active.Count > 0 && _active.Contains((machine, fault));
+
+    public bool FailsStat(Machine machine, string path) =>
+        _damagedFiles.GetValueOrDefault(machine)?.Contains(path) == true && Strikes(machine, SystemCallFault.StatError);
 
     /// <summary>Whether a call suffers the fault, which is then counted.</summary>
     public bool Strikes(Machine machine, SystemCallFault fault)

@@ -18,7 +18,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
     private static readonly string Configuration = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
     [Fact]
-    public void The_cluster_stays_linearizable_after_a_second_start_and_a_storage_outage()
+    public void The_cluster_stays_linearizable_after_wrong_starts_a_second_start_and_a_storage_outage()
     {
         var cluster = new ShippedCluster(Path.GetDirectoryName(RepositoryFiles.Find("SimGraph.sln"))!, Configuration);
         var scenario = new ShippedScenario(cluster, ShippedScenario.DefaultRunLimit) { Runtime = fixture.Runtime };
@@ -28,11 +28,12 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
             new(ServiceFaultKind.StorageOutage, Service: 0, TimeSpan.FromSeconds(4.5), TimeSpan.FromSeconds(1)),
         ];
         HostedPlan plan = cluster.Plan(ShippedCluster.NodesMin, IncidentKind.Membership);
+        ServicePlan wrongStarts = cluster.Plan(ShippedCluster.NodesMin, IncidentKind.WrongStarts).Services!;
         plan = plan with
         {
             RunLimit = ShippedScenario.DefaultRunLimit,
             Network = NetworkFaultOptions.Lite,
-            Services = plan.Services! with { Faults = faults },
+            Services = plan.Services! with { Setup = wrongStarts.Setup, Faults = faults },
         };
         var history = new List<string>();
         var request = new ScenarioRequest { Seed = Seed, HistoryListener = history.Add, Abort = TestContext.Current.CancellationToken };
@@ -42,6 +43,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
         Assert.InRange(result.Counters["history.operations"], OperationsMin, int.MaxValue);
         Assert.Equal(plan.Services.Jobs.Count, result.Counters["jobs.succeeded"]);
         Assert.Contains("disk.failed-flush", result.Faults);
+        Assert.Contains("system-call.StatError", result.Faults);
 
         // A wrong answer is noticed: a number that nobody has set.
         int read = history.FindIndex(static line => AnswerOfRead().IsMatch(line));

@@ -1,0 +1,17 @@
+using SimGraph.Hosting.Processes;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Services;
+
+/// <summary>Passes output on, and fails the run if it contains <see cref="ServicePlan.ForbiddenOutput"/>.</summary>
+internal sealed class OutputCheck(World world, IReadOnlyList<string> forbidden, IProgramOutput next) : IProgramOutput
+{
+    public void Write(TimeSpan time, string machine, bool isError, string text)
+    {
+        next.Write(time, machine, isError, text);
+        if (forbidden.Any(word => text.Contains(word, StringComparison.Ordinal)))
+        {
+            world.Fail(ViolationClass.Safety, "hosted.forbidden-output", $"{machine} reports a defect: {text}");
+        }
+    }
+}
