@@ -43,8 +43,9 @@ internal static unsafe partial class SystemCalls
     public static int FStat(nint descriptor, FileStatus* status, ref bool real) =>
         File(descriptor, ref real) is { } file ? Tell(Caller!.Machine, file.Inode, status) : 0;
 
-    public static int Stat(byte* path, FileStatus* status, ref bool real) =>
-        Here(path, ref real) is { } place ? Tell(Caller!.Machine, MachineFiles.Find(Caller.Machine, place), status) : 0;
+    public static int Stat(byte* path, FileStatus* status, ref bool real) => Here(path, ref real) is not { } place ? 0
+        : Caller!.Faults.FailsStat(Caller.Machine, place) ? Fail(ErrorNumber.InputOutput)
+        : Tell(Caller.Machine, MachineFiles.Find(Caller.Machine, place), status);
 
     public static int LStat(byte* path, FileStatus* status, ref bool real) => Stat(path, status, ref real);
 
