@@ -81,8 +81,19 @@ internal static unsafe partial class SystemCalls
         return Zero(socket, value, *length, ref real);
     }
 
-    public static int GetRawSockOpt(nint socket, int level, int name, byte* value, int* length, ref bool real) =>
-        Zero(socket, value, *length, ref real);
+    public static int GetRawSockOpt(nint socket, int level, int name, byte* value, int* length, ref bool real)
+    {
+        // Of TCP_INFO, only tcpi_bytes_received is simulated.
+        const int TcpLevel = 6, TcpInfo = 11, BytesReceivedOffset = 128;
+        int error = Zero(socket, value, *length, ref real);
+        if ((level, name) == (TcpLevel, TcpInfo) && *length >= BytesReceivedOffset + sizeof(long)
+            && Caller?.Descriptors.Socket(socket) is TcpSocket tcp)
+        {
+            BitConverter.TryWriteBytes(new Span<byte>(value + BytesReceivedOffset, sizeof(long)), tcp.BytesReceived);
+        }
+
+        return error;
+    }
 
     public static int GetLingerOption(nint socket, long* option, ref bool real) => Zero(socket, (byte*)option, sizeof(long), ref real);
 

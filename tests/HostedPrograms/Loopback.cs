@@ -5,7 +5,7 @@ namespace SimGraph.HostedPrograms;
 
 internal static class Loopback
 {
-    /// <summary>Sends a byte to itself and back.</summary>
+    /// <summary>Sends a byte to itself and back, and finds it counted in TCP_INFO.</summary>
     public static async Task<int> SendAsync()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 80);
@@ -17,7 +17,9 @@ internal static class Loopback
         await client.SendAsync(one);
         await server.ReceiveAsync(one);
         await server.SendAsync(one);
-        return await client.ReceiveAsync(one) == 1 ? 0 : 1;
+        byte[] info = new byte[136];
+        server.GetRawSocketOption(optionLevel: 6, optionName: 11, info);
+        return await client.ReceiveAsync(one) == 1 && BitConverter.ToInt64(info, 128) == 1 ? 0 : 1;
     }
 
     /// <summary>Ignores the end of a stream, and reads until a timeout.</summary>

@@ -25,6 +25,8 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
 
     public bool IsConnecting { get; private set; }
 
+    public long BytesReceived { get; private set; }
+
     public override bool IsListening => _backlog is not null;
 
     public override int Available => _received.Length;
@@ -207,6 +209,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
                 }
 
                 _received.Add(buffer.AsSpan(0, count));
+                BytesReceived += count;
                 Tell(SocketEvents.Read);
                 while (_received.Length >= BufferBytes)
                 {
