@@ -27,12 +27,12 @@ internal static class CoverageCommand
         Option<int> seeds = Parsing.Bound("--seeds", "Seeds of each scenario; a tenth for those of storage.", 100, 1, int.MaxValue);
         Option<int?> jobs = CampaignArguments.Jobs();
         var lines = new Option<string?>("--lines") { Description = "Write the statements to this file.", HelpName = "FILE" };
-        Option<FileInfo> known = new Option<FileInfo>("--known") { Description = "Methods that need not be called.", HelpName = "FILE" }
-            .AcceptExistingOnly();
+        var known = new Option<string?>("--known") { Description = "Methods that need not be called.", HelpName = "FILE" };
         var command = new Command(Name, Description) { seeds, jobs, lines, known };
         command.SetAction(parsed =>
         {
-            KnownGaps? gaps = parsed.GetValue(known) is { } file ? new KnownGaps(File.ReadLines(file.FullName)) : null;
+            KnownGaps? gaps = parsed.GetValue(known) is not { } file ? null
+                : File.Exists(file) ? new KnownGaps(File.ReadLines(file)) : throw new UsageException($"--known: there is no file {file}");
             using var list = new StreamWriter(Parsing.Create("--lines", parsed.GetValue(lines)) ?? Stream.Null);
             return Run(parsed.GetValue(seeds), parsed.GetValue(jobs) ?? Environment.ProcessorCount, gaps, list, terminal);
         });
