@@ -55,10 +55,11 @@ public sealed class KeyValueStore
             WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, scope, options.Log, cancellationToken);
             ulong last = await ReplayAsync(tree, log, options, cancellationToken);
             log.ReleaseRecovered();
-            var writer = new KeyValueWriter(options, tree, log, last);
+            var truncation = new KeyValueTruncation(tree, log);
+            var writer = new KeyValueWriter(options, tree, log, truncation, last);
             var store = new KeyValueStore(tree, platform.Clock, writer, scope);
             scope.Run("write", writer.RunAsync);
-            scope.Run("truncate", new KeyValueTruncation(tree, log).RunAsync);
+            scope.Run("truncate", truncation.RunAsync);
             return store;
         }
         catch

@@ -1,26 +1,45 @@
 // Drops from the log what the tree's tables hold. First the log's start moves, durably, then the segments before it go.
-// A log that failed ends it quietly: the writer tells.
+// A task does it when the store is idle. The writer does it too, before each entry: a busy thread pool may not run that task for long, and
+// the log must stay short all the same. A log that failed ends the task quietly, because the writer reports it.
 
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>The task that truncates the log.</summary>
+/// <summary>Truncates the log. Thread-safe.</summary>
 internal sealed class KeyValueTruncation(LsmTree tree, WriteAheadLog log)
 {
     private const ulong Term = 1;
+    private readonly AsyncLock _turn = new();
+    private ulong _done = log.Recovered.Start.Index;
+
+    /// <summary>Drops what the tables hold now.</summary>
+    public async ValueTask CatchUpAsync(CancellationToken cancellationToken)
+    {
+        ulong durable = tree.DurableSequence;
+        if (durable <= Volatile.Read(ref _done))
+        {
+            return;
+        }
+
+        using AsyncLock.Holder turn = await _turn.EnterAsync(cancellationToken);
+        if (durable > _done)
+        {
+            await log.AppendAsync(new LogBatch { Start = new LogPosition(durable, Term) }, cancellationToken);
+            await log.TruncatePrefixAsync(durable, cancellationToken);
+            Volatile.Write(ref _done, durable);
+        }
+    }
 
     public async Task RunAsync(CancellationToken stopping)
     {
-        ulong done = log.Recovered.Start.Index;
         try
         {
             while (true)
             {
-                ulong durable = await tree.WaitForDurableAsync(done, stopping);
-                await log.AppendAsync(new LogBatch { Start = new LogPosition(durable, Term) }, stopping);
-                await log.TruncatePrefixAsync(durable, stopping);
-                done = durable;
+                await tree.WaitForDurableAsync(Volatile.Read(ref _done), stopping);
+                await CatchUpAsync(stopping);
             }
         }
         catch (WriteAheadLogException)

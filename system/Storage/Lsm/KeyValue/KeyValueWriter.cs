@@ -7,7 +7,8 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Storage.Lsm;
 
 /// <summary>Combines the writes of many callers. <see cref="RunAsync"/> is run once, as a task.</summary>
-internal sealed class KeyValueWriter(KeyValueOptions options, LsmTree tree, WriteAheadLog log, ulong lastIndex)
+internal sealed class KeyValueWriter(
+    KeyValueOptions options, LsmTree tree, WriteAheadLog log, KeyValueTruncation truncation, ulong lastIndex)
 {
     private const ulong Term = 1;
     private const int GatherTurnsMax = 2;
@@ -157,6 +158,7 @@ internal sealed class KeyValueWriter(KeyValueOptions options, LsmTree tree, Writ
 
         // Before it is logged: what is in the log must be applied.
         await tree.MakeRoomAsync(batch.Bytes, CancellationToken.None);
+        await truncation.CatchUpAsync(CancellationToken.None);
         ulong index = _lastIndex + 1;
         await log.AppendAsync(
             new LogBatch { Entries = [new LogEntry(index, Term, LogEntryKind.Command, batch.Encode())] }, CancellationToken.None);

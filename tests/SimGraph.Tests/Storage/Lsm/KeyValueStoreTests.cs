@@ -1,6 +1,7 @@
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Storage.Lsm;
@@ -17,12 +18,14 @@ public sealed class KeyValueStoreTests
 
     private static readonly KeyValueOptions Impatient = Tiny with { Tree = Tiny.Tree with { StallLimit = TimeSpan.FromMilliseconds(20) } };
 
-    [Fact]
-    public async Task What_many_writers_were_told_is_there_after_power_loss_and_the_log_stays_short()
+    [Theory]
+    [InlineData(null)]
+    [InlineData("truncate")]
+    public async Task What_many_writers_were_told_is_there_after_power_loss_and_the_log_stays_short(string? starved)
     {
         var disk = new MemoryDisk();
         string?[] acknowledged = new string?[200];
-        await using (Opened store = await Opened.OpenAsync(disk))
+        await using (Opened store = await Opened.OpenAsync(disk, starved: starved))
         {
             Task[] writers = [.. Enumerable.Range(0, 8).Select(writer => Task.Run(async () =>
             {
@@ -188,6 +191,24 @@ public sealed class KeyValueStoreTests
         }
     }
 
+    /// <summary>Like a busy thread pool at its worst: one task does not run before the stop.</summary>
+    private sealed class StarvingHost(ITaskHost host, string? starved) : ITaskHost
+    {
+        public TimeProvider Clock => host.Clock;
+
+        public Task StartAsync(ScopedTask task, Func<Task> body) => host.StartAsync(task, async () =>
+        {
+            if (task.Path == $"test/kv/{starved}")
+            {
+                await Worlds.UntilStoppedAsync(task.Stopping);
+            }
+
+            await body();
+        });
+
+        public void ReportFailure(ScopedTask task, Exception exception) => host.ReportFailure(task, exception);
+    }
+
     private sealed class Opened : IAsyncDisposable
     {
         private Opened(MemoryDisk disk, TaskScope owner, KeyValueStore store)
@@ -203,10 +224,10 @@ public sealed class KeyValueStoreTests
 
         private TaskScope Owner { get; }
 
-        public static async Task<Opened> OpenAsync(MemoryDisk disk, KeyValueOptions? options = null)
+        public static async Task<Opened> OpenAsync(MemoryDisk disk, KeyValueOptions? options = null, string? starved = null)
         {
             var platform = new StoragePlatform(disk);
-            var owner = new TaskScope(platform.Tasks, "test");
+            var owner = new TaskScope(new StarvingHost(platform.Tasks, starved), "test");
             return new Opened(disk, owner, await KeyValueStore.OpenAsync(platform, owner, options ?? Tiny, None));
         }
 
