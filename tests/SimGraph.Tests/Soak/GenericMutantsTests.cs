@@ -40,20 +40,26 @@ public sealed class GenericMutantsTests
     public void Every_mistake_leaves_code_that_the_runtime_accepts()
     {
         using var folder = new TemporaryFolder();
-        Mutation[] some =
-            [.. MutationCatalogue.Sample(
-                [.. All.Where(
-                    mutation => !mutation.Type.Contains('`', StringComparison.Ordinal)
-                        && !mutation.Method.Contains('!', StringComparison.Ordinal))], 63)];
-        int compiled = 0;
+
+        // Generic methods cannot be compiled without their type arguments.
+        Mutation[] closed = [.. All.Where(
+            static mutation => !MethodsOf(Assembly.Load(mutation.Area.Assembly), mutation).Any(
+                static method => method.ContainsGenericParameters))];
+        Mutation[] some = [.. MutationCatalogue.Sample(closed, 63)];
+        Assert.Equal(63, some.Length);
         foreach (Mutation mutation in some)
         {
             Catalogue.Write(mutation, folder.Path);
-            compiled += Compile(Path.Combine(folder.Path, $"{mutation.Area.Assembly}.dll"), mutation);
+            Assert.True(Compile(Path.Combine(folder.Path, $"{mutation.Area.Assembly}.dll"), mutation) > 0, mutation.Id);
         }
-
-        Assert.InRange(compiled, some.Length, int.MaxValue);
     }
+
+    private static IEnumerable<MethodBase> MethodsOf(Assembly assembly, Mutation mutation) =>
+        assembly.GetType(mutation.Type.Replace('/', '+'), throwOnError: true)!
+            .GetMembers(
+                BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly)
+            .OfType<MethodBase>()
+            .Where(method => mutation.Method.Contains($"::{method.Name}(", StringComparison.Ordinal));
 
     /// <summary>Compiles the methods of that name: wrong code is refused with an exception.</summary>
     private static int Compile(string path, Mutation mutation)
@@ -62,16 +68,7 @@ public sealed class GenericMutantsTests
         try
         {
             using FileStream file = File.OpenRead(path);
-            Type type = context.LoadFromStream(file).GetType(mutation.Type.Replace('/', '+'), throwOnError: true)!;
-            MethodBase[] named =
-            [
-                .. type.GetMembers(
-                    BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly)
-                    .OfType<MethodBase>()
-                    .Where(
-                        method =>
-                            mutation.Method.Contains($"::{method.Name}(", StringComparison.Ordinal) && !method.ContainsGenericParameters),
-            ];
+            MethodBase[] named = [.. MethodsOf(context.LoadFromStream(file), mutation)];
             Array.ForEach(named, static method => RuntimeHelpers.PrepareMethod(method.MethodHandle));
             return named.Length;
         }
