@@ -252,6 +252,12 @@ internal sealed partial class BytePipe : ScheduledEvent
         DropFlights();
         _bytes.DropLast(flight.Length);
         _receiver.Outgoing.SendReset();
+        if (_receiver.Outgoing._isSilent)
+        {
+            // The reset is lost, so the sender retransmits until it gives up.
+            _isUnacknowledged = true;
+            StartGivingUp();
+        }
     }
 
     private void DropFlights()

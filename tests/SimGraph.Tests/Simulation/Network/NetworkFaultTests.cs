@@ -187,6 +187,21 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
+    public void A_writer_gives_up_when_the_reset_of_its_peer_is_lost_in_a_silent_direction()
+    {
+        RunResult result = NetworkRun.Run(new NetworkFaultOptions { SilencePartsPerMillion = Always }, async run =>
+        {
+            await run.Near.WriteAsync(new byte[100], CancellationToken.None);
+            run.Network.FaultOptions = NetworkFaultOptions.None;
+            await ReadUntilFailureAsync(run.Near);
+            await run.Far.WriteAsync(new byte[100], CancellationToken.None);
+            (_, NetworkException failure) = await ReadUntilFailureAsync(run.Far);
+            Assert.Equal(NetworkError.Reset, failure.Error);
+        });
+        Assert.Equal(2, result.Faults["network.give-up"]);
+    }
+
+    [Fact]
     public void A_clogged_link_is_late_for_a_while()
     {
         var clog = new NetworkFaultOptions
