@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using BenchmarkDotNet.Attributes;
 using SimGraph.Runtime;
 using SimGraph.Storage.Lsm;
@@ -5,7 +6,7 @@ using SimGraph.Storage.Lsm.Memtables;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>The memtable, with random keys: each of its operations searches a skip list.</summary>
+/// <summary>The memtable: each of its operations searches a skip list.</summary>
 public class MemtableBenchmarks
 {
     private const int Keys = 16_384;
@@ -25,13 +26,37 @@ public class MemtableBenchmarks
         _filled = NewMemtable();
     }
 
-    /// <summary>Fills a memtable, one batch for each key.</summary>
+    /// <summary>Fills a memtable, one batch for each random key.</summary>
     [Benchmark(OperationsPerInvoke = Keys)]
     public long Insert()
     {
         long entries = NewMemtable().Entries;
         Invariant.Check(entries == Keys, "each key is in the memtable");
         return entries;
+    }
+
+    /// <summary>Fills a memtable as a graph does: each batch has a counter, a new id and one of 256 sessions.</summary>
+    [Benchmark(OperationsPerInvoke = Keys)]
+    public long InsertNodes()
+    {
+        var memtable = new Memtable();
+        var batch = new WriteBatch();
+        Span<byte> key = stackalloc byte[1 + sizeof(long)];
+        for (int i = 0; i < Keys; i++)
+        {
+            batch.Clear();
+            batch.Put("C"u8, key);
+            key[0] = (byte)'N';
+            BinaryPrimitives.WriteInt64BigEndian(key[1..], i);
+            batch.Put(key, _pairs.Value);
+            key[0] = (byte)'S';
+            BinaryPrimitives.WriteInt64BigEndian(key[1..], i * 37 % 256);
+            batch.Put(key, key);
+            memtable.Apply(batch, (ulong)i + 1);
+        }
+
+        Invariant.Check(memtable.Entries == 3 * Keys, "each key is in the memtable");
+        return memtable.Entries;
     }
 
     /// <summary>Finds each key of a memtable.</summary>

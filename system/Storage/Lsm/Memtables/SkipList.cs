@@ -5,8 +5,9 @@
 // tables of chunks grow by being replaced before a node in the new chunk is linked, so that whoever sees the node sees its chunk.
 //
 // Nodes are records of integers in chunks, and keys and values bytes in chunks: the collector sees a few arrays, not a hundred thousand
-// objects. A node: [data chunk, offset, key length, value length, sequence low, sequence high, kind + height, key prefix high, key prefix
-// low, links...]. Comparisons look at the first eight bytes of the key in the node, and at the rest only if those are equal.
+// objects. A node: [data chunk, offset, key length, value length, sequence low, sequence high, kind + key bytes 8 to 10, key bytes 0
+// to 3, 4 to 7, links...]. Comparisons look at these eleven bytes in the node, which hold a key space and an id, and at the rest only if
+// those are equal.
 
 using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
@@ -22,8 +23,13 @@ internal sealed class SkipList
     private const int DataChunkBytesMin = 4 << 10;
     private const int DataChunkBytesMax = 64 << 10;
     private const int HeaderInts = 9;
+    private const int PrefixBytes = 11;
     private const int Head = 1;
-    private readonly int[] _before = new int[HeightMax];
+    private const int HintCount = 32;
+    private const int HintStepsMax = 2;
+
+    // For each key space, by the first byte of the key: on each level a node before the one that was added last.
+    private readonly int[] _hints = new int[HintCount * HeightMax];
     private int[][] _nodes = [];
     private byte[][] _data = [];
     private int _nodeChunks;
@@ -38,7 +44,7 @@ internal sealed class SkipList
     {
         AddNodeChunk();
         _nextInt = Head + HeaderInts + HeightMax;
-        Array.Fill(_before, Head);
+        Array.Fill(_hints, Head);
     }
 
     /// <summary>Memory in use, nodes included.</summary>
@@ -47,8 +53,7 @@ internal sealed class SkipList
     /// <summary>Adds a version. Its sequence is above those of all other versions of the key. Writer only.</summary>
     public void Add(ReadOnlySpan<byte> key, ulong sequence, EntryKind kind, ReadOnlySpan<byte> value)
     {
-        ulong prefix = PrefixOf(key);
-        FindBefore(key, prefix, sequence);
+        Prefix prefix = PrefixOf(key);
         int height = NextHeight();
         if (height > _height)
         {
@@ -56,21 +61,24 @@ internal sealed class SkipList
             Volatile.Write(ref _height, height);
         }
 
+        Span<int> before = _hints.AsSpan((int)(prefix.High >> 56) % HintCount * HeightMax, HeightMax);
+        if (!TryAdvance(before[..height], key, prefix, sequence))
+        {
+            FindBefore(before, key, prefix, sequence);
+        }
+
         int node = NewNode(key, prefix, sequence, kind, value, height);
         for (int level = 0; level < height; level++)
         {
-            int before = _before[level];
-            ref int link = ref LinkOf(node, level);
-            link = LinkOf(before, level);
-            Volatile.Write(ref LinkOf(before, level), node);
-            _before[level] = node;
+            LinkOf(node, level) = LinkOf(before[level], level);
+            Volatile.Write(ref LinkOf(before[level], level), node);
         }
     }
 
     /// <summary>The first node at or behind (key, sequence); 0 if there is none.</summary>
     public int FindAtOrBehind(ReadOnlySpan<byte> key, ulong sequence)
     {
-        ulong prefix = PrefixOf(key);
+        Prefix prefix = PrefixOf(key);
         int node = Head;
         int level = Volatile.Read(ref _height) - 1;
         while (true)
@@ -94,7 +102,7 @@ internal sealed class SkipList
     /// <summary>The last node before (key, sequence); 0 if there is none.</summary>
     public int FindLastBefore(ReadOnlySpan<byte> key, ulong sequence)
     {
-        ulong prefix = PrefixOf(key);
+        Prefix prefix = PrefixOf(key);
         int node = Head;
         for (int level = Volatile.Read(ref _height) - 1; level >= 0;)
         {
@@ -152,55 +160,68 @@ internal sealed class SkipList
         kind = (EntryKind)(fields[6] & 1);
     }
 
-    private static ulong PrefixOf(ReadOnlySpan<byte> key)
+    // Short keys are padded with zeros.
+    private static Prefix PrefixOf(ReadOnlySpan<byte> key)
     {
-        if (key.Length >= sizeof(ulong))
-        {
-            return BinaryPrimitives.ReadUInt64BigEndian(key);
-        }
-
-        ulong prefix = 0;
-        for (int i = 0; i < key.Length; i++)
-        {
-            prefix |= (ulong)key[i] << (56 - (8 * i));
-        }
-
-        return prefix;
+        Span<byte> padded = stackalloc byte[sizeof(ulong) + sizeof(uint)];
+        key[..Math.Min(key.Length, PrefixBytes)].CopyTo(padded);
+        return new Prefix(BinaryPrimitives.ReadUInt64BigEndian(padded), BinaryPrimitives.ReadUInt32BigEndian(padded[sizeof(ulong)..]));
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ref int LinkOf(int node, int level) =>
         ref Volatile.Read(ref _nodes)[node >> ChunkBits][(node & (ChunkInts - 1)) + HeaderInts + level];
 
-    private bool IsBefore(int node, ReadOnlySpan<byte> key, ulong prefix, ulong sequence)
+    private bool IsBefore(int node, ReadOnlySpan<byte> key, Prefix prefix, ulong sequence)
     {
         int[] chunk = Volatile.Read(ref _nodes)[node >> ChunkBits];
         ReadOnlySpan<int> fields = chunk.AsSpan(node & (ChunkInts - 1), HeaderInts);
         ulong own = ((ulong)(uint)fields[7] << 32) | (uint)fields[8];
-        if (own != prefix)
+        if (own != prefix.High)
         {
-            return own < prefix;
+            return own < prefix.High;
         }
 
-        int order = Volatile.Read(ref _data)[fields[0]].AsSpan(fields[1], fields[2]).SequenceCompareTo(key);
+        uint low = (uint)fields[6] & ~1u;
+        if (low != prefix.Low)
+        {
+            return low < prefix.Low;
+        }
+
+        int order = fields[2] <= PrefixBytes
+            ? fields[2] - key.Length
+            : Volatile.Read(ref _data)[fields[0]].AsSpan(fields[1], fields[2]).SequenceCompareTo(key);
         return order != 0 ? order < 0 : ((uint)fields[4] | ((ulong)(uint)fields[5] << 32)) > sequence;
     }
 
-    // The nodes behind which the new one comes, on all levels. Batches come in key order, so it mostly belongs right behind the one
-    // before.
-    private void FindBefore(ReadOnlySpan<byte> key, ulong prefix, ulong sequence)
+    // Within a key space, a version mostly belongs next to the last one: after it with a new id, before it for a counter. The hint of a
+    // level never lies after that of level 0, so one comparison shows that all of them lie before the key.
+    private bool TryAdvance(Span<int> before, ReadOnlySpan<byte> key, Prefix prefix, ulong sequence)
     {
-        int last = _before[0];
-        if (last != Head && IsBefore(last, key, prefix, sequence))
+        if (before[0] != Head && !IsBefore(before[0], key, prefix, sequence))
         {
-            int next = LinkOf(last, 0);
-            if (next == 0 || !IsBefore(next, key, prefix, sequence))
+            return false;
+        }
+
+        for (int level = 0; level < before.Length; level++)
+        {
+            for (int steps = 0; LinkOf(before[level], level) is not 0 and var next && IsBefore(next, key, prefix, sequence); steps++)
             {
-                // On the levels above, the bracket of the last node is wider and holds this one too, unless nodes were passed: none was.
-                return;
+                if (steps == HintStepsMax)
+                {
+                    return false;
+                }
+
+                before[level] = next;
             }
         }
 
+        return true;
+    }
+
+    // The nodes after which the new one comes, on all levels.
+    private void FindBefore(Span<int> before, ReadOnlySpan<byte> key, Prefix prefix, ulong sequence)
+    {
         int node = Head;
         for (int level = _height - 1; level >= 0;)
         {
@@ -211,18 +232,13 @@ internal sealed class SkipList
             }
             else
             {
-                _before[level] = node;
+                before[level] = node;
                 level--;
             }
         }
-
-        for (int level = _height; level < HeightMax; level++)
-        {
-            _before[level] = Head;
-        }
     }
 
-    private int NewNode(ReadOnlySpan<byte> key, ulong prefix, ulong sequence, EntryKind kind, ReadOnlySpan<byte> value, int height)
+    private int NewNode(ReadOnlySpan<byte> key, Prefix prefix, ulong sequence, EntryKind kind, ReadOnlySpan<byte> value, int height)
     {
         int bytes = key.Length + value.Length;
         if (_dataChunks == 0 || _data[_dataChunks - 1].Length - _dataUsed < bytes)
@@ -251,9 +267,9 @@ internal sealed class SkipList
         fields[3] = value.Length;
         fields[4] = (int)(uint)sequence;
         fields[5] = (int)(uint)(sequence >> 32);
-        fields[6] = (int)kind | (height << 8);
-        fields[7] = (int)(uint)(prefix >> 32);
-        fields[8] = (int)(uint)prefix;
+        fields[6] = (int)kind | (int)prefix.Low;
+        fields[7] = (int)(uint)(prefix.High >> 32);
+        fields[8] = (int)(uint)prefix.High;
         Volatile.Write(ref _bytes, _bytes + bytes + (ints * sizeof(int)));
         return node;
     }
@@ -303,4 +319,6 @@ internal sealed class SkipList
         _random ^= _random << 5;
         return _random;
     }
+
+    private readonly record struct Prefix(ulong High, uint Low);
 }

@@ -66,6 +66,29 @@ public sealed class MemtableTests
         }
     }
 
+    [Property(MaxTest = 150)]
+    public async Task Keys_that_differ_only_in_trailing_zeros_are_ordered_by_length(byte[] script)
+    {
+        // The first bytes 'A' and 'a' share a hint.
+        string[] keys = [.. script.Select(static step => "Aa"[step & 1] + new string('\0', (step >> 1) % 14) + (step < 128 ? "" : "z"))];
+        var memtable = new Memtable();
+        foreach (string key in keys)
+        {
+            var batch = new WriteBatch();
+            batch.Put(TreeModel.Bytes(key), []);
+            memtable.Apply(batch, memtable.LastSequence + 1);
+        }
+
+        EntryCursor cursor = memtable.OpenCursor();
+        await cursor.SeekToFirstAsync(None);
+        foreach (string key in keys.Order(StringComparer.Ordinal))
+        {
+            Assert.Equal(key, TreeModel.Text(cursor.KeyMemory));
+            Assert.True(memtable.TryFind(TreeModel.Bytes(key), cursor.Sequence, out _, out _, out _));
+            cursor.TryMoveNext();
+        }
+    }
+
     [Fact]
     public void Deletes_and_range_deletes_make_it_not_empty()
     {
