@@ -5,6 +5,7 @@
 
 using System.Buffers.Binary;
 using System.Numerics;
+using System.Runtime.InteropServices;
 
 namespace SimGraph.Storage;
 
@@ -50,23 +51,24 @@ internal static class Crc32C
 
     private static uint ThreeLanes(uint crc, ReadOnlySpan<byte> bytes, int laneBytes, uint[] overLane)
     {
-        ReadOnlySpan<byte> first = bytes[..laneBytes];
-        ReadOnlySpan<byte> second = bytes.Slice(laneBytes, laneBytes);
-        ReadOnlySpan<byte> third = bytes.Slice(2 * laneBytes, laneBytes);
+        ReadOnlySpan<ulong> words = MemoryMarshal.Cast<byte, ulong>(bytes);
+        int count = laneBytes / sizeof(ulong);
+        ReadOnlySpan<ulong> first = words[..count];
+        ReadOnlySpan<ulong> second = words.Slice(count, count);
+        ReadOnlySpan<ulong> third = words.Slice(2 * count, count);
         uint crcOfSecond = 0;
         uint crcOfThird = 0;
-        while (first.Length >= sizeof(ulong))
+        for (int i = 0; i < first.Length; i++)
         {
-            crc = BitOperations.Crc32C(crc, BinaryPrimitives.ReadUInt64LittleEndian(first));
-            crcOfSecond = BitOperations.Crc32C(crcOfSecond, BinaryPrimitives.ReadUInt64LittleEndian(second));
-            crcOfThird = BitOperations.Crc32C(crcOfThird, BinaryPrimitives.ReadUInt64LittleEndian(third));
-            first = first[sizeof(ulong)..];
-            second = second[sizeof(ulong)..];
-            third = third[sizeof(ulong)..];
+            crc = BitOperations.Crc32C(crc, LittleEndian(first[i]));
+            crcOfSecond = BitOperations.Crc32C(crcOfSecond, LittleEndian(second[i]));
+            crcOfThird = BitOperations.Crc32C(crcOfThird, LittleEndian(third[i]));
         }
 
         return Shift(Shift(crc, overLane) ^ crcOfSecond, overLane) ^ crcOfThird;
     }
+
+    private static ulong LittleEndian(ulong word) => BitConverter.IsLittleEndian ? word : BinaryPrimitives.ReverseEndianness(word);
 
     private static uint Shift(uint crc, uint[] table) =>
         table[(byte)crc] ^ table[256 + (byte)(crc >> 8)] ^ table[512 + (byte)(crc >> 16)] ^ table[768 + (crc >> 24)];

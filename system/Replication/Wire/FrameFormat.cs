@@ -1,9 +1,7 @@
 // The frame, little-endian: 4 bytes payload length, 1 byte kind, payload, 4 bytes CRC-32C over length, kind and payload. The length is
 // bounded before anything is allocated for it. TCP's own checksum is weak and ends at the network card; ours goes from encoder to decoder.
 
-using System.Buffers.Binary;
-using System.Numerics;
-using System.Runtime.InteropServices;
+using SimGraph.Storage;
 
 namespace SimGraph.Replication.Wire;
 
@@ -26,20 +24,5 @@ internal static class FrameFormat
     public const int HandshakePayloadMax = 1024;
 
     /// <summary>CRC-32C (Castagnoli) of the bytes.</summary>
-    public static uint Checksum(ReadOnlySpan<byte> bytes)
-    {
-        uint crc = uint.MaxValue;
-        ReadOnlySpan<ulong> words = MemoryMarshal.Cast<byte, ulong>(bytes);
-        foreach (ulong word in words)
-        {
-            crc = BitOperations.Crc32C(crc, BitConverter.IsLittleEndian ? word : BinaryPrimitives.ReverseEndianness(word));
-        }
-
-        foreach (byte rest in bytes[(words.Length * sizeof(ulong))..])
-        {
-            crc = BitOperations.Crc32C(crc, rest);
-        }
-
-        return ~crc;
-    }
+    public static uint Checksum(ReadOnlySpan<byte> bytes) => Crc32C.Compute(bytes);
 }
