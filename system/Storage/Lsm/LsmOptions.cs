@@ -15,7 +15,7 @@ public sealed record LsmOptions
     /// <summary>Memtables that may wait for their flush before writes wait, 1 to 64. Default 2.</summary>
     public int ImmutableMemtablesMax { get; init; } = 2;
 
-    /// <summary>Tables in level 0 that start a compaction, 1 to 1000. Default 4.</summary>
+    /// <summary>Tables in level 0 that start a compaction, 1 to 1000; those of one flush count as one. Default 4.</summary>
     public int LevelZeroCompactionTables { get; init; } = 4;
 
     /// <summary>Tables in level 0 at which writes wait; above <see cref="LevelZeroCompactionTables"/>. Default 12.</summary>

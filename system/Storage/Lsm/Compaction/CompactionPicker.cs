@@ -1,7 +1,8 @@
-// Which compaction is due: levelled, after LevelDB. The level that exceeds its size by most goes first; level 0 counts tables, because
-// every read looks at each of them. Level 0 goes down whole, since its tables overlap; of the others one table does, and the next time the
-// one behind it. Pure.
+// Which compaction is due: levelled, after LevelDB. The level that exceeds its size by most goes first; level 0 counts flushes, because
+// every read looks at a table of each. Of level 0 the oldest table goes down, with all that overlap it directly or through others; of the
+// other levels one table does, and the next time the one after it. Pure.
 
+using SimGraph.Storage.Lsm.Tables;
 using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Compaction;
@@ -31,13 +32,13 @@ internal static class CompactionPicker
 
         LsmTable[] tables = version.Levels[best];
         return best == 0
-            ? PlanOf(version, 0, 1, tables)
+            ? PlanOf(version, 0, 1, ConnectedToOldest(tables))
             : PlanOf(version, best, best + 1, [NextOf(tables, pointerOf(best))]);
     }
 
     /// <summary>Above 1, a level needs compaction.</summary>
     public static double ScoreOf(TreeVersion version, LsmOptions options, int level) => level == 0
-        ? (double)version.Levels[0].Length / options.LevelZeroCompactionTables
+        ? (double)version.CountFlushes() / options.LevelZeroCompactionTables
         : version.BytesOf(level) / options.BytesMaxOf(level);
 
     /// <summary>
@@ -74,6 +75,20 @@ internal static class CompactionPicker
         LsmTable[] last = InRange(version, bottom, range);
         bool needsCleaning = Array.Exists(last, static table => table.Summary.Deletes > 0 || table.Summary.RangeTombstones > 0);
         return needsCleaning ? new CompactionPlan(bottom, bottom, last, [], MovesOnly: false) : null;
+    }
+
+    // What stays in level 0 shares no key with these, so no older version stays above a newer one.
+    private static LsmTable[] ConnectedToOldest(LsmTable[] tables)
+    {
+        List<LsmTable> connected = [tables[^1]];
+        for (int i = 0; i < connected.Count; i++)
+        {
+            TableSummary reached = connected[i].Summary;
+            connected.AddRange(Array.FindAll(
+                tables, table => table.Overlaps(reached.SmallestKey.Span, reached.LargestKey.Span) && !connected.Contains(table)));
+        }
+
+        return Array.FindAll(tables, connected.Contains);
     }
 
     private static LsmTable NextOf(LsmTable[] tables, ReadOnlyMemory<byte> pointer)

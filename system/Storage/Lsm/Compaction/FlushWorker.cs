@@ -78,18 +78,23 @@ internal sealed class FlushWorker(TreeCore core, OpenTables openTables, Manifest
         }
 
         await TreeFolder.FlushAsync(core, CancellationToken.None);
-        LsmTable table = output.Tables[0];
-        if (!await manifest.CommitAsync(new VersionEdit { Added = [(0, table)] }, memtable, NoteTrouble, stopping))
+        var edit = new VersionEdit { Added = [.. output.Tables.Select(static table => (0, table))] };
+        if (!await manifest.CommitAsync(edit, memtable, NoteTrouble, stopping))
         {
             await output.AbandonAsync();
             return true;
         }
 
         core.NoteFlushTrouble(null);
-        core.Counters.AddFlush(table.Summary.Length);
+        core.Counters.AddFlush(output.Tables.Sum(static table => table.Summary.Length));
         core.Platform.Probes.Reachable("lsm.flushed");
-        string path = openTables.PathOf(table.Number);
-        LsmEvents.LogFlushed(core.Logger, path, table.Summary.Entries, table.Summary.Length, memtable.LastSequence);
+        core.Platform.Probes.Sometimes(output.Tables.Count > 1, "lsm.flush-split");
+        foreach (LsmTable table in output.Tables)
+        {
+            string path = openTables.PathOf(table.Number);
+            LsmEvents.LogFlushed(core.Logger, path, table.Summary.Entries, table.Summary.Length, memtable.LastSequence);
+        }
+
         return true;
     }
 

@@ -1,5 +1,5 @@
-// The tables that a flush or a compaction writes. A new one begins when the present one is large enough, and never between two versions of
-// a key; range tombstones are cut where tables are, so that the tables of a level share no key.
+// The tables that a flush or a compaction writes. A new one begins when the present one is large enough or a large key space begins or
+// ends, and never between two versions of a key. Range tombstones are cut where tables are, so that the tables of a level share no key.
 //
 // Faults: whatever fails, Abandon closes and deletes what was written; nothing refers to it yet, and its numbers are not used again.
 
@@ -15,22 +15,19 @@ internal sealed class TableOutput(TreeCore core, OpenTables openTables, IReadOnl
 {
     private readonly List<LsmTable> _tables = [];
     private readonly List<ulong> _numbers = [];
+    private readonly List<int> _borders = KeySpaceBorders.Of(core.State.Version, core.Options);
     private TableWriter? _writer;
     private ulong _number;
+    private int _bordersPassed;
     private ReadOnlyMemory<byte>? _from;
 
     /// <summary>The finished tables, in key order.</summary>
     public IReadOnlyList<LsmTable> Tables => _tables;
 
-    public async ValueTask AddAsync(EntryCursor version, bool isNewKey, CancellationToken cancellationToken)
-    {
-        if (NeedsTable(isNewKey))
-        {
-            await BeginAsync(version.KeyMemory, cancellationToken);
-        }
-
-        await _writer!.AddAsync(version.KeyMemory, version.Sequence, version.Kind, version.Value, cancellationToken);
-    }
+    public ValueTask AddAsync(EntryCursor version, bool isNewKey, CancellationToken cancellationToken) =>
+        PassBorders(version.KeyMemory) || NeedsTable(isNewKey)
+            ? AddToNewTableAsync(version, cancellationToken)
+            : _writer!.AddAsync(version.KeyMemory, version.Sequence, version.Kind, version.Value, cancellationToken);
 
     /// <summary>Adds the only version of a key.</summary>
     public async ValueTask AddAsync(
@@ -95,6 +92,23 @@ internal sealed class TableOutput(TreeCore core, OpenTables openTables, IReadOnl
         await FinishTableAsync(border, cancellationToken);
         _from = border;
         await CreateAsync(cancellationToken);
+    }
+
+    private async ValueTask AddToNewTableAsync(EntryCursor version, CancellationToken cancellationToken)
+    {
+        await BeginAsync(version.KeyMemory, cancellationToken);
+        await _writer!.AddAsync(version.KeyMemory, version.Sequence, version.Kind, version.Value, cancellationToken);
+    }
+
+    private bool PassBorders(ReadOnlyMemory<byte> key)
+    {
+        int before = _bordersPassed;
+        while (_bordersPassed < _borders.Count && _borders[_bordersPassed] <= KeySpaceBorders.SpaceOf(key))
+        {
+            _bordersPassed++;
+        }
+
+        return _bordersPassed > before;
     }
 
     private async ValueTask CreateAsync(CancellationToken cancellationToken)

@@ -65,14 +65,11 @@ internal sealed class TableWriter
     }
 
     /// <summary>Adds a version, behind the one before in internal order.</summary>
-    public async ValueTask AddAsync(
+    public ValueTask AddAsync(
         ReadOnlyMemory<byte> key, ulong sequence, EntryKind kind, ReadOnlyMemory<byte> value, CancellationToken cancellationToken)
     {
         Add(key.Span, sequence, kind, value.Span);
-        if (_blockStart >= WriteBytes)
-        {
-            await WriteOutAsync(_blockStart, cancellationToken);
-        }
+        return _blockStart >= WriteBytes ? WriteOutAsync(_blockStart, cancellationToken) : ValueTask.CompletedTask;
     }
 
     /// <summary>Adds a range tombstone, in any order. Its bounds are copied.</summary>

@@ -158,7 +158,7 @@ internal sealed partial class TreeCore
                 return null;
             }
 
-            if (state.Version.Levels[0].Length >= Options.LevelZeroStallTables)
+            if (state.Version.CountFlushes() >= Options.LevelZeroStallTables)
             {
                 return $"{state.Version.Levels[0].Length} tables of level 0 wait for "
                     + $"compaction{Because(Volatile.Read(ref _compactionTrouble))}";

@@ -32,6 +32,20 @@ internal sealed class TreeVersion
         return new TreeVersion(empty);
     }
 
+    /// <summary>How many flushes have tables in level 0. Only tables of the same flush overlap in their sequences.</summary>
+    public int CountFlushes()
+    {
+        int flushes = 0;
+        ulong smallest = ulong.MaxValue;
+        foreach (LsmTable table in Levels[0])
+        {
+            flushes += table.Summary.LargestSequence < smallest ? 1 : 0;
+            smallest = Math.Min(smallest, table.Summary.SmallestSequence);
+        }
+
+        return flushes;
+    }
+
     public long BytesOf(int level)
     {
         long bytes = 0;

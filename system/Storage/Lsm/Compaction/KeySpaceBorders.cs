@@ -1,0 +1,40 @@
+// A key space is all keys with the same first byte. New nodes and edges are appended to theirs, while counters and sessions change on both
+// sides of them. A table with all of these overlaps every other table, so each level would write the appended data again. In tables of its
+// own it overlaps nothing, and moves down by an edit of the manifest.
+
+using SimGraph.Storage.Lsm.Versions;
+
+namespace SimGraph.Storage.Lsm.Compaction;
+
+/// <summary>Chooses the first bytes of keys, in ascending order, at which new tables begin.</summary>
+internal static class KeySpaceBorders
+{
+    // At most so many key spaces are separated, so a flush writes few files.
+    private const int SpacesMax = 4;
+
+    /// <summary>Before and after each key space whose own tables fill level 1 and are a quarter of the tree.</summary>
+    public static List<int> Of(TreeVersion version, LsmOptions options)
+    {
+        Span<long> own = stackalloc long[byte.MaxValue + 1];
+        long all = 0;
+        foreach (LsmTable table in version.Levels.SelectMany(static level => level))
+        {
+            int space = SpaceOf(table.Summary.SmallestKey);
+            own[space] += space == SpaceOf(table.Summary.LargestKey) ? table.Summary.Length : 0;
+            all += table.Summary.Length;
+        }
+
+        var borders = new List<int>();
+        for (int space = 0; space < own.Length; space++)
+        {
+            if (own[space] >= Math.Max(options.LevelOneBytes, all / SpacesMax))
+            {
+                borders.AddRange(space, space + 1);
+            }
+        }
+
+        return borders;
+    }
+
+    public static int SpaceOf(ReadOnlyMemory<byte> key) => key.IsEmpty ? 0 : key.Span[0];
+}
