@@ -32,6 +32,7 @@ internal sealed class ReplicaLoop
     private readonly StateWorker _state;
     private readonly int _flushEntries;
     private LogPosition _durable;
+    private Task _truncating = Task.CompletedTask;
     private StagedState? _received;
     private ConsensusRole _shownRole;
     private ulong _shownTerm;
@@ -370,6 +371,8 @@ internal sealed class ReplicaLoop
     // Not where the log is crowded: then it is cut as far as it can be.
     private async Task CutLogAsync(CancellationToken cancellationToken)
     {
+        // Segments are deleted in the background. A failure of that ends the loop in its next turn.
+        await (_truncating.IsCompleted ? _truncating : Task.CompletedTask);
         LogPosition cut = default;
         if (_parts.Flusher.TakeFlushed() is { } flushed && flushed.Index > _durable.Index)
         {
@@ -388,7 +391,8 @@ internal sealed class ReplicaLoop
         {
             await _parts.Log.AppendAsync(new LogBatch { Start = cut }, cancellationToken);
             _core.CompactTo(cut);
-            await _parts.Log.TruncatePrefixAsync(cut.Index, cancellationToken);
+            await _truncating;
+            _truncating = _parts.Log.TruncatePrefixAsync(cut.Index, cancellationToken);
         }
     }
 }

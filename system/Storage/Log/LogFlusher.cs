@@ -1,14 +1,17 @@
-// The background task behind a log: takes what is queued, writes it as one batch, flushes, tells the callers; then deletes segments if it
-// was asked to. It alone touches the files, so a truncation cannot race with a flush or with a roll.
+// The background task behind a log: takes what is queued, writes it as one batch, flushes, tells the callers; then starts to delete segments
+// if it was asked to. Deleting takes tens of milliseconds, so batches are written meanwhile. A roll or another deletion waits for it: one
+// operation at a time changes the folder.
 //
 // Fault model: the first disk call that fails poisons the log for good. Nothing is retried: after a failed fsync the kernel may have
 // dropped the pages and a second fsync would succeed without them. A batch is written only after the flush of the one before it succeeded;
 // recovery relies on that (only the last batch can be torn), and so does a roll (a segment that has a successor is whole).
 
+using System.Runtime.ExceptionServices;
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Storage.Log;
 
@@ -18,19 +21,24 @@ internal sealed class LogFlusher
     private const int GatherTurnsMax = 2;
     private readonly IPlatform _platform;
     private readonly WriteAheadLogOptions _options;
+    private readonly TaskScope _scope;
     private readonly AppendQueue _queue;
     private readonly ILogger _logger;
     private readonly SegmentCatalog _segments;
     private readonly RecordEncoder _encoder;
     private readonly List<PendingAppend> _taken = [];
     private SegmentWriter _segment;
+    private Task _deleting = Task.CompletedTask;
     private LogPosition _start;
     private byte[] _state = [];
     private int _stateBytes = -1;
+    private Exception? _deletionFailure;
 
-    public LogFlusher(IPlatform platform, WriteAheadLogOptions options, AppendQueue queue, RecoveredLog recovered, ILogger logger)
+    public LogFlusher(
+        IPlatform platform, TaskScope scope, WriteAheadLogOptions options, AppendQueue queue, RecoveredLog recovered, ILogger logger)
     {
         _platform = platform;
+        _scope = scope;
         _options = options;
         _queue = queue;
         _logger = logger;
@@ -97,11 +105,16 @@ internal sealed class LogFlusher
 
     private int CountToTake() => _platform.Probes.Buggify("wal.batch-of-one") ? 1 : int.MaxValue;
 
-    private void Poison(Exception exception)
+    private void PoisonQueue(Exception exception)
     {
         _platform.Probes.Reachable("wal.poisoned");
         WriteAheadLogEvents.LogPoisoned(_logger, exception, _options.Directory);
         _queue.Poison(exception);
+    }
+
+    private void Poison(Exception exception)
+    {
+        PoisonQueue(exception);
         foreach (PendingAppend append in _taken)
         {
             append.Fail(_queue.NewClosedException());
@@ -176,6 +189,7 @@ internal sealed class LogFlusher
 
     private async Task RollAsync()
     {
+        await WaitForDeletionAsync();
         await _segment.SealAsync();
         ulong sequence = _segment.Sequence + 1;
 
@@ -192,7 +206,6 @@ internal sealed class LogFlusher
         await full.DisposeAsync();
     }
 
-    // One after the other and oldest first, each made durable before the next: power loss must never leave a gap in the numbers.
     private async Task TruncateAsync()
     {
         foreach (PendingAppend append in _taken)
@@ -211,17 +224,67 @@ internal sealed class LogFlusher
                 await RollAsync();
             }
 
-            while (_segments.TryGetRemovable(index, out ulong sequence))
+            await WaitForDeletionAsync();
+            var paths = new List<string>();
+            for (; _segments.TryGetRemovable(index, out ulong sequence); _segments.RemoveOldest())
             {
-                string path = DiskPath.Join(_options.Directory, SegmentName.Of(sequence));
+                paths.Add(DiskPath.Join(_options.Directory, SegmentName.Of(sequence)));
+            }
+
+            if (paths.Count == 0 || !TryDeleteInBackground(paths, append))
+            {
+                await DeleteAsync(paths, append);
+            }
+        }
+    }
+
+    // A log that stops starts no task, but still does what it has accepted.
+    private bool TryDeleteInBackground(List<string> paths, PendingAppend truncation)
+    {
+        try
+        {
+            _deleting = _scope.Run("delete", _ => DeleteAsync(paths, truncation)).Completion;
+            return true;
+        }
+        catch (ScopeStoppedException)
+        {
+            return false;
+        }
+    }
+
+    private async Task WaitForDeletionAsync()
+    {
+        await _deleting;
+        if (_deletionFailure is not null)
+        {
+            ExceptionDispatchInfo.Throw(_deletionFailure);
+        }
+    }
+
+    // One after the other and oldest first, each made durable before the next: power loss must never leave a gap in the numbers.
+    private async Task DeleteAsync(List<string> paths, PendingAppend truncation)
+    {
+        try
+        {
+            foreach (string path in paths)
+            {
                 await _platform.Disk.DeleteAsync(path, CancellationToken.None);
                 await _platform.Disk.FlushDirectoryAsync(_options.Directory, CancellationToken.None);
-                _segments.RemoveOldest();
                 _platform.Probes.Reachable("wal.segment-deleted");
                 WriteAheadLogEvents.LogSegmentDeleted(_logger, path);
             }
 
-            append.Succeed();
+            truncation.Succeed();
+        }
+        catch (Exception exception)
+        {
+            PoisonQueue(exception);
+            truncation.Fail(_queue.NewClosedException());
+            _deletionFailure = exception;
+            if (exception is not DiskException)
+            {
+                throw;
+            }
         }
     }
 

@@ -63,9 +63,8 @@ public sealed class WriteAheadLog
             WriteAheadLogEvents.LogOpened(
                 logger, options.Directory, replay.Segments.Count, replay.Start.Index, replay.Entries.Count, recovered.BytesCut);
             var queue = new AppendQueue(options, new LogShape(replay.Start, replay.Entries));
-            var flusher = new LogFlusher(platform, options, queue, recovered, logger);
             TaskScope scope = owner.CreateChild("wal");
-            scope.Run("flush", flusher.RunAsync);
+            scope.Run("flush", new LogFlusher(platform, scope, options, queue, recovered, logger).RunAsync);
             return new WriteAheadLog(options, queue, scope, recovery, platform.Probes.OpenInputLog("wal", options.Directory));
         }
         catch
