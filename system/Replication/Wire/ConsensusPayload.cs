@@ -17,6 +17,9 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
     /// <summary>Bytes of an entry without its payload.</summary>
     public const int EntryOverhead = sizeof(ulong) + 1 + sizeof(int);
 
+    // Larger arrays go to the large object heap, whose growth starts full garbage collections.
+    private const int SharedBytesMax = 64 * 1024;
+
     /// <inheritdoc/>
     public FrameKind Kind => FrameKind.Consensus;
 
@@ -36,7 +39,7 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
         }
     }
 
-    /// <summary>Decodes; payloads of entries share one copy of the bytes.</summary>
+    /// <summary>Decodes; payloads of entries share copies of the bytes.</summary>
     /// <exception cref="ProtocolException">Not a consensus message.</exception>
     public static ConsensusMessage Decode(ReadOnlySpan<byte> payload)
     {
@@ -150,9 +153,8 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
             return [];
         }
 
-        int length = reader.Remaining;
-        byte[] shared = reader.ReadRest().ToArray();
-        var rest = new WireReader(shared, "entries of a consensus message");
+        Memory<byte> room = default;
+        var rest = new WireReader(reader.ReadRest(), "entries of a consensus message");
         var entries = new LogEntry[count];
         for (int i = 0; i < count; i++)
         {
@@ -164,7 +166,6 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
             }
 
             int payloadLength = rest.ReadInt32();
-            int start = length - rest.Remaining;
             ReadOnlySpan<byte> content = rest.ReadBytes(payloadLength);
             if (kind == (byte)LogEntryKind.Membership)
             {
@@ -172,7 +173,15 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
                 DecodeMembership(content);
             }
 
-            entries[i] = new LogEntry(previous.Index + (ulong)i + 1, term, (LogEntryKind)kind, shared.AsMemory(start, payloadLength));
+            if (room.Length < payloadLength)
+            {
+                bool isLarge = payloadLength > SharedBytesMax / 8;
+                room = new byte[isLarge ? payloadLength : Math.Min(payloadLength + rest.Remaining, SharedBytesMax)];
+            }
+
+            content.CopyTo(room.Span);
+            entries[i] = new LogEntry(previous.Index + (ulong)i + 1, term, (LogEntryKind)kind, room[..payloadLength]);
+            room = room[payloadLength..];
         }
 
         rest.End();
