@@ -5,20 +5,22 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http;
 
-/// <summary>Clients of the cluster, each for one request at a time; who finds none free waits for his turn. Thread-safe.</summary>
+/// <summary>Clients of the cluster, each for one request at a time; further requests wait in order. Thread-safe.</summary>
 internal sealed class ClientPool
 {
+    private readonly SharedConnections _connections;
     private readonly GraphClient[] _clients;
     private readonly Mailbox<GraphClient> _idle;
     private readonly AsyncLock _turn = new();
 
     public ClientPool(IPlatform platform, ClientOptions options, int count)
     {
+        _connections = new SharedConnections(platform, options);
         _clients = new GraphClient[count];
         _idle = new Mailbox<GraphClient>(count);
         for (int i = 0; i < count; i++)
         {
-            _clients[i] = new GraphClient(platform, options);
+            _clients[i] = _connections.CreateClient();
             Return(_clients[i]);
         }
     }
@@ -42,7 +44,11 @@ internal sealed class ClientPool
     }
 
     /// <summary>Ends every operation and closes the connections. Idempotent.</summary>
-    public Task StopAsync() => Join.AllAsync([.. _clients.Select(static client => client.StopAsync())]);
+    public async Task StopAsync()
+    {
+        await Join.AllAsync([.. _clients.Select(static client => client.StopAsync())]);
+        await _connections.StopAsync();
+    }
 
     private async Task<GraphClient> TakeAsync(CancellationToken cancellation)
     {

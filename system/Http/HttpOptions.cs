@@ -45,7 +45,7 @@ public sealed record HttpOptions
     public int BodyBytesMax { get; init; } = 8 * 1024 * 1024;
 
     /// <summary>
-    /// Clients of the cluster, each with a connection and a session: as many requests are with the cluster at a time. 32.
+    /// Clients of the cluster, each with a session: as many requests are with the cluster at a time. 32.
     /// </summary>
     public int ClientsMax { get; init; } = 32;
 

@@ -1,4 +1,5 @@
 using SimGraph.Replication.Wire;
+using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Client;
@@ -10,24 +11,35 @@ namespace SimGraph.Replication.Client;
 /// <param name="openedAt">When it was opened, on the monotonic clock.</param>
 /// <param name="ageLimit">How old it may become.</param>
 internal sealed class ClientConnection(
-    DialledConnection dialled, NetworkAddress address, FrameWriter writer, TimeSpan openedAt, TimeSpan ageLimit)
+    DialledConnection dialled, NetworkAddress address, FrameWriter writer, TimeSpan openedAt, TimeSpan ageLimit) : IClientConnection
 {
     private readonly TimeSpan _openedAt = openedAt;
     private TimeSpan _usedAt = openedAt;
 
-    /// <summary>The node's address.</summary>
     public NetworkAddress Address => address;
 
     /// <summary>The node's number.</summary>
     public int Node => dialled.Node;
 
-    /// <summary>Whether the next request is to go over another connection.</summary>
+    /// <summary>Connects as a client.</summary>
+    public static Task<DialledConnection> DialAsync(
+        IPlatform platform, ClientOptions options, NetworkAddress address, CancellationToken cancellationToken)
+    {
+        var hello = new HandshakeRequest(HandshakeRequest.CurrentVersion, HandshakeRole.Client, From: 0, To: 0, options.ClusterId);
+        var limits = new DialLimits(options.ConnectLimit, options.HandshakeLimit, options.FramePayloadMax);
+        return DialledConnection.DialAsync(platform, address, hello, limits, cancellationToken);
+    }
+
+    /// <exception cref="ProtocolException">The frame is not a response.</exception>
+    public static ClientResponse DecodeResponse(NetworkAddress address, FrameKind kind, ReadOnlyMemory<byte> payload) =>
+        kind == FrameKind.ClientResponse
+            ? ClientResponse.Decode(payload.Span)
+            : throw new ProtocolException($"{address} sent a frame of kind {(byte)kind} where a response must be");
+
     public bool IsDue(TimeSpan now, TimeSpan idleLimit) => now - _openedAt > ageLimit || now - _usedAt > idleLimit;
 
-    /// <summary>It was used.</summary>
     public void Touch(TimeSpan now) => _usedAt = now;
 
-    /// <summary>Sends a request and waits for its response. Whatever it throws, the connection is of no further use.</summary>
     public async Task<ClientResponse> AskAsync(ClientRequest request, CancellationToken cancellationToken)
     {
         writer.Clear();
@@ -43,18 +55,12 @@ internal sealed class ClientConnection(
             }
         }
 
-        if (kind != FrameKind.ClientResponse)
-        {
-            throw new ProtocolException($"{address} sent a frame of kind {(byte)kind} where a response must be");
-        }
-
-        ClientResponse response = ClientResponse.Decode(payload.Span);
+        ClientResponse response = DecodeResponse(address, kind, payload);
         return response.Id == request.Id
             ? response
             : throw new ProtocolException($"{address} answered request {response.Id} where request {request.Id} is open");
     }
 
-    /// <summary>Closes it.</summary>
     public async Task CloseAsync()
     {
         dialled.Connection.Abort();

@@ -22,13 +22,15 @@ internal sealed class ClusterCaller
     private readonly Random _ages;
     private readonly MemberList _members;
     private readonly FrameWriter _writer = new();
-    private ClientConnection? _connection;
+    private readonly SharedConnections? _shared;
+    private IClientConnection? _connection;
     private NetworkAddress? _hint;
     private NetworkAddress? _again;
     private ulong _requests;
 
-    public ClusterCaller(IPlatform platform, ClientOptions options)
+    public ClusterCaller(IPlatform platform, ClientOptions options, SharedConnections? shared = null)
     {
+        _shared = shared;
         _platform = platform;
         _options = options;
         _jitter = platform.Random.Get("client.backoff");
@@ -36,8 +38,8 @@ internal sealed class ClusterCaller
         _members = new MemberList(platform, options, _jitter);
     }
 
-    /// <summary>The node that answered last; 0 if the connection to it has ended.</summary>
-    public int AnsweredBy => _connection?.Node ?? 0;
+    /// <summary>The node that answered last; 0 if the connection to it has ended or is shared.</summary>
+    public int AnsweredBy => (_connection as ClientConnection)?.Node ?? 0;
 
     /// <summary>Sends until the request is done, or accepted if that is enough for it; returns the answer.</summary>
     /// <exception cref="RequestRefusedException">No node will ever serve it.</exception>
@@ -49,6 +51,7 @@ internal sealed class ClusterCaller
         while (true)
         {
             cancellationToken.ThrowIfCancellationRequested();
+            _shared?.ThrowIfStopped();
             if (TimeLeft(attempts) <= TimeSpan.Zero)
             {
                 string failure = attempts.LastFailure ?? "none, the time was up before";
@@ -100,7 +103,7 @@ internal sealed class ClusterCaller
         try
         {
             await RetireAsync();
-            ClientConnection connection = _connection ??= await ConnectAsync(attempts, cancellationToken);
+            IClientConnection connection = _connection ??= await ConnectAsync(attempts, cancellationToken);
             TimeSpan left = TimeLeft(attempts);
             if (left <= TimeSpan.Zero)
             {
@@ -169,7 +172,8 @@ internal sealed class ClusterCaller
     private static bool IsCommand(RequestKind kind) =>
         kind is RequestKind.Command or (>= RequestKind.DefaultCommand and <= RequestKind.AllCommand);
 
-    private async Task<ClientResponse?> JudgeAsync(RequestKind kind, ClientResponse response, NetworkAddress address, Attempts attempts)
+    private async ValueTask<ClientResponse?> JudgeAsync(
+        RequestKind kind, ClientResponse response, NetworkAddress address, Attempts attempts)
     {
         switch (response.Status)
         {
@@ -203,15 +207,18 @@ internal sealed class ClusterCaller
         return null;
     }
 
-    private async Task<ClientConnection> ConnectAsync(Attempts attempts, CancellationToken cancellationToken)
+    private async Task<IClientConnection> ConnectAsync(Attempts attempts, CancellationToken cancellationToken)
     {
         // A pause may have used up the very last of the time.
         TimeSpan left = TimeLeft(attempts);
         using var deadline = Deadline.After(_platform.Clock, left > TimeSpan.Zero ? left : TimeSpan.FromTicks(1), cancellationToken);
         NetworkAddress address = await NextAddressAsync(deadline.Token);
-        var hello = new HandshakeRequest(HandshakeRequest.CurrentVersion, HandshakeRole.Client, From: 0, To: 0, _options.ClusterId);
-        var limits = new DialLimits(_options.ConnectLimit, _options.HandshakeLimit, _options.FramePayloadMax);
-        DialledConnection dialled = await DialledConnection.DialAsync(_platform, address, hello, limits, deadline.Token);
+        if (_shared is not null)
+        {
+            return await _shared.ConnectAsync(address, deadline.Token);
+        }
+
+        DialledConnection dialled = await ClientConnection.DialAsync(_platform, _options, address, deadline.Token);
         return new ClientConnection(
             dialled, address, _writer, _platform.Clock.Elapsed(), ConnectionAge.Draw(_options.ConnectionAgeLimit, _ages));
     }

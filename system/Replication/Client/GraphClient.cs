@@ -16,10 +16,12 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Replication.Client;
 
 /// <summary>Reads and writes the graph of a cluster. Thread-safe; one operation at a time.</summary>
+/// <remarks>For concurrent writes, create several clients by <see cref="SharedConnections.CreateClient"/>.</remarks>
 public sealed class GraphClient
 {
     private readonly IPlatform _platform;
     private readonly ClusterCaller _caller;
+    private readonly ClusterCaller _smallWrites;
     private readonly OperationTurns _turns;
     private readonly WriteSession _session;
     private readonly ArrayBufferWriter<byte> _encoded = new();
@@ -28,12 +30,18 @@ public sealed class GraphClient
     /// <param name="options">Validated here.</param>
     /// <exception cref="ArgumentException">The options make no sense.</exception>
     public GraphClient(IPlatform platform, ClientOptions options)
+        : this(platform, options, shared: null)
+    {
+    }
+
+    internal GraphClient(IPlatform platform, ClientOptions options, SharedConnections? shared)
     {
         ArgumentNullException.ThrowIfNull(platform);
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         _platform = platform;
         _caller = new ClusterCaller(platform, options);
+        _smallWrites = shared is null ? _caller : new ClusterCaller(platform, options, shared);
         _turns = new OperationTurns(platform.Clock, options.OperationLimit, options.OperationsMax, nameof(GraphClient));
         _session = new WriteSession(SubmitAsync);
     }
@@ -101,7 +109,11 @@ public sealed class GraphClient
     }
 
     /// <summary>Ends the present operation and closes the connection. Idempotent, safe from anywhere.</summary>
-    public Task StopAsync() => _turns.StopAsync(async () => await _caller.CloseAsync());
+    public Task StopAsync() => _turns.StopAsync(async () =>
+    {
+        await _caller.CloseAsync();
+        await _smallWrites.CloseAsync();
+    });
 
     private static RequestKind KindOf(WriteAcknowledgement acknowledgement) => acknowledgement switch
     {
@@ -112,11 +124,11 @@ public sealed class GraphClient
         _ => throw new ArgumentOutOfRangeException(nameof(acknowledgement), acknowledgement, "not an acknowledgement"),
     };
 
-    private async Task<WriteAnswer> WriteAsync(GraphCommand command, RequestKind kind, CancellationToken cancellationToken)
+    private Task<WriteAnswer> WriteAsync(GraphCommand command, RequestKind kind, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(command);
         var attempts = new Attempts(_platform.Clock.Elapsed());
-        return await _turns.RunAsync(
+        return _turns.RunAsync(
             token =>
             {
                 _encoded.ResetWrittenCount();
@@ -129,7 +141,8 @@ public sealed class GraphClient
     private async Task<CommandAnswer> SubmitAsync(
         RequestKind kind, ReadOnlyMemory<byte> command, Attempts attempts, CancellationToken cancellationToken)
     {
-        ClientResponse answer = await _caller.CallAsync(kind, command, attempts, cancellationToken);
+        ClusterCaller caller = command.Length <= SharedConnections.CommandBytesMax ? _smallWrites : _caller;
+        ClientResponse answer = await caller.CallAsync(kind, command, attempts, cancellationToken);
         return answer.Status == ResponseStatus.Accepted
             ? new CommandAnswer(null, AcceptedPosition.Decode(answer.Body.Span))
             : new CommandAnswer(ClientResult.Decode(answer.Body.Span));

@@ -15,6 +15,9 @@ namespace SimGraph.Replication.Peers;
 /// <summary>Answers the requests of one client connection. Thread-safe.</summary>
 internal sealed class ClientLink : ILentConnection
 {
+    // Larger answers are written at once: they gain little from batching, and would fill the outbox.
+    private const int BatchedBytesMax = 256;
+
     private readonly object _gate = new();
     private readonly IConnection _connection;
     private readonly TimeProvider _clock;
@@ -92,7 +95,8 @@ internal sealed class ClientLink : ILentConnection
             body = "the answer is larger than a frame: ask for less"u8.ToArray();
         }
 
-        if (!_outbox.TryAdd(new ClientResponse(requestId, status, body)) && !_outbox.IsClosed)
+        bool expectsMore = body.Length <= BatchedBytesMax && _slots - Volatile.Read(ref _freeSlots) > 1;
+        if (!_outbox.TryAdd(new ClientResponse(requestId, status, body), expectsMore) && !_outbox.IsClosed)
         {
             _connection.Abort();
         }
@@ -121,23 +125,8 @@ internal sealed class ClientLink : ILentConnection
         _ended = cancellationToken;
         try
         {
-            while (true)
-            {
-                if (_outbox.Take() is { } frames)
-                {
-                    await BeginWriteAsync(frames);
-                    EndWrite();
-                }
-                else if (_outbox.IsClosed)
-                {
-                    _connection.CompleteWrites();
-                    return;
-                }
-                else
-                {
-                    await _outbox.WaitAsync(this, cancellationToken);
-                }
-            }
+            await _outbox.SendAllAsync(this, cancellationToken);
+            _connection.CompleteWrites();
         }
         catch (Exception exception) when (ConnectionFailure.IsExpected(exception))
         {

@@ -10,7 +10,10 @@ namespace SimGraph.Replication.Wire;
 internal sealed class FrameReader
 {
     private const int InitialCapacity = 4096;
-    private const int RetainedCapacityMax = 256 * 1024;
+    private const int RetainedCapacityMax = 512 * 1024;
+
+    // While reads fill the buffer it grows up to this size, so that many small frames take few reads.
+    private const int BatchCapacityMax = 64 * 1024;
 
     private readonly IConnection _connection;
     private byte[] _buffer = new byte[InitialCapacity];
@@ -114,7 +117,7 @@ internal sealed class FrameReader
         {
             _buffer = new byte[InitialCapacity];
         }
-        else if (held == _buffer.Length)
+        else if (held == _buffer.Length || (_end == _buffer.Length && _end < Math.Min(BatchCapacityMax, PayloadMax)))
         {
             int capacityMax = PayloadMax + FrameFormat.Overhead;
             byte[] larger = new byte[Math.Max(Math.Min(_buffer.Length * 2, capacityMax), _buffer.Length + 1)];

@@ -19,6 +19,7 @@ internal sealed class Outbox
     private ValueTask? _unfinished;
     private bool _isInUse;
     private bool _isWanted;
+    private volatile bool _expectsMore;
     private FrameWriter _filling = new();
     private FrameWriter _sending = new();
     private bool _closed;
@@ -55,7 +56,9 @@ internal sealed class Outbox
     }
 
     /// <summary>Encodes and queues one frame. False when full or closed: it was not taken.</summary>
-    public bool TryAdd<TPayload>(in TPayload payload)
+    /// <param name="payload">The frame.</param>
+    /// <param name="expectsMore">Leaves the write to the sender, so that frames which are added until it runs go out together.</param>
+    public bool TryAdd<TPayload>(in TPayload payload, bool expectsMore = false)
         where TPayload : struct, IFramePayload
     {
         bool mayWrite;
@@ -69,8 +72,9 @@ internal sealed class Outbox
             }
 
             _filling.Write(payload);
-            mayWrite = _lent is not null && !_isInUse;
-            mustWake = _lent is null && queued == 0;
+            mayWrite = _lent is not null && !_isInUse && !expectsMore;
+            mustWake = queued == 0 && (_lent is null || !_isInUse);
+            _expectsMore = expectsMore;
             _isInUse |= mayWrite;
         }
 
@@ -137,6 +141,36 @@ internal sealed class Outbox
                 _unfinished = null;
                 await unfinished;
                 connection.EndWrite();
+            }
+        }
+    }
+
+    /// <summary>Acts as the sender, until the outbox is closed and empty.</summary>
+    /// <exception cref="Exception">A write failed.</exception>
+    public async Task SendAllAsync(ILentConnection connection, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            if (_expectsMore)
+            {
+                // Tasks that are about to add a frame run first.
+                await Task.Yield();
+            }
+
+            // Read before the take, so that a frame which is added just before the close is sent.
+            bool isClosed = IsClosed;
+            if (Take() is { } frames)
+            {
+                await connection.BeginWriteAsync(frames);
+                connection.EndWrite();
+            }
+            else if (isClosed)
+            {
+                return;
+            }
+            else
+            {
+                await WaitAsync(connection, cancellationToken);
             }
         }
     }

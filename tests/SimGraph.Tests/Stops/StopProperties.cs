@@ -23,6 +23,7 @@ public sealed class StopProperties
         new AuditLogStops(),
         new ReplicaNodeStops(),
         ClientStops.Graph,
+        ClientStops.Shared,
         ClientStops.Administrator,
         ClientStops.Forwarding,
         new CommittedPublisherStops(),

@@ -2,6 +2,7 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Forwarding;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Stops.Components;
@@ -18,6 +19,15 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
             who => who == 0 ? client.ReadAsync(new CountNodes(), CancellationToken.None)
                 : client.WriteAsync(ClusterAround.Write(100), CancellationToken.None),
             client.StopAsync);
+    });
+
+    public static ClientStops Shared { get; } = new("SharedConnections", platform =>
+    {
+        var shared = new SharedConnections(platform, ClusterAround.Client(2));
+        GraphClient[] clients = [shared.CreateClient(), shared.CreateClient()];
+        return new Calls(
+            who => clients[who % 2].WriteAsync(ClusterAround.Write(100), CancellationToken.None),
+            () => Join.AllAsync([clients[0].StopAsync(), clients[1].StopAsync(), shared.StopAsync()]));
     });
 
     public static ClientStops Administrator { get; } = new("ClusterAdministrator", platform =>

@@ -1,0 +1,243 @@
+// Concurrency model: any task asks; the task of the connection opens it, sends and receives. One lock guards the state, and waiters are
+// completed outside it.
+//
+// Fault model: a client that times out, is cancelled or is redirected retires the connection. Later requests then use a new one, and this
+// one closes when its last request has ended. A failure of the connection fails all its requests, and each client retries in its session.
+
+using SimGraph.Replication.Wire;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Tasks;
+
+namespace SimGraph.Replication.Client;
+
+/// <summary>A connection with concurrent requests, at most one for each client. Thread-safe.</summary>
+internal sealed class SharedConnection(
+    IPlatform platform, ClientOptions options, NetworkAddress address, TimeSpan openedAt, TimeSpan ageLimit)
+    : IClientConnection, ILentConnection
+{
+    private const int OutboxBytesMax = 1024 * SharedConnections.CommandBytesMax;
+
+    private readonly object _gate = new();
+    private readonly Outbox _outbox = new(OutboxBytesMax);
+    private readonly TimeSpan _openedAt = openedAt;
+
+    // By request id. Until the connection is open, it holds the clients that wait for that.
+    private readonly Dictionary<ulong, TaskCompletionSource<ClientResponse>> _waiting = [];
+    private DialledConnection? _dialled;
+    private Exception? _failure;
+    private CancellationToken _stopping;
+    private ulong _lastId;
+    private long _usedAtTicks = openedAt.Ticks;
+    private volatile bool _isRetired;
+
+    public NetworkAddress Address => address;
+
+    /// <summary>True once it has failed, or a client has closed it.</summary>
+    public bool IsRetired => _isRetired;
+
+    public bool IsDue(TimeSpan now, TimeSpan idleLimit) =>
+        _isRetired || now - _openedAt > ageLimit || now.Ticks - Volatile.Read(ref _usedAtTicks) > idleLimit.Ticks;
+
+    public void Touch(TimeSpan now) => Volatile.Write(ref _usedAtTicks, now.Ticks);
+
+    /// <summary>Starts its task. Called once.</summary>
+    public void Start(TaskScope scope)
+    {
+        try
+        {
+            scope.Run("connection", RunAsync);
+        }
+        catch (ScopeStoppedException)
+        {
+            End(NewClosedException());
+        }
+    }
+
+    /// <summary>Waits for the handshake; throws why it failed.</summary>
+    public Task WaitUntilOpenAsync(CancellationToken cancellationToken)
+    {
+        Waiter waiter;
+        lock (_gate)
+        {
+            if (_dialled is not null && _failure is null)
+            {
+                return Task.CompletedTask;
+            }
+
+            waiter = AddWaiter();
+        }
+
+        return WaitAsync(waiter, cancellationToken);
+    }
+
+    public Task<ClientResponse> AskAsync(ClientRequest request, CancellationToken cancellationToken)
+    {
+        Waiter waiter;
+        bool isConcurrent;
+        lock (_gate)
+        {
+            waiter = AddWaiter();
+            isConcurrent = _waiting.Count > 1;
+        }
+
+        platform.Probes.Sometimes(isConcurrent, "client.concurrent-requests");
+        if (!_outbox.TryAdd(request with { Id = waiter.Id }, expectsMore: isConcurrent))
+        {
+            End(new NetworkException(NetworkError.Aborted, $"{address} does not read the requests of this client"));
+        }
+
+        return WaitAsync(waiter, cancellationToken);
+    }
+
+    public Task CloseAsync()
+    {
+        _isRetired = true;
+        EndIfDrained();
+        return Task.CompletedTask;
+    }
+
+    public ValueTask BeginWriteAsync(FrameWriter frames) => _dialled!.Connection.WriteAsync(frames.Written, _stopping);
+
+    public void EndWrite()
+    {
+        // Each request has a deadline, so writes need no watch.
+    }
+
+    private Waiter AddWaiter()
+    {
+        var waiter = new Waiter(++_lastId, new TaskCompletionSource<ClientResponse>(TaskCreationOptions.RunContinuationsAsynchronously));
+        if (_failure is null)
+        {
+            _waiting.Add(waiter.Id, waiter.Response);
+        }
+        else
+        {
+            waiter.Response.SetException(_failure);
+        }
+
+        return waiter;
+    }
+
+    private async Task<ClientResponse> WaitAsync(Waiter waiter, CancellationToken cancellationToken)
+    {
+        using TokenSubscription subscription = cancellationToken.Subscribe(
+            (_, token) => TakeWaiter(waiter.Id)?.SetCanceled(token), state: null);
+        return await waiter.Response.Task;
+    }
+
+    private TaskCompletionSource<ClientResponse>? TakeWaiter(ulong id)
+    {
+        lock (_gate)
+        {
+            if (id > _lastId)
+            {
+                throw new ProtocolException($"{address} answered request {id}, which was not sent");
+            }
+
+            return _waiting.Remove(id, out TaskCompletionSource<ClientResponse>? response) ? response : null;
+        }
+    }
+
+    private async Task RunAsync(CancellationToken stopping)
+    {
+        _stopping = stopping;
+        Task receiving = Task.CompletedTask;
+        try
+        {
+            DialledConnection dialled = await ClientConnection.DialAsync(platform, options, address, stopping);
+            Open(dialled);
+            receiving = ReceiveAsync(dialled.Reader);
+            await _outbox.SendAllAsync(this, stopping);
+        }
+        catch (Exception exception) when (ConnectionFailure.IsExpected(exception))
+        {
+            End(exception);
+        }
+        finally
+        {
+            End(NewClosedException());
+            await receiving;
+            if (_dialled is not null)
+            {
+                await _dialled.Connection.DisposeAsync();
+            }
+        }
+    }
+
+    private void Open(DialledConnection dialled)
+    {
+        TaskCompletionSource<ClientResponse>[] waiters;
+        lock (_gate)
+        {
+            _dialled = dialled;
+            waiters = [.. _waiting.Values];
+            _waiting.Clear();
+        }
+
+        Array.ForEach(waiters, static waiter => waiter.SetResult(default));
+    }
+
+    private async Task ReceiveAsync(FrameReader reader)
+    {
+        string? failure = null;
+        try
+        {
+            while (_failure is null && await reader.TryFillAsync(_stopping))
+            {
+                while (reader.TryRead(out FrameKind kind, out ReadOnlyMemory<byte> payload))
+                {
+                    ClientResponse response = ClientConnection.DecodeResponse(address, kind, payload);
+                    TakeWaiter(response.Id)?.SetResult(response);
+                }
+
+                EndIfDrained();
+            }
+        }
+        catch (Exception exception) when (exception is OperationCanceledException || ConnectionFailure.IsExpected(exception))
+        {
+            failure = exception.Message;
+        }
+
+        End(new NetworkException(NetworkError.Reset, failure ?? reader.Failure ?? $"{address} closed the connection before it answered"));
+    }
+
+    private void EndIfDrained()
+    {
+        lock (_gate)
+        {
+            if (!_isRetired || _waiting.Count > 0)
+            {
+                return;
+            }
+        }
+
+        End(NewClosedException());
+    }
+
+    private void End(Exception failure)
+    {
+        TaskCompletionSource<ClientResponse>[] waiters;
+        lock (_gate)
+        {
+            if (_failure is not null)
+            {
+                return;
+            }
+
+            _failure = failure;
+            _isRetired = true;
+            waiters = [.. _waiting.Values];
+            _waiting.Clear();
+        }
+
+        _dialled?.Connection.Abort();
+        _outbox.Close();
+        Array.ForEach(waiters, waiter => waiter.SetException(failure));
+    }
+
+    private NetworkException NewClosedException() => new(NetworkError.Aborted, $"the connection to {address} was closed by this end");
+
+    private readonly record struct Waiter(ulong Id, TaskCompletionSource<ClientResponse> Response);
+}
