@@ -34,7 +34,10 @@ return SimGraphApp.Invoke(
             logs,
             stores,
             terminal);
-        root.Add(ReplicationBenchCommand.Create([DotNextCluster.Contender], terminal));
+        Command replication = ReplicationBenchCommand.Create(
+            EtcdCluster.Find() is { } etcd ? [DotNextCluster.Contender, etcd] : [DotNextCluster.Contender], terminal);
+        replication.Description += " etcd takes part if it is on the PATH (Debian: etcd-server).";
+        root.Add(replication);
         return root;
     },
     args,

@@ -7,7 +7,10 @@ namespace SimGraph.Soak.Rendering;
 /// <summary>Tables of the replication benchmark.</summary>
 internal sealed class ReplicationBenchView(Terminal terminal)
 {
-    private const double CeilingTarget = 0.8;
+    private const double OneClientTarget = 0.7;
+    private const double ManyClientsTarget = 0.3;
+    private const double CpuTarget = 4;
+    private const double TailTarget = 8;
 
     public void WriteConditions(ReplicationBenchOptions options, string fileSystem, IReadOnlyList<ClusterContender> contenders)
     {
@@ -20,7 +23,7 @@ internal sealed class ReplicationBenchView(Terminal terminal)
         }
     }
 
-    public void WriteRates(int clients, IReadOnlyList<WriteRate> rates, IReadOnlyList<string> others, bool isLast)
+    public void WriteRates(int clients, IReadOnlyList<WriteRate> rates, IReadOnlyList<ClusterContender> others, bool isLast)
     {
         BenchView.Head(terminal, $"{clients} {(clients == 1 ? "client" : "clients")}, each writes again at once: acknowledged writes/s, "
             + "and how long a write took");
@@ -40,22 +43,32 @@ internal sealed class ReplicationBenchView(Terminal terminal)
         }
 
         terminal.Console.Write(grid);
-        WriteRate ours = Find(rates, SimGraphCluster.Contender.Name);
-        foreach (string other in others)
+        WriteRate logs = Find(rates, LogCeiling.Three.Name);
+        IEnumerable<string> ratios = rates.Where(rate => rate != logs).Select(rate => $"{rate.Name} {Quantity.About(rate.RatioTo(logs))}");
+        terminal.Out.WriteLine($"  beside three logs on this disk: {string.Join("; ", ratios)}");
+        WriteRate ours = Find(rates, clients == 1 ? SimGraphCluster.Contender.Name : SimGraphCluster.Shared.Name);
+        foreach (ClusterContender other in others)
         {
-            double ratio = ours.RatioTo(Find(rates, other));
-            BenchView.Target(terminal, $"ahead of {other}: {Quantity.About(ratio)} ×", ratio >= 1);
+            AtLeast(other.RatioWanted, Find(rates, other.Name));
         }
 
-        double ofThree = ours.RatioTo(Find(rates, LogCeiling.Three.Name));
+        if (clients == 1 || isLast)
+        {
+            AtLeast(isLast ? ManyClientsTarget : OneClientTarget, logs);
+        }
+
         if (isLast)
         {
-            double ofOne = ours.RatioTo(Find(rates, LogCeiling.One.Name));
-            BenchView.Target(
-                terminal, $"at least {CeilingTarget} × the log's group commit: {Quantity.About(ofOne)} ×", ofOne >= CeilingTarget);
+            AtMost(CpuTarget, "the CPU time of three logs", ours.CpuPerWrite / logs.CpuPerWrite);
+            AtMost(TailTarget, "p50 at p99", ours.Quantile(0.99) / ours.Quantile(0.5));
         }
 
-        terminal.Out.WriteLine($"  beside three logs on this disk: {Quantity.About(ofThree)} ×");
+        void AtLeast(double target, WriteRate other) => BenchView.Target(
+            terminal, $"{ours.Name}: at least {target} × {other.Name}: {Quantity.About(ours.RatioTo(other))} ×",
+            ours.RatioTo(other) >= target);
+
+        void AtMost(double target, string what, double ratio) =>
+            BenchView.Target(terminal, $"{ours.Name}: at most {target} × {what}: {Quantity.About(ratio)} ×", ratio <= target);
     }
 
     public void WriteFanout(IReadOnlyList<FanoutRate> rates)

@@ -46,7 +46,7 @@ internal sealed class LogCeiling(IReadOnlyList<IMeasuredLog> logs) : IMeasuredCl
         }
     }
 
-    private static async Task<IMeasuredCluster> OpenAsync(string folder, int count)
+    public static async Task<List<IMeasuredLog>> OpenLogsAsync(string folder, int count)
     {
         LogContender contender = WriteAheadLogUnderTest.Contender("log", new WriteAheadLogOptions());
         var logs = new List<IMeasuredLog>();
@@ -55,6 +55,8 @@ internal sealed class LogCeiling(IReadOnlyList<IMeasuredLog> logs) : IMeasuredCl
             logs.Add(await contender.OpenAsync(Directory.CreateDirectory(Path.Join(folder, $"log-{i + 1}")).FullName));
         }
 
-        return new LogCeiling(logs);
+        return logs;
     }
+
+    private static async Task<IMeasuredCluster> OpenAsync(string folder, int count) => new LogCeiling(await OpenLogsAsync(folder, count));
 }

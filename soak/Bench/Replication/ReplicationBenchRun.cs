@@ -20,7 +20,8 @@ internal sealed class ReplicationBenchRun(ReplicationBenchOptions options, Termi
         using var folders = new StorageFolders(options.Folder);
         BenchView.WriteMachine(terminal);
         var view = new ReplicationBenchView(terminal);
-        ClusterContender[] contenders = [SimGraphCluster.Contender, .. others, LogCeiling.One, LogCeiling.Three];
+        ClusterContender[] contenders =
+            [SimGraphCluster.Contender, SimGraphCluster.Shared, .. others, LogCeiling.One, LogCeiling.Three, RelayedLogs.Contender];
         view.WriteConditions(options, folders.FileSystem, contenders);
         await MeasureWritesAsync(contenders, others, folders, view);
         var fanout = new List<FanoutRate>();
@@ -56,8 +57,9 @@ internal sealed class ReplicationBenchRun(ReplicationBenchOptions options, Termi
             var bench = new WriteBench(options.Rounds, options.Slice, terminal.Interrupted);
             foreach (int clients in Clients.Where(clients => clients <= options.ClientsMost))
             {
-                IReadOnlyList<WriteRate> rates = await bench.MeasureAsync(opened, clients);
-                view.WriteRates(clients, rates, [.. others.Select(static other => other.Name)], isLast: clients == Clients[^1]);
+                IReadOnlyList<WriteRate> rates = await bench.MeasureAsync(
+                    [.. opened.Where((_, i) => clients <= contenders[i].ClientsMax)], clients);
+                view.WriteRates(clients, rates, others, isLast: clients == Clients[^1]);
             }
         }
         finally

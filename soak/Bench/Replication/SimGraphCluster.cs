@@ -16,6 +16,7 @@ internal sealed class SimGraphCluster : IMeasuredCluster
     private readonly string _folder;
     private readonly ImmutableSortedDictionary<NodeId, NetworkAddress> _members;
     private readonly List<GraphClient> _clients = [];
+    private SharedConnections? _shared;
 
     private SimGraphCluster(string folder, int nodes)
     {
@@ -29,6 +30,16 @@ internal sealed class SimGraphCluster : IMeasuredCluster
         "SimGraph",
         "two of three disks flushed before it is acknowledged; then applied to the graph; clients over loopback TCP, each with a session",
         static async folder => await OpenAsync(folder, nodes: 3, static (_, _) => null, sockets: null));
+
+    public static ClusterContender Shared { get; } = new(
+        "SimGraph, shared",
+        "the same, but the clients share one connection, as those of the HTTP server do",
+        static async folder =>
+        {
+            SimGraphCluster cluster = await OpenAsync(folder, nodes: 3, static (_, _) => null, sockets: null);
+            cluster._shared = new SharedConnections(cluster.Platform("client", sockets: null), cluster.ClientOptions());
+            return cluster;
+        });
 
     /// <summary>The nodes.</summary>
     public List<ReplicaNode> Nodes { get; } = [];
@@ -51,7 +62,7 @@ internal sealed class SimGraphCluster : IMeasuredCluster
 
     public Func<byte[], Task> Connect()
     {
-        var client = new GraphClient(Platform("client", sockets: null), ClientOptions());
+        GraphClient client = _shared?.CreateClient() ?? new GraphClient(Platform("client", sockets: null), ClientOptions());
         _clients.Add(client);
         return async payload =>
         {
@@ -79,6 +90,7 @@ internal sealed class SimGraphCluster : IMeasuredCluster
             await client.StopAsync();
         }
 
+        await (_shared?.StopAsync() ?? Task.CompletedTask);
         await Task.WhenAll(Nodes.Select(static node => node.StopAsync()));
     }
 

@@ -28,6 +28,7 @@ internal sealed class WriteBench(int rounds, TimeSpan slice, CancellationToken a
             for (int i = 0; i < contenders.Count; i++)
             {
                 int turn = (i + round) % contenders.Count;
+                TimeSpan before = contenders[turn].Cluster.CpuOfOtherProcesses;
                 (double perSecond, List<TimeSpan> times, TimeSpan cpu) = await MeasureOnceAsync(
                     writers[turn], payload, round == 0 && WarmUp < slice ? WarmUp : slice);
                 abort.ThrowIfCancellationRequested();
@@ -35,7 +36,7 @@ internal sealed class WriteBench(int rounds, TimeSpan slice, CancellationToken a
                 {
                     rates[turn].Add(perSecond);
                     latencies[turn].AddRange(times);
-                    processor[turn] += cpu;
+                    processor[turn] += cpu + contenders[turn].Cluster.CpuOfOtherProcesses - before;
                 }
             }
         }
