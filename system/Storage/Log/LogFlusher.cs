@@ -1,4 +1,4 @@
-// The background task behind a log: takes what is queued, writes it as one batch, flushes, tells the callers; then starts to delete segments
+// The background task of a log: takes what is queued, writes it as one batch, flushes, tells the callers; then starts to delete segments
 // if it was asked to. Deleting takes tens of milliseconds, so batches are written meanwhile. A roll or another deletion waits for it: one
 // operation at a time changes the folder.
 //
