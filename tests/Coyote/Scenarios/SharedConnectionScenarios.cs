@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Scenarios;
 
-/// <summary>Concurrent requests on one connection, to a server that echoes them. No time passes, so a lost wake-up is a deadlock.</summary>
+/// <summary>Concurrent requests on one connection to an echo server. No time passes, so a lost wake-up is a deadlock.</summary>
 public sealed class SharedConnectionScenarios
 {
     private static readonly NetworkAddress Address = new("server", 1);
