@@ -16,7 +16,7 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Replication.Client;
 
 /// <summary>Reads and writes the graph of a cluster. Thread-safe; one operation at a time.</summary>
-/// <remarks>For concurrent writes, create several clients by <see cref="SharedConnections.CreateClient"/>.</remarks>
+/// <remarks>For concurrent writes, create several clients with <see cref="SharedConnections.CreateClient"/>.</remarks>
 public sealed class GraphClient
 {
     private readonly IPlatform _platform;

@@ -102,7 +102,7 @@ internal sealed class SharedConnection(
 
     public void EndWrite()
     {
-        // Each request has a deadline, so writes need no watch.
+        // Each request has a deadline, so writes need no timeout of their own.
     }
 
     private Waiter AddWaiter()

@@ -11,7 +11,7 @@ namespace SimGraph.Replication.Client;
 /// packets. Thread-safe.
 /// </summary>
 /// <remarks>Each client keeps its session, and uses a connection of its own for reads and for writes of more than 64 KiB.</remarks>
-#pragma warning disable CA1001 // StopAsync stops the scope.
+#pragma warning disable CA1001 // The only disposable field is the scope, and StopAsync does what disposing it would.
 public sealed class SharedConnections
 #pragma warning restore CA1001
 {

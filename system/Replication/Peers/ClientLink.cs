@@ -1,6 +1,6 @@
-// The way back to one client connection. Whoever answers also writes, if the connection takes it at once; else a task of the connection
-// does. A client that sends without reading its answers is cut off at the bound of its outbox; one that asks faster than it is answered is
-// not read from.
+// Sends the answers of one client connection. The task that answers also writes, unless the connection is busy or more answers are
+// expected; then a task of the connection does. A client that does not read its answers is disconnected at the bound of its outbox; one
+// that asks faster than it is answered is not read from.
 //
 // A link that is retired, because of its connection's age or silence, takes no more requests and says so; once those that it took are
 // answered, it completes the writes, and the client closes.

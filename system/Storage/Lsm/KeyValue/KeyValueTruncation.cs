@@ -1,5 +1,5 @@
 // Drops from the log what the tree's tables hold. First the log's start moves, durably, then the segments before it go.
-// A task does it when the store is idle. The writer does it too, before each entry: a busy thread pool may not run that task for long, and
+// A task does it when the store is idle. The writer does it too, before each entry: a busy thread pool may starve that task, and
 // the log must stay short all the same. A log that failed ends the task quietly, because the writer reports it.
 
 using SimGraph.Runtime.Concurrency;
