@@ -21,6 +21,7 @@ await (args switch
     ["redis", string server] => RedisWorkload.RunAsync(server),
     ["grpc-retried-stream", string server] => GrpcRetriedStream.RunAsync(server),
     ["grpc-lost-message", string server] => GrpcHedgedStream.LoseMessageAsync(server),
+    ["grpc-empty-stream", string server] => GrpcRestartedServer.RunAsync(server),
     ["mqtt-corrupt-message", string server] => MqttCorruptMessage.RunAsync(server),
     ["rabbit-busy-loop", string server] => RabbitBrokenConnection.SpinAsync(server),
     ["rabbit-missed-recovery", string server] => RabbitBrokenConnection.MissRecoveryAsync(server),

@@ -29,7 +29,8 @@ internal static class GrpcWorkload
         });
         CallInvoker invoker = channel.CreateCallInvoker();
         // A write to a stream may pass on the exception of its HTTP/2 connection.
-        await new Trial(Deadline * 1.1, static failure => failure is RpcException or IOException).RunAsync(async call =>
+        var trial = new Trial(Deadline * 1.1, static failure => failure is RpcException or IOException or HttpRequestException);
+        await trial.RunAsync(async call =>
         {
             var options = new CallOptions(deadline: DateTime.UtcNow + Deadline, cancellationToken: call.Token);
             if (call.Worker == 0)

@@ -1,0 +1,34 @@
+using Grpc.Core;
+using Grpc.Net.Client;
+using PackageTrials.Servers;
+
+namespace PackageTrials.Findings;
+
+/// <summary>
+/// A server that stops refuses new HTTP/2 streams with GOAWAY, and HttpClient repeats their requests on a new connection. Grpc.Net.Client
+/// has not kept the messages of a request stream, so the call ends with OK and without them. No retry policy is needed.
+/// </summary>
+internal static class GrpcRestartedServer
+{
+    public static async Task RunAsync(string server)
+    {
+        using GrpcChannel channel = GrpcChannel.ForAddress($"http://{server}");
+        for (int i = 0; i < 100; i++)
+        {
+            using var stream = channel.CreateCallInvoker()
+                .AsyncDuplexStreamingCall(EchoService.Duplex, null, new CallOptions(deadline: DateTime.UtcNow.AddSeconds(10)));
+            try
+            {
+                await stream.RequestStream.WriteAsync("message");
+                await stream.RequestStream.CompleteAsync();
+                Check.Equal("message", string.Join(' ', await stream.ResponseStream.ReadAllAsync().ToListAsync()));
+            }
+            catch (Exception failure) when (failure is RpcException or IOException or HttpRequestException)
+            {
+                // The caller knows that the call has failed.
+            }
+
+            await Task.Delay(300);
+        }
+    }
+}
