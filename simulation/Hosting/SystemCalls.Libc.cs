@@ -14,16 +14,16 @@ internal static unsafe partial class SystemCalls
 
     public static int LibcClockGettime(int clock, TimeSpecification* time, ref bool real)
     {
-        const int WallClock = 0;
+        const int WallClock = 0, CoarseWallClock = 5, BootTime = 7;
         if (Caller is not { } process)
         {
             real = true;
             return 0;
         }
 
-        long ticks = clock == WallClock
+        long ticks = clock is WallClock or CoarseWallClock
             ? (process.Platform.Clock.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks
-            : process.Platform.Clock.GetTimestamp() + UptimeTicks;
+            : process.Platform.Clock.GetTimestamp() + UptimeTicks + (clock == BootTime ? process.Machine.Clock.MissedTicks : 0);
         *time = new TimeSpecification
         {
             Seconds = ticks / TimeSpan.TicksPerSecond,

@@ -37,7 +37,10 @@ public sealed class MachineClock
     }
 
     /// <summary>Wall time.</summary>
-    public DateTimeOffset WallTime => World.Epoch.AddTicks(MonotonicTicks + _wallOffset);
+    public DateTimeOffset WallTime => World.Epoch.AddTicks(MonotonicTicks + MissedTicks + _wallOffset);
+
+    /// <summary>The time of past suspensions that <see cref="MonotonicTicks"/> has not counted.</summary>
+    internal long MissedTicks { get; private set; }
 
     /// <summary>Moves the wall clock; the monotonic clock does not notice.</summary>
     public void Jump(Machine machine, TimeSpan by)
@@ -78,7 +81,7 @@ public sealed class MachineClock
     {
         long now = _world.Scheduler.NowTicks;
         _rateBaseLocal = MonotonicTicks;
-        _wallOffset += _standsStill ? now - _rateBaseWorld : 0;
+        MissedTicks += _standsStill ? now - _rateBaseWorld : 0;
         _rateBaseWorld = now;
     }
 }

@@ -23,4 +23,10 @@ internal enum IncidentKind
 
     /// <summary>Unusual HTTP requests, peers that stall, and a log that nobody reads.</summary>
     BadClients,
+
+    /// <summary>The machine of a leader is suspended for longer than its lease.</summary>
+    Suspension,
+
+    /// <summary>A few hundred commands have more bytes than the log may keep in memory.</summary>
+    LargeCommands,
 }

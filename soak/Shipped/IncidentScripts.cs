@@ -14,6 +14,7 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     public const string UnknownHost = "unresolvable";
 
+    private const string SingleCluster = "other";
     private const string Operator = "operator";
     private const string Probe = "probe";
 
@@ -36,6 +37,8 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
         IncidentKind.BadDns => BadDns(),
         IncidentKind.WrongStarts => WrongStarts(),
         IncidentKind.BadClients => BadClients(),
+        IncidentKind.Suspension => Suspension(),
+        IncidentKind.LargeCommands => LargeCommands(),
         _ => throw new ArgumentOutOfRangeException(nameof(incident), incident, "not an incident"),
     };
 
@@ -130,6 +133,28 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
         Jobs = [Backup(), VerifyBackup()],
     };
 
+    // The script does not know the leader, so it suspends all members. The leader cannot tell that the others have elected no new one.
+    private ServicePlan Suspension()
+    {
+        string members = string.Join(',', _ids.Select(NameOf));
+        return new ServicePlan
+        {
+            Incident =
+            [
+                Wait(SettleSeconds), new(ScriptStepKind.Partition, members), Check("graph-lease", programs.Folder, members, $"{NodePort}"),
+                .. Each(_ids, Suspend), Wait(SettleSeconds), .. Each(_ids, Heal),
+                Check("graph-no-lease", programs.Folder, members, $"{NodePort}"), new(ScriptStepKind.HealNetwork, string.Empty),
+            ],
+            Jobs = [Backup(), VerifyBackup()],
+        };
+    }
+
+    private ServicePlan LargeCommands() => new()
+    {
+        Setup = [Start(SingleNode()), Wait(SettleSeconds), Check("graph-large", Single, $"{NodePort}", SingleCluster), Wipe(Single)],
+        Jobs = [Backup(), VerifyBackup()],
+    };
+
     private static IEnumerable<ScriptStep> Each(int[] ids, Func<string, ScriptStep> step) => ids.Select(NameOf).Select(step);
 
     private static ScriptStep Wait(int seconds) => new(ScriptStepKind.Wait, string.Empty, TimeSpan.FromSeconds(seconds));
@@ -144,6 +169,8 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     private static ScriptStep Disconnect(string machine) => new(ScriptStepKind.Disconnect, machine);
 
+    private static ScriptStep Suspend(string machine) => new(ScriptStepKind.Suspend, machine);
+
     private static ScriptStep Inject(string machine, SystemCallFault fault) => new(ScriptStepKind.Inject, machine, Fault: fault);
 
     private static ScriptStep Heal(string machine) => new(ScriptStepKind.Heal, machine);
@@ -156,7 +183,7 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     private ScriptStep Unready(string server) => Check("graph-unready", programs.Folder, server);
 
-    private string SingleNode(int id = 1, string cluster = "other", params string[] more) => programs.Server(
+    private string SingleNode(int id = 1, string cluster = SingleCluster, params string[] more) => programs.Server(
         Single,
         $"--id {id} --cluster {cluster} --data /data --member {id}={Single}:{NodePort} --http [::]:80 --audit {Timing} "
             + $"--publish 0.0.0.0:{PublishPort}",

@@ -20,13 +20,14 @@ internal sealed class ShippedCluster(string checkout, string configuration)
     public HostedPlan Plan(int nodes, IncidentKind incident)
     {
         bool changesMembers = incident == IncidentKind.Membership;
+        int founders = changesMembers ? nodes - 1 : nodes;
         IEnumerable<int> ids = Enumerable.Range(1, nodes);
         IEnumerable<int> remaining = ids.Where(id => !changesMembers || id != IncidentScripts.Removed);
         return new HostedPlan
         {
             Machines =
             [
-                .. ids.Select(id => _programs.Node(id, founders: changesMembers ? nodes - 1 : nodes)),
+                .. ids.Select(id => _programs.Node(id, founders, hasLeases: incident == IncidentKind.Suspension)),
                 _programs.ReadReplica(incident == IncidentKind.BadDns ? [IncidentScripts.UnknownHost, "n1"] : ["n1"]),
                 _programs.Client(Clients, "graph-clients", _programs.Folder, Hosts(ids), Hosts(remaining), ShippedPrograms.Replica),
             ],

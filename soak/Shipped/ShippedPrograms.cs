@@ -21,7 +21,7 @@ internal sealed class ShippedPrograms
     public ShippedPrograms(string checkout, string configuration)
     {
         _server = Find("system/Server", "simgraph-server.dll");
-        _clients = Find("tests/HostedPrograms", "SimGraph.HostedPrograms.dll");
+        _clients = Find("tests/ShippedClients", "SimGraph.ShippedClients.dll");
         Folder = Path.Join(Path.GetDirectoryName(_clients), "shipped");
         if (!Directory.Exists(Folder))
         {
@@ -53,12 +53,13 @@ internal sealed class ShippedPrograms
     public static string NameOf(int id) => $"n{id}";
 
     /// <summary>A node with an id above <paramref name="founders"/> waits to be added. The first publishes to the read replica.</summary>
-    public string Node(int id, int founders, int port = NodePort)
+    public string Node(int id, int founders, int port = NodePort, bool hasLeases = false)
     {
         string membership = id > founders ? $"--advertise n{id}:{port}"
             : string.Join(' ', Enumerable.Range(1, founders).Select(member => $"--member {member}=n{member}:{port}"));
         string publishing = id == 1 ? $" --publish 0.0.0.0:{PublishPort}" : string.Empty;
-        return TlsServer(NameOf(id), $"--id {id} --data /data {membership} --http n{id}:443 {Timing}{publishing}");
+        string leases = hasLeases ? " --lease-drift-bound 0.05" : string.Empty;
+        return TlsServer(NameOf(id), $"--id {id} --data /data {membership} --http n{id}:443 {Timing}{publishing}{leases}");
     }
 
     public string ReadReplica(params string[] sources)

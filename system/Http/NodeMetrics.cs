@@ -23,6 +23,7 @@ public sealed class NodeMetrics : RequestMetrics
             static status => (long)status.CommitIndex);
         Observe(meter, node, "log.applied", "{entry}", "Last entry that it has applied.", static status => (long)status.AppliedIndex);
         Observe(meter, node, "log.durable", "{entry}", "Up to where its state needs no log.", static status => (long)status.Durable.Index);
+        Observe(meter, node, "log.memory", "By", "Memory that the entries of its log take.", static status => status.LogBytes);
         Observe(
             meter, node, "requests.waiting", "{request}", "Commands and queries that wait for their outcome.",
             static status => status.WaitingRequests);

@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace SimGraph.HostedPrograms;
 
 /// <summary>Time and chance.</summary>
-internal static class Clocks
+internal static partial class Clocks
 {
     /// <summary>Prints how many milliseconds each second of a minute has, by the monotonic and by the wall clock.</summary>
     public static int MeasureSeconds()
@@ -19,6 +20,16 @@ internal static class Clocks
         return 0;
     }
 
+    /// <summary>Prints the length of a sleep of two seconds by four clocks of Linux: wall, monotonic, coarse wall and boot time.</summary>
+    public static int MeasureSleep()
+    {
+        int[] clocks = [0, 1, 5, 7];
+        double[] before = [.. clocks.Select(Read)];
+        Thread.Sleep(2_000);
+        Console.WriteLine(string.Join(' ', clocks.Zip(before, static (clock, start) => Math.Round(Read(clock) - start))));
+        return 0;
+    }
+
     public static async Task<int> WaitAsync()
     {
         var watch = Stopwatch.StartNew();
@@ -28,4 +39,12 @@ internal static class Clocks
         Console.WriteLine($"{watch.Elapsed.TotalHours:0} hours, {hours:0} by the wall clock, {Guid.NewGuid()} {Random.Shared.Next()}");
         return 0;
     }
+
+    private static double Read(int clock) => ReadTime(clock, out TimeSpecification time) == 0
+        ? time.Seconds + (time.Nanoseconds / 1e9) : throw new InvalidOperationException($"there is no clock {clock}");
+
+    [LibraryImport("libc", EntryPoint = "clock_gettime")]
+    private static partial int ReadTime(int clock, out TimeSpecification time);
+
+    private readonly record struct TimeSpecification(long Seconds, long Nanoseconds);
 }

@@ -58,9 +58,30 @@ internal sealed class ScriptPlayer(World world, TimeProvider clock, ServiceMachi
             case ScriptStepKind.Heal:
                 world.Network.Reconnect(machines.Get(step.Target));
                 faults.Heal(machines.Get(step.Target));
+                machines.Get(step.Target).Resume();
+                break;
+            case ScriptStepKind.Suspend:
+                machines.Get(step.Target).Suspend();
+                break;
+            case ScriptStepKind.Partition:
+                Partition([.. step.Target.Split(',').Select(machines.Get)]);
+                break;
+            case ScriptStepKind.HealNetwork:
+                world.Network.HealAll();
                 break;
             default:
                 throw new ArgumentOutOfRangeException(nameof(step), step.Kind, "not a step");
+        }
+    }
+
+    private void Partition(Machine[] separated)
+    {
+        for (int i = 0; i < separated.Length; i++)
+        {
+            foreach (Machine other in separated[..i])
+            {
+                world.Network.Partition(separated[i], other);
+            }
         }
     }
 

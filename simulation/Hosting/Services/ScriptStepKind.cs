@@ -20,6 +20,13 @@ internal enum ScriptStepKind
     Disconnect,
     Inject,
 
-    /// <summary>Ends <see cref="Disconnect"/> and <see cref="Inject"/>.</summary>
+    /// <summary>Ends <see cref="Disconnect"/>, <see cref="Inject"/> and <see cref="Suspend"/>.</summary>
     Heal,
+    Suspend,
+
+    /// <summary>Cuts all links among some machines, whose names are separated by commas.</summary>
+    Partition,
+
+    /// <summary>Ends all partitions.</summary>
+    HealNetwork,
 }

@@ -6,11 +6,15 @@ namespace SimGraph.Hosting.Services;
 /// <summary>Starts commands on machines, which are added on first use.</summary>
 internal sealed class ServiceMachines(World world, Func<Machine, HostedCommand, Incarnation> boot)
 {
+    // Like CLOCK_MONOTONIC of Linux.
+    private static readonly MachineOptions Options = new() { ClockStopsWhileSuspended = true };
+
     private readonly Dictionary<string, HostedCommand> _commands = new(StringComparer.Ordinal);
     private int _copies;
 
-    public Machine Get(string name) =>
-        world.Machines.FirstOrDefault(known => known.Name == name) ?? world.AddMachine(name, new MachineOptions());
+    public Machine Add(string name) => world.AddMachine(name, Options);
+
+    public Machine Get(string name) => world.Machines.FirstOrDefault(known => known.Name == name) ?? Add(name);
 
     /// <summary>Kills what runs on the machine of the command first.</summary>
     public Incarnation Start(HostedCommand command)
@@ -24,7 +28,7 @@ internal sealed class ServiceMachines(World world, Func<Machine, HostedCommand, 
     /// <summary>Starts the latest command of a machine on a new one with the same disk.</summary>
     public Machine StartCopy(Machine original)
     {
-        Machine copy = world.AddMachine($"{original.Name}-copy{++_copies}", new MachineOptions { SharesDiskOf = original });
+        Machine copy = world.AddMachine($"{original.Name}-copy{++_copies}", Options with { SharesDiskOf = original });
         boot(copy, _commands[original.Name]);
         return copy;
     }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Services;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace;
 using Xunit;
@@ -95,6 +96,16 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
         Assert.NotEqual(0, drift);
 
         void Check(TraceRecord happened) => drift = happened.Kind == TraceKind.ClockDrift ? happened.First : drift;
+    }
+
+    [Fact]
+    public void Only_the_monotonic_clock_and_timers_stop_during_a_suspension()
+    {
+        ScriptStep[] incident = [Wait(1), new(ScriptStepKind.Suspend, "m"), Wait(60), new(ScriptStepKind.Heal, "m"), Wait(2)];
+        var plan = new HostedPlan { Machines = [$"m={Programs} sleep"], Services = new ServicePlan { Incident = incident } };
+        Assert.Equal(["62 2 62 62"], Run(plan, Profiles.Performance));
+
+        static ScriptStep Wait(int seconds) => new(ScriptStepKind.Wait, string.Empty, TimeSpan.FromSeconds(seconds));
     }
 
     [Fact]

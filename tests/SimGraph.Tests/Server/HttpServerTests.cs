@@ -45,6 +45,7 @@ public sealed class HttpServerTests : IDisposable
             "{\"end\":{\"results\":1,", await client.GetStringAsync("/scan?label=%C3%A4", Cancellation), StringComparison.Ordinal);
         var metrics = PrometheusText.Parse(await client.GetStringAsync("/metrics", Cancellation));
         Assert.Equal(1, metrics.Samples["simgraph_graph_nodes"]);
+        Assert.InRange(metrics.Samples["simgraph_log_memory_bytes"], 1, 4096);
         const string Writes = "{http_request_method=\"POST\",http_response_status_code=\"201\",http_route=\"/nodes\"}";
         Assert.Equal(1, metrics.Samples[$"simgraph_http_request_duration_seconds_count{Writes}"]);
         Assert.Contains("GET /metrics", await client.GetStringAsync("/", Cancellation), StringComparison.Ordinal);

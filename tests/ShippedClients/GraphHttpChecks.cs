@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
 
-namespace SimGraph.HostedPrograms;
+namespace SimGraph.ShippedClients;
 
 /// <summary>
 /// Checks the answers that docs/http.md promises, on a new database server without TLS and a network without faults. It uses sockets,

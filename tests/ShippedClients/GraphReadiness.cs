@@ -1,4 +1,4 @@
-namespace SimGraph.HostedPrograms;
+namespace SimGraph.ShippedClients;
 
 /// <summary>Polls <c>/health/ready</c> of a database server, on a network without faults.</summary>
 internal static class GraphReadiness

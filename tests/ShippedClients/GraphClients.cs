@@ -5,7 +5,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 
-namespace SimGraph.HostedPrograms;
+namespace SimGraph.ShippedClients;
 
 /// <summary>
 /// Clients of the graph database, over HTTPS. They set and read numbers of some nodes, and print what they asked and were told, as a
