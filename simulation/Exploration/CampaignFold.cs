@@ -13,7 +13,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
     private readonly SortedDictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, FaultCount> _faults = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, ProbeCount> _probes = new(StringComparer.Ordinal);
-    private readonly Dictionary<(ViolationClass Class, string Name), ViolationGroup> _groups = [];
+    private readonly Dictionary<(ViolationClass Class, string Signature), ViolationGroup> _groups = [];
     private ulong _next = options.FromSeed;
     private ulong _hash;
     private long _runs;
@@ -134,7 +134,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
 
     private void CountViolation(RunDigest run, Violation violation)
     {
-        (ViolationClass Class, string Name) key = (violation.Class, violation.Name);
+        (ViolationClass Class, string Signature) key = (violation.Class, ViolationSignature.Of(violation));
         _groups[key] = _groups.TryGetValue(key, out ViolationGroup? group)
             ? group with { Runs = group.Runs + 1 }
             : new ViolationGroup

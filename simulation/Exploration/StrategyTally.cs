@@ -53,5 +53,5 @@ internal sealed class StrategyTally(IStrategy strategy)
     };
 
     private int IndexOf(Violation violation) =>
-        _findings.FindIndex(finding => finding.First.Class == violation.Class && finding.First.Name == violation.Name);
+        _findings.FindIndex(finding => ViolationSignature.AreSame(finding.First, violation));
 }

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Violations of one class and name, which are likely one defect, with the first run that shows it.</summary>
+/// <summary>Violations of one class, name, and invariant or task, which are likely one defect, with the first run that shows it.</summary>
 public sealed record ViolationGroup
 {
     /// <summary>The smallest seed that shows it.</summary>

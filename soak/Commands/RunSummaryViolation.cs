@@ -20,6 +20,8 @@ internal sealed record RunSummaryViolation
 
     public string? Artifact { get; init; }
 
+    public string ToSignature() => ViolationSignature.Of(Name, Message);
+
     public static RunSummaryViolation Of(ViolationGroup group) => new()
     {
         Class = group.First.Class,

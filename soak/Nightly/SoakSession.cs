@@ -37,7 +37,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
         TurnResult result = await _runs.ExploreAsync(turn, cancellation);
         state.Add(number, turn, result);
         string failed = result.Violations.Count == 0 ? "no violation"
-            : $"violations: {string.Join(", ", result.Violations.Select(static group => $"{group.Name} ({group.Runs})"))}";
+            : $"violations: {string.Join(", ", result.Violations.Select(static group => $"{group.ToSignature()} ({group.Runs})"))}";
         string method = turn.Variant.Method == Variant.Run ? string.Empty : $", {turn.Variant.Method}";
         terminal.Out.WriteLine(
             $"{turn.Scenario}, profile {turn.Profile}{method}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs)} runs, {failed}");

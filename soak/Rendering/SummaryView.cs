@@ -125,8 +125,8 @@ internal static class SummaryView
         foreach (IGrouping<ViolationClass, ViolationGroup> group in report.Violations.GroupBy(group => group.First.Class)
             .OrderBy(group => group.Key))
         {
-            Indent(console, $"{group.Key.ToString().ToLowerInvariant()}: "
-                + $"{string.Join(", ", group.Select(item => $"{item.First.Name} ({Quantity.Count(item.Runs)})"))}", "default");
+            IEnumerable<string> counts = group.Select(static item => $"{ViolationSignature.Of(item.First)} ({Quantity.Count(item.Runs)})");
+            Indent(console, $"{group.Key.ToString().ToLowerInvariant()}: {string.Join(", ", counts)}", "default");
         }
     }
 

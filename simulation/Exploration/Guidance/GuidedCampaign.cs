@@ -161,7 +161,7 @@ public sealed class GuidedCampaign
 
     private void CountViolation(GuidedCandidate candidate, RunDigest run, Violation violation)
     {
-        int known = _findings.FindIndex(finding => finding.First.Class == violation.Class && finding.First.Name == violation.Name);
+        int known = _findings.FindIndex(finding => ViolationSignature.AreSame(finding.First, violation));
         if (known >= 0)
         {
             _findings[known] = _findings[known] with { Runs = _findings[known].Runs + 1 };

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
 /// <summary>
-/// Runs variants of a failing run and says which of them fail in the same way: by the same class and the same check. Thread-safe.
+/// Runs variants of a failing run and says which of them fail in the same way: by the same class and the same signature. Thread-safe.
 /// </summary>
 internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, CancellationToken abort)
 {
@@ -19,8 +19,7 @@ internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, C
         {
             ScenarioOutcome outcome = scenario.Run(
                 new ScenarioRequest { Seed = seed, Choices = choices, StopAtStep = stepsMax, Abort = abort }, plan);
-            return outcome.Result.Violation is { } violation && violation.Class == wanted.Class && violation.Name == wanted.Name ? outcome
-                : null;
+            return outcome.Result.Violation is { } violation && ViolationSignature.AreSame(violation, wanted) ? outcome : null;
         }
 #pragma warning disable CA1031 // A plan that makes no sense is refused by whatever it is given to; it is no variant of the failure.
         catch (Exception)

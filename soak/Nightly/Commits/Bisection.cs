@@ -73,7 +73,7 @@ internal sealed class Bisection(SoakFailure failure, ScratchClone clone, TextWri
                 return null;
             }
 
-            if (summary.Violations.Any(violation => violation.Class == failure.Class && violation.Name == failure.Name))
+            if (summary.Violations.Any(violation => violation.Class == failure.Class && violation.ToSignature() == failure.Name))
             {
                 return true;
             }

@@ -22,14 +22,14 @@ internal enum FailureStatus
     Fixed,
 }
 
-/// <summary>Violations of one check of a scenario, over all sessions.</summary>
+/// <summary>Violations of a scenario with one signature, over all sessions.</summary>
 internal sealed record SoakFailure
 {
     public required string Scenario { get; init; }
 
     public required ViolationClass Class { get; init; }
 
-    /// <summary>Of the check.</summary>
+    /// <summary>Its <see cref="ViolationSignature"/>.</summary>
     public required string Name { get; init; }
 
     /// <summary>Of its latest run.</summary>

@@ -94,7 +94,9 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
     {
         Scenario = (string)row[0],
         Class = (ViolationClass)(long)row[1],
-        Name = (string)row[2],
+
+        // Older files have only the name of the check, here and in their diagnoses.
+        Name = ViolationSignature.Of((string)row[2], (string)row[3]),
         Message = (string)row[3],
         Profile = (string)row[4],
         Seed = (ulong)(long)row[5],
@@ -131,10 +133,11 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
     private SoakFailure WithDiagnosis(SoakFailure failure) => database.Query(
         """
         SELECT s.started, d.events, d.picture, d.origin FROM diagnosis d JOIN session s ON s.id = d.session
-        WHERE d.scenario = @p0 AND d.class = @p1 AND d.name = @p2 ORDER BY s.started DESC LIMIT 1
+        WHERE d.scenario = @p0 AND d.class = @p1 AND (d.name = @p2 OR d.name = @p3 AND d.session <> @p4)
+        ORDER BY d.name = @p2 DESC, s.started DESC LIMIT 1
         """,
-        failure.Scenario, (long)failure.Class, failure.Name) is [[var started, string events, string picture, string origin]]
-        && TimeOf(started) >= failure.FirstSeen
+        failure.Scenario, (long)failure.Class, failure.Name, failure.Name.Split(" (")[0], session)
+        is [[var started, string events, string picture, string origin]] && TimeOf(started) >= failure.FirstSeen
             ? failure with { Diagnosis = new Diagnosis(events, picture, origin) } : failure;
 
     private static TimeSpan SpanOf(object seconds) => TimeSpan.FromSeconds((double)seconds);

@@ -87,8 +87,8 @@ internal sealed class SoakState(SoakDatabase database, string session)
         foreach (RunSummaryViolation violation in result.Violations)
         {
             database.TryInsert(
-                "failure", session, number, (long)violation.Class, violation.Name, (long)violation.Seed, violation.Runs, violation.Message,
-                violation.Artifact ?? (object)DBNull.Value);
+                "failure", session, number, (long)violation.Class, violation.ToSignature(), (long)violation.Seed, violation.Runs,
+                violation.Message, violation.Artifact ?? (object)DBNull.Value);
         }
 
         // In one order, so that two workers never wait for each other's rows.

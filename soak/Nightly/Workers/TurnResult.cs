@@ -22,7 +22,7 @@ internal sealed record TurnResult(
         VirtualTime + next.VirtualTime,
         CpuTime + next.CpuTime,
         [
-            .. Violations.Concat(next.Violations).GroupBy(static violation => (violation.Class, violation.Name))
+            .. Violations.Concat(next.Violations).GroupBy(static violation => (violation.Class, violation.ToSignature()))
                 .Select(static group => group.First() with { Runs = group.Sum(static violation => violation.Runs) }),
         ],
         [.. ProbesHit.Union(next.ProbesHit)],

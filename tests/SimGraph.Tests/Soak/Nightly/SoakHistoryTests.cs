@@ -62,6 +62,32 @@ public sealed class SoakHistoryTests
         Assert.Equal(version == 1, failure.Diagnosis is not null);
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("UPDATE failure SET name = 'unhandled.IOException'; UPDATE diagnosis SET name = 'unhandled.IOException'")]
+    public void A_known_exception_does_not_hide_one_of_its_type_in_another_task(string downgrade)
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+        SoakState first = Night("send");
+        first.Add(first.History.Failures().Single(), new Diagnosis("events", "picture"));
+        database.Execute($"SELECT 1; {downgrade}");
+        Assert.Equal(
+            ["unhandled.IOException (task flush): New, ", "unhandled.IOException (task send): Known, events"],
+            Night("send", "flush").History.Failures().Select(static one => $"{one.Name}: {one.Status}, {one.Diagnosis?.Events}").Order());
+
+        SoakState Night(params string[] tasks)
+        {
+            SoakState state = Session(database, runs: 10, fails: false);
+            state.Add(1, new Turn("s", "swarm", 11), TurnResult.Empty with { Runs = 10, Violations = [.. tasks.Select(FailureOf)] });
+            return state;
+        }
+
+        static RunSummaryViolation FailureOf(string task) => new()
+        {
+            Class = ViolationClass.Unhandled, Name = "unhandled.IOException", Message = $"task {task} on m failed", Seed = 11, Runs = 1,
+        };
+    }
+
     private static SoakState Session(SoakDatabase database, long runs, bool fails)
     {
         var violation = new RunSummaryViolation { Class = ViolationClass.Safety, Name = "n", Message = "m", Seed = 1, Runs = 1 };
