@@ -9,8 +9,6 @@ internal sealed class ActiveAuditFile(IFile file, ulong first, long length, Date
     public static ActiveAuditFile Begin(IFile file, ulong first, DateTimeOffset firstTime, long openedAt) =>
         new(file, first, 0, firstTime, openedAt);
 
-    public string Path => file.Path;
-
     /// <summary>Number of its first line.</summary>
     public ulong First { get; } = first;
 

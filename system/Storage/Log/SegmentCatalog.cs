@@ -9,8 +9,6 @@ internal sealed class SegmentCatalog
     private readonly List<Segment> _segments = [];
     private ulong _last;
 
-    public ulong Current => _segments[^1].Sequence;
-
     public int Count => _segments.Count;
 
     /// <summary>A new segment follows; what is appended from here on lies in it.</summary>

@@ -8,9 +8,6 @@ internal sealed class PendingEntries(int entriesMax, long bytesMax)
     private readonly SortedDictionary<ulong, LogEntry> _entries = [];
     private long _bytes;
 
-    /// <summary>Entries that are kept.</summary>
-    public int Count => _entries.Count;
-
     /// <summary>Keeps an entry if there is room; what is not kept is asked for later.</summary>
     public void Add(LogEntry entry)
     {

@@ -23,9 +23,6 @@ internal sealed class StateTransfer(ReadOnlyMemory<byte> replica, ulong request,
     /// <summary>When a chunk was asked for last.</summary>
     public TimeSpan AskedAt { get; set; }
 
-    /// <summary>The last entry that is in the state.</summary>
-    public ulong Index => state.Position.Index;
-
     /// <summary>Whether it is for that replica.</summary>
     public bool IsFor(ReadOnlySpan<byte> identity) => replica.Span.SequenceEqual(identity);
 

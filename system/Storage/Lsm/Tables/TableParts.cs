@@ -2,10 +2,9 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>What stands behind the data of a table, checked against each other and against what the manifest says. Immutable.</summary>
+/// <summary>The blocks after the data of a table, checked against each other and against what the manifest says. Immutable.</summary>
 internal sealed record TableParts(
-    TableSummary Summary, TableIndex Index, BloomFilter Filter, IReadOnlyList<RangeTombstone> RangeTombstones, int DataBlocks,
-    long ResidentBytes)
+    TableSummary Summary, TableIndex Index, BloomFilter Filter, IReadOnlyList<RangeTombstone> RangeTombstones, int DataBlocks)
 {
     /// <summary>Reads the parts of a table that must have this number and length.</summary>
     /// <exception cref="LsmCorruptException">It has not, or is damaged.</exception>
@@ -54,10 +53,10 @@ internal sealed record TableParts(
         byte[] bytes = new byte[count];
         int read = await file.ReadAsync(offset, bytes, cancellationToken);
         return read == count ? bytes
-            : throw new LsmCorruptException(file.Path, offset + read, "the file ends inside the blocks behind the data");
+            : throw new LsmCorruptException(file.Path, offset + read, "the file ends inside the blocks after the data");
     }
 
-    /// <summary>Takes the blocks behind the data apart.</summary>
+    /// <summary>Takes the blocks after the data apart.</summary>
     private sealed class Cutter(string path, ulong number, long start, ReadOnlyMemory<byte> blocks)
     {
         private int _position;
@@ -73,8 +72,7 @@ internal sealed record TableParts(
                 Next(footer.PropertiesBytes, BlockKind.Properties), footer.FileBytes, out int dataBlocks)
                     ?? throw NewDamage(BlockKind.Properties);
             return summary.RangeTombstones == tombstones.Length && dataBlocks == index.Count
-                ? new TableParts(
-                    summary, index, filter, tombstones, dataBlocks, blocks.Length + (32L * index.Count) + (56L * tombstones.Length))
+                ? new TableParts(summary, index, filter, tombstones, dataBlocks)
                 : throw NewDamage(BlockKind.Properties);
         }
 

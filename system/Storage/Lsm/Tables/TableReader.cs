@@ -32,9 +32,6 @@ internal sealed class TableReader : IAsyncDisposable
     /// <summary>Its range tombstones, ordered by start, end and then the highest sequence first.</summary>
     public IReadOnlyList<RangeTombstone> RangeTombstones => _parts.RangeTombstones;
 
-    /// <summary>Bytes of memory it holds while open, cached blocks not counted.</summary>
-    public long ResidentBytes => _parts.ResidentBytes;
-
     /// <summary>Whether reads of blocks for the cache give their thread back first: on Unix a read of a file blocks its thread.</summary>
     public bool YieldsBeforeReads { get; set; }
 

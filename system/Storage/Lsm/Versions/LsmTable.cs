@@ -33,8 +33,6 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
     /// <summary>True if it will never be read again.</summary>
     public bool IsGone => Volatile.Read(ref _leases) < NotOpen;
 
-    public bool IsOpen => Volatile.Read(ref _leases) >= 0;
-
     /// <summary>
     /// True if it may hold something about the keys of the range. Bounds count as held, so that a range delete's end is no special case.
     /// </summary>
