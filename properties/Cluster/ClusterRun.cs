@@ -17,6 +17,7 @@ internal sealed class ClusterRun : ClusterPhases
     private const ulong FlushSlackEntries = 64;
     private readonly ClusterPlan _plan;
     private ClusterOperator? _operator;
+    private Machine? _shortLived;
 
     public ClusterRun(World world, IPlatform harness, ClusterPlan plan)
         : base(world, harness, plan) => _plan = plan;
@@ -32,11 +33,18 @@ internal sealed class ClusterRun : ClusterPhases
             _operator = new ClusterOperator(World, World.AddMachine("op", StrictMachines.Options), _plan, Cluster);
             _operator.Machine.Boot(_operator.RunAsync);
         }
+
+        if (_plan.EvictsSessions)
+        {
+            _shortLived = World.AddMachine("visitors", StrictMachines.Options);
+            _shortLived.Boot(new ShortLivedClients(World, _plan, Cluster.Client).RunAsync);
+        }
     }
 
     protected override async Task RecoverAsync()
     {
         await (_operator?.Machine.StopAsync(Times.Stop) ?? Task.CompletedTask);
+        await (_shortLived?.StopAsync(Times.Stop) ?? Task.CompletedTask);
         await EndWorkAsync();
         await PromoteLearnersAsync();
         await UntilAsync(

@@ -12,7 +12,6 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Cluster;
 
@@ -156,8 +155,7 @@ internal sealed class ClusterUnderTest
             HeartbeatInterval = plan.HeartbeatInterval,
             ElectionTimeout = plan.ElectionTimeout,
             FlushEntries = plan.FlushEntries,
-            State = plan.ReadsFromDisk ? new StateMachineOptions { Tree = new LsmOptions { Folder = "state", BlockCacheBytes = 0 } }
-                : new StateMachineOptions(),
+            State = StateOptions(plan),
             AppendBytesMax = plan.AppendBytesMax,
         };
         if (plan.Sizes is { LogCommands: > 0 } sizes)
@@ -179,6 +177,12 @@ internal sealed class ClusterUnderTest
             DiskMayFail = plan.Disk.FailedFlushPartsPerMillion + plan.Disk.WriteErrorPartsPerMillion
                 + plan.Disk.ReadErrorPartsPerMillion > 0,
         };
+    }
+
+    private static StateMachineOptions StateOptions(ClusterPlan plan)
+    {
+        StateMachineOptions options = plan.ReadsFromDisk ? new() { Tree = new() { Folder = "state", BlockCacheBytes = 0 } } : new();
+        return plan.EvictsSessions ? options with { SessionsMax = Math.Max(1, plan.Clients) } : options;
     }
 
     private ReplicaOptions Relocate(Machine machine, ReplicaOptions former, FindingPlan finding)

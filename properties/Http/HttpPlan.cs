@@ -40,6 +40,9 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>True when clients also create nodes with vectors and many edges, search for them, and delete them.</summary>
     public bool Deletes { get; init; }
 
+    /// <summary>True when clients also use the routes for single edges, labels and properties, and send malformed bodies.</summary>
+    public bool AllRoutes { get; init; }
+
     /// <summary>Elements in a step of deleting a node or building an index; 0 for no steps.</summary>
     public int StepSize { get; init; }
 

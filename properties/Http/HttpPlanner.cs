@@ -43,6 +43,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         Imports = Draw("imports", 3) == 1,
         ImportsPairs = Draw("imports.pairs", 2) == 1,
         Deletes = Draw("deletes", 3) == 1,
+        AllRoutes = Draw("all-routes", 6) == 1,
         StepSize = 2 * Draw("step-size", 4),
         ReadReplica = Draw("read-replica", 16) == 1,
         RequestsMax = Requests[Draw("requests", Requests.Length)],

@@ -50,7 +50,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
 
                 if (random.Next(8) == 0)
                 {
-                    await ExpectRefusalAsync(caller, random, stop);
+                    await (random.Next(2) == 0 ? CheckHealthAsync(caller, stop) : ExpectRefusalAsync(caller, random, stop));
                 }
             }
         }
@@ -127,6 +127,20 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
             {
                 Fail("http.replica-went-back", $"a read shows {value} after a query showed {before}");
             }
+        }
+    }
+
+    /// <summary>A read replica that is ready has a state.</summary>
+    private async Task CheckHealthAsync(HttpCaller caller, CancellationToken stop)
+    {
+        Incarnation? process = replica.Machine.Process;
+        var status = new HttpRequest("GET", "/status") { Token = HttpTokens.TokenOf(machine.Name, "operate") };
+        await AskAsync(caller, new HttpRequest("GET", "/health/live"), [200], stop);
+        if (await AskAsync(caller, new HttpRequest("GET", "/health/ready"), [200], stop) is not null
+            && await AskAsync(caller, status, [200], stop) is { } reply
+            && process is { IsAlive: true } && reply.Json.GetProperty("applied").GetUInt64() == 0)
+        {
+            Fail("http.replica-ready-without-state", $"the read replica was ready, and its status is {reply.Text}");
         }
     }
 

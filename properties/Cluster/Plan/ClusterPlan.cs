@@ -129,6 +129,9 @@ public sealed record ClusterPlan
     /// <summary>Faults that wait for events.</summary>
     public IReadOnlyList<TriggeredFault<FaultKind>> Triggers { get; init; } = [];
 
+    /// <summary>Whether the nodes keep only one session for each client, and short-lived clients evict them.</summary>
+    public bool EvictsSessions { get; init; }
+
     /// <summary>Whether nodes restart at another address, without discovery. Each is told where the others are at that moment.</summary>
     public bool NodesMove { get; init; }
 

@@ -1,0 +1,145 @@
+using System.Collections.Immutable;
+using System.Text;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>
+/// Takes two nodes and an edge through the routes that no other workload uses. Each request may go to another member, and must see all
+/// earlier ones. After a write with an unknown outcome, it begins again with new elements. Outlives the boots of its client.
+/// </summary>
+internal sealed class HttpRouteCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
+{
+    private const string IndexFile =
+        """
+        {"format":"simgraph-graph","version":1,"nodes":0,"edges":0,"indexes":1}
+        {"index":"node","key":"k"}
+
+        """;
+
+    // $name is unique to each pass. $0, $1 and $2 are the ids of the created elements, and $index is the log index of the last one.
+    private static readonly ImmutableArray<Step> Steps =
+    [
+        new("POST /nodes", """{"labels":["$name"]}""", 201),
+        new("POST /nodes", "{}", 201),
+        new("POST /edges", """{"from":"$0","to":"$1","type":"$name"}""", 201),
+        new("GET /edges?type=$name", "", 200, """{"edges":["$2"]}"""),
+        new("GET /nodes/$0/traverse?depth=2&at-least=$index", "", 200, """{"node":"$1","depth":1}"""),
+        new("POST /query?at-least=$index", """{"nodes":["$0","$1"]}""", 200, "\"results\":2,"),
+        new("PUT /edges/$2/properties/k", """{"bytes":"AAH_"}""", 204),
+        new("GET /edges/$2", "", 200, """{"k":{"bytes":"AAH/"}}"""),
+        new("DELETE /edges/$2/properties/k", "", 204),
+        new("GET /edges/$2", "", 200, "\"properties\":{}"),
+        new("PUT /nodes/$1/labels/$name", "", 204),
+        new("GET /count?label=$name", "", 200, """{"nodes":2}"""),
+        new("POST /commands", CompareAndSet("null", "1"), 200),
+        new("POST /commands", CompareAndSet("null", "2"), 409),
+        new("GET /nodes/$0", "", 200, """{"k":{"int64":1}}"""),
+        new("POST /commands", CompareAndSet("1", "null"), 200),
+        new("DELETE /nodes/$0/labels/$name", "", 204),
+        new("GET /nodes/$0", "", 200, "\"labels\":[],\"properties\":{}"),
+        new("DELETE /nodes/$1", "", 204),
+        new("GET /edges/$2", "", 404),
+        new("GET /count?label=$name", "", 200, """{"nodes":0}"""),
+    ];
+
+    // Their answers depend on no earlier request. All clients import the same files, sometimes at once.
+    private static readonly ImmutableArray<Step> Independent =
+    [
+        new("GET /health/ready", "", 200, "\"healthy\":true"),
+        new("GET /audit/verification", "", 200, "\"sound\":true"),
+        new("GET /imports", "", 200, "\"imports\":["),
+        new("POST /import?format=jsonl", IndexFile, 200, "\"nodes\":0,"),
+        new("POST /import?format=csv", ":ID,:LABEL,b:boolean,t:string[]\n1,shared,true,x;y\n", 200, "\"nodes\":1,"),
+        new("POST /import?format=csv", ":ID\n1\n1\n", 422, "comes twice"),
+        new("PATCH /nodes", "", 405, "GET, HEAD, OPTIONS, POST"),
+        new("POST /nodes", """{"labels":5}""", 400, "not an array of texts"),
+        new("POST /nodes", "[]", 400, "not an array"),
+        new("POST /nodes", """{"labels":[],}""", 400, "line 1, byte 14"),
+        new("POST /nodes", """{"labels":["ä"]}""", 400, "UTF-8"),
+    ];
+
+    private readonly List<string> _created = [];
+    private int _pass;
+    private int _next;
+
+    public async Task StepAsync(Random random, CancellationToken stop)
+    {
+        if (random.Next(4) == 0)
+        {
+            await SendAsync(Independent[random.Next(Independent.Length)], stop);
+            return;
+        }
+
+        // If the client crashes during the request, its next boot begins a new pass.
+        (int position, _next) = (_next, 0);
+        if (position == 0)
+        {
+            _pass++;
+            _created.Clear();
+        }
+
+        Step step = Steps[position];
+        HttpReply reply = await SendAsync(step, stop);
+        if (!IsAnswer(step, reply))
+        {
+            _next = step.IsRead || (reply.Status != step.Status && !reply.MayBeApplied) ? position : 0;
+            return;
+        }
+
+        if (reply.Status == 201)
+        {
+            _created.Add(reply.Json.EnumerateObject().Single().Value.GetString()!);
+        }
+
+        _next = (position + 1) % Steps.Length;
+        world.Count("http.route-passes", _next == 0 ? 1 : 0);
+    }
+
+    private static string CompareAndSet(string expected, string value) =>
+        $$"""{"operations":[{"compare-and-set-node-property":{"node":"$0","key":"k","expected":{{expected}},"value":{{value}} } }]}""";
+
+    private static bool IsAnswer(Step step, HttpReply reply) => !reply.IsCausedByFault && (reply.Text.Length > 0 || reply.Status == 204)
+        && (!step.IsStream || reply.Status != 200 || reply.Lines[^1].TryGetProperty("end", out _));
+
+    private async Task<HttpReply> SendAsync(Step step, CancellationToken stop)
+    {
+        string[] words = Fill(step.Request).Split(' ');
+
+        // Latin-1 is UTF-8 for all bodies but the one that must be refused.
+        var request = new HttpRequest(words[0], words[1], Fill(step.Body))
+        {
+            Encoding = Encoding.Latin1,
+            Token = HttpTokens.TokenOf(client, "operate"),
+        };
+        HttpReply reply = await ask(request, stop);
+        string expected = Fill(step.Content);
+        if (IsAnswer(step, reply) && (reply.Status != step.Status || !reply.Text.Contains(expected, StringComparison.Ordinal)))
+        {
+            world.Fail(
+                ViolationClass.Safety, "http.route-differs",
+                $"{client}: {Fill(step.Request)} {request.Body} gave {reply.Status} {reply.Text}; expected {step.Status} {expected}");
+        }
+
+        return reply;
+    }
+
+    private string Fill(string template)
+    {
+        StringBuilder text = new StringBuilder(template).Replace("$name", $"{client}-pass-{_pass}");
+        foreach ((int number, string id) in _created.Index())
+        {
+            text.Replace($"${number}", id);
+        }
+
+        return text.Replace("$index", $"{HttpVisitor.EntryOf(_created.LastOrDefault("0"))}").ToString();
+    }
+
+    /// <summary>A request, the status of its answer, and a text that the answer contains.</summary>
+    private sealed record Step(string Request, string Body, int Status, string Content = "")
+    {
+        public bool IsStream => Request.EndsWith("$index", StringComparison.Ordinal);
+
+        public bool IsRead => IsStream || Request.StartsWith("GET", StringComparison.Ordinal);
+    }
+}
