@@ -39,6 +39,12 @@ public sealed class HostedWorld
     /// </summary>
     public bool ReusesProcesses { get; init; }
 
+    /// <summary>
+    /// Native libraries (<c>e_sqlite3</c>) and unsupported calls (<c>libc!getuid</c>) that reach the real system instead of ending the run.
+    /// Their effects are real and suffer no faults, and a seed may no longer repeat.
+    /// </summary>
+    public IReadOnlyList<string> AllowedCalls { get; init; } = [];
+
     /// <summary>Real time that a run may take. 1 min.</summary>
     public TimeSpan RunLimit { get; init; } = TimeSpan.FromMinutes(1);
 
@@ -125,6 +131,7 @@ public sealed class HostedWorld
             Unreliable = [.. _unreliable],
             ChecksLeaks = ChecksLeaks,
             FindsRaces = FindsRaces,
+            AllowedCalls = [.. AllowedCalls],
             RunLimit = RunLimit,
         };
         return new HostedScenario(plan)

@@ -37,7 +37,7 @@ internal static unsafe partial class SystemCalls
     {
         if ((flags & LinuxAccessMode) != 0)
         {
-            Refuse("libc!open for writing");
+            EndAsUnsupported("libc!open for writing");
         }
 
         return (int)Open(path, 0, 0, ref real);

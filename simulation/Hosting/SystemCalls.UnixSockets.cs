@@ -90,7 +90,7 @@ internal static unsafe partial class SystemCalls
     {
         if (socket is UnixSocket { IsStream: false })
         {
-            Refuse("SystemNative_Socket for a Unix socket that is not a stream");
+            EndAsUnsupported("SystemNative_Socket for a Unix socket that is not a stream");
         }
     }
 

@@ -56,15 +56,25 @@ internal static unsafe partial class SystemCalls
         real = true;
     }
 
-    /// <summary>A call without an answer here ends the run: it would reach the real system unnoticed.</summary>
+    /// <summary>A call without an answer here ends the run, unless the user allows it: it would reach the real system unnoticed.</summary>
     internal static void Refuse(string entryPoint)
+    {
+        // Calls of programs are LIBRARY!FUNCTION; those of the framework have no library.
+        if (Caller is { AllowedCalls: var allowed } && entryPoint.Split('!')[0] is var library
+            && !allowed.Contains(entryPoint) && !allowed.Contains(library))
+        {
+            EndAsUnsupported(entryPoint, $" (`--allow {library}` passes it to the real system, at your own risk)");
+        }
+    }
+
+    private static void EndAsUnsupported(string call, string hint = "")
     {
         if (Caller is { } process)
         {
             process.Machine.World.Fail(
                 ViolationClass.Harness,
                 "hosted.unsupported-call",
-                $"{process.Machine.Name} makes the system call {entryPoint}, which is not simulated:{Environment.NewLine}"
+                $"{process.Machine.Name} makes the system call {call}, which is not simulated{hint}:{Environment.NewLine}"
                     + StackText.OfProgram(new StackTrace(fNeedFileInfo: true)));
             s_threads!.Wait(static () => false, Timeout.Infinite, "the run to end");
         }

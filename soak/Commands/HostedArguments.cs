@@ -42,6 +42,14 @@ internal sealed class HostedArguments
             + "file beside them.",
     };
 
+    private readonly Option<string[]> _allowed = new("--allow")
+    {
+        Description = "A native library or an unsupported call that may reach the real system. Its effects are real, and a seed may no "
+            + "longer repeat. Repeat it for each.",
+        HelpName = "NAME",
+        DefaultValueFactory = static _ => [],
+    };
+
     private readonly Option<TimeSpan?> _limit = new("--run-limit")
     {
         Description = "Real time that a run may take before it is killed: 1m, or 10m with --shipped.",
@@ -51,7 +59,7 @@ internal sealed class HostedArguments
 
     public void AddTo(Command command)
     {
-        foreach (Option option in (Option[])[_machines, _shipped, _unreliable, _leaks, _races, _limit])
+        foreach (Option option in (Option[])[_machines, _shipped, _unreliable, _leaks, _races, _allowed, _limit])
         {
             command.Options.Add(option);
         }
@@ -66,13 +74,14 @@ internal sealed class HostedArguments
             Unreliable = parsed.GetRequiredValue(_unreliable),
             ChecksLeaks = parsed.GetValue(_leaks),
             FindsRaces = parsed.GetValue(_races),
+            AllowedCalls = parsed.GetRequiredValue(_allowed),
             RunLimit = parsed.GetValue(_limit) ?? new HostedPlan().RunLimit,
         };
         if (parsed.GetValue(_shipped))
         {
-            return plan is { Machines: [], Unreliable: [], ChecksLeaks: false, FindsRaces: false }
+            return plan is { Machines: [], Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false }
                 ? HostedPrograms.Shipped(parsed.GetValue(_limit) ?? ShippedScenario.DefaultRunLimit, print, warm)
-                : throw new UsageException("--shipped cannot be combined with --machine, --unreliable, --leaks or --races");
+                : throw new UsageException("--shipped cannot be combined with --machine, --unreliable, --allow, --leaks or --races");
         }
 
         Check(plan);

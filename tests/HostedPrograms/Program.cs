@@ -5,6 +5,7 @@ return args[0] switch
     "exit" => Number(1),
     "throw" => throw new InvalidOperationException("thrown on purpose"),
     "unsupported" => Unsupported.AskForFreeSpace(),
+    "native" => Unsupported.CallLibrary(),
     "print" => Printing.WriteInParts(),
     "requests" => await Requests.SendAsync(args[1], Number(2)),
     "statics" => await Statics.CountAsync(),

@@ -30,6 +30,10 @@ internal sealed record HostedPlan
     [KeptInShrinking]
     public IReadOnlyList<string> Variables { get; init; } = [];
 
+    /// <summary>Native libraries and unsupported calls that reach the real system instead of ending the run.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> AllowedCalls { get; init; } = [];
+
     /// <summary>Whether threads are also switched between accesses to what they share.</summary>
     [KeptInShrinking]
     public bool FindsRaces { get; init; }

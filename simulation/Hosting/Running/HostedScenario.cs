@@ -72,6 +72,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         [
             .. plan.Machines.Select(static machine => $"--machine {Quote(machine)}"),
             .. plan.Unreliable.Select(static name => $"--unreliable {name}"),
+            .. plan.AllowedCalls.Select(static name => $"--allow '{name}'"),
             .. plan.ChecksLeaks ? ["--leaks"] : Array.Empty<string>(),
             .. plan.FindsRaces ? ["--races"] : Array.Empty<string>(),
             .. plan.RunLimit == new HostedPlan().RunLimit ? Array.Empty<string>()

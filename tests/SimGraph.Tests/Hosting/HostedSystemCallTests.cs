@@ -130,6 +130,18 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
             restarts.Where(static pair => pair.Store == "lost").Select(static pair => pair.End).Distinct());
     }
 
+    [Theory]
+    [InlineData("native", "libc", null)]
+    [InlineData("native", "libc!abs", null)]
+    [InlineData("native", "libc!labs", "hosted.unsupported-call")]
+    [InlineData("unsupported", "SystemNative_GetSpaceInfoForMountPoint", null)]
+    public void Only_an_allowed_call_reaches_the_real_system(string program, string allowed, string? violation)
+    {
+        var plan = new HostedPlan { Machines = [$"m={Programs} {program}"], AllowedCalls = [allowed] };
+        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime };
+        Assert.Equal(violation, scenario.Run(new ScenarioRequest { Seed = Seed }).Result.Violation?.Name);
+    }
+
     private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
     private void AssertPrints(string program, params string[] lines)
