@@ -36,6 +36,9 @@ internal sealed class DiskInode(long id) : DiskNode
 
     internal IReadOnlyList<UnflushedChange> Unflushed => _unflushed;
 
+    /// <summary>For hosted programs. A power loss does not take it back.</summary>
+    internal DateTimeOffset? WrittenAt { get; set; }
+
     /// <summary>Handles that are open.</summary>
     internal int Opens { get; set; }
 

@@ -108,6 +108,17 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
         }
     }
 
+    /// <summary>See <see cref="DiskImage.MoveDirectory"/>.</summary>
+    internal async ValueTask MoveDirectoryAsync(string source, string? target, CancellationToken cancellationToken) => await NamesAsync(
+        source,
+        changes: true,
+        image =>
+        {
+            image.MoveDirectory(source, target);
+            return true;
+        },
+        cancellationToken);
+
     // Null when the call is done after the end of its process, or to a copy of the disk.
     private OpenHandle? Hold(DiskImage image, DiskInode inode, bool isLock) =>
         process.IsAlive && image == disk.Image ? new OpenHandle(disk, process, inode, isLock) : null;

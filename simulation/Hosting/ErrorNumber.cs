@@ -16,6 +16,7 @@ internal static class ErrorNumber
     public const int NoSpace = 28;
     public const int ReadOnlyFileSystem = 30;
     public const int BrokenPipe = 32;
+    public const int OutOfRange = 34;
     public const int DirectoryNotEmpty = 39;
     public const int DestinationRequired = 89;
     public const int MessageTooLong = 90;

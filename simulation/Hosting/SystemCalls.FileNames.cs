@@ -55,7 +55,12 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    public static int ChMod(byte* path, int mode, ref bool real) => Access(path, mode, ref real);
+    public static int ChMod(byte* path, int mode, ref bool real) =>
+        Changed(path, ref real) is not { } place || MachineFiles.Exists(Caller!.Machine, place) ? 0 : Fail(Lacks(path));
+
+    /// <summary>The disk has no hard links. The framework then copies the file.</summary>
+    public static int Link(byte* source, byte* target, ref bool real) => Changed(target, ref real) is not { } place ? 0
+        : Fail(Exists(place) ? ErrorNumber.FileExists : ErrorNumber.NotSupported);
 
     public static int MkDir(byte* path, int mode, ref bool real)
     {
@@ -107,8 +112,10 @@ internal static unsafe partial class SystemCalls
         }
 
         string target = MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)newPath)!);
-        int error = MachineFiles.Find(Caller!.Machine, source) is null ? Lacks(oldPath)
-            : Caller.Disk.Wait((disk, token) => disk.RenameAsync(source, target, token));
+        bool isFolder = MachineFiles.IsFolder(Caller!.Machine, source) && !IsReal($"/{source}");
+        int error = !isFolder && MachineFiles.Find(Caller.Machine, source) is null ? Lacks(oldPath)
+            : target.StartsWith($"{source}/", StringComparison.Ordinal) ? ErrorNumber.InvalidArgument
+            : Move(source, target, isFolder);
         if (error != 0)
         {
             return Fail(error);
@@ -116,8 +123,9 @@ internal static unsafe partial class SystemCalls
 
         // The cookie pairs the two events. No two renames end in the same step.
         int cookie = (int)Caller.Machine.World.Scheduler.Steps;
-        Notify(source, FileChanges.MovedFrom, cookie);
-        Notify(target, FileChanges.MovedTo, cookie);
+        FileChanges kind = isFolder ? FileChanges.IsFolder : FileChanges.None;
+        Notify(source, FileChanges.MovedFrom | kind, cookie);
+        Notify(target, FileChanges.MovedTo | kind, cookie);
         return 0;
     }
 
@@ -179,6 +187,17 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
+    private static int Move(string source, string target, bool isFolder)
+    {
+        DiskCalls calls = Caller!.Disk;
+        string parent = Path.GetDirectoryName(target) ?? string.Empty;
+        bool isOnlyReal = parent.Length > 0 && !MachineFiles.Exists(Caller.Machine, parent) && IsReal($"/{parent}");
+        int error = isOnlyReal ? calls.Wait((disk, token) => disk.CreateDirectoryAsync(parent, token)) : 0;
+        return error != 0 ? error
+            : isFolder ? calls.MoveFolder(source, target)
+            : calls.Wait((disk, token) => disk.RenameAsync(source, target, token));
+    }
+
     private static string[] RealNames(string folder) => Unsimulated<string[]>(() =>
     {
         var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
@@ -217,7 +236,8 @@ internal static unsafe partial class SystemCalls
         const int FolderMode = 0x41FF;
         const int FileMode = 0x81B6;
 
-        // The disk model keeps no times: all of them are the beginning of the run.
+        // The disk model keeps no other times: they are the beginning of the run.
+        DateTimeOffset written = file?.WrittenAt ?? World.Epoch;
         long time = World.Epoch.ToUnixTimeSeconds();
         *status = new FileStatus
         {
@@ -225,7 +245,8 @@ internal static unsafe partial class SystemCalls
             Mode = file is null ? FolderMode : FileMode,
             Size = file?.Visible.Length ?? 0,
             ATime = time,
-            MTime = time,
+            MTime = written.ToUnixTimeSeconds(),
+            MTimeNsec = written.UtcTicks % TimeSpan.TicksPerSecond * NanosecondsPerTick,
             CTime = time,
             BirthTime = time,
             Dev = machine.Index,

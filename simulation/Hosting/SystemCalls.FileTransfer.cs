@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Services;
@@ -17,7 +18,7 @@ internal static unsafe partial class SystemCalls
         if (File(descriptor, ref real) is not { } file)
         {
             // Nobody types: the end of the input.
-            real = descriptor != 0 || Caller is null;
+            real = Caller?.Descriptors.IsInput(descriptor) != true;
             return 0;
         }
 
@@ -52,8 +53,36 @@ internal static unsafe partial class SystemCalls
             return process.Descriptors.Add(console);
         }
 
-        real = true;
+        // The real standard input is the channel to the simulator's parent.
+        real = Caller?.Descriptors.IsInput(descriptor) != true;
+        return real ? 0 : Caller!.Descriptors.Add(System.IO.Stream.Null);
+    }
+
+    /// <summary>The source may be a real file.</summary>
+    public static int CopyFile(nint source, nint target, long length, ref bool real)
+    {
+        const int BlockBytes = 64 * 1024;
+        if (File(target, ref real) is not { } to)
+        {
+            return 0;
+        }
+
+        HostedFile? from = Caller!.Descriptors.File(source);
+        fixed (byte* block = new byte[BlockBytes])
+        {
+            for (int read; (read = ReadBlock(block)) != 0; to.Position += read)
+            {
+                if (read < 0 || WriteAt(to, block, read, to.Position) < 0)
+                {
+                    return -1;
+                }
+            }
+        }
+
+        to.Inode!.WrittenAt = from?.Inode?.WrittenAt;
         return 0;
+
+        int ReadBlock(byte* block) => from is null ? RealRead(source, block, BlockBytes) : ReadAt(from, block, BlockBytes, to.Position);
     }
 
     public static int PRead(nint descriptor, byte* buffer, int count, long offset, ref bool real) =>
@@ -139,7 +168,11 @@ internal static unsafe partial class SystemCalls
             return Fail(error);
         }
 
+        Touch(open.Inode);
         Notify(open, FileChanges.Modified);
-        return count;
+        return open.WritesThrough && Flush(open) != 0 ? -1 : count;
     }
+
+    [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_Read")]
+    private static partial int RealRead(nint descriptor, byte* buffer, int count);
 }

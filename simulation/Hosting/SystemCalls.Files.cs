@@ -11,6 +11,7 @@ internal static unsafe partial class SystemCalls
     private const int Created = 0x20;
     private const int CreatedNew = 0x40;
     private const int Truncated = 0x80;
+    private const int Synchronous = 0x100;
     private const int AccessMode = 3;
 
     public static nint Open(byte* path, int flags, int mode, ref bool real)
@@ -23,9 +24,15 @@ internal static unsafe partial class SystemCalls
 
         string asked = Marshal.PtrToStringUTF8((nint)path)!;
         bool isHere = MachineFiles.Exists(process.Machine, MachineFiles.PathOf(asked));
-        if (!isHere && (asked.StartsWith("/dev/", StringComparison.Ordinal) || IsReal(asked)))
+        if (!isHere && IsReal(asked))
         {
-            real = (flags & AccessMode) == 0 || asked.StartsWith("/dev/", StringComparison.Ordinal);
+            bool isDevice = asked.StartsWith("/dev/", StringComparison.Ordinal) && !asked.StartsWith("/dev/shm", StringComparison.Ordinal);
+            if (isDevice && asked is not ("/dev/null" or "/dev/zero"))
+            {
+                Refuse($"open:{asked}");
+            }
+
+            real = (flags & AccessMode) == 0 || isDevice;
             return real ? 0 : Fail(ErrorNumber.ReadOnlyFileSystem);
         }
 
@@ -58,10 +65,12 @@ internal static unsafe partial class SystemCalls
 
         if (!isHere || (flags & Truncated) != 0)
         {
+            Touch(MachineFiles.Find(process.Machine, place));
             Notify(place, isHere ? FileChanges.Modified : FileChanges.Created);
         }
 
-        return process.Descriptors.Add(new HostedFile(place, file, MachineFiles.Find(process.Machine, place)));
+        return process.Descriptors.Add(
+            new HostedFile(place, file, MachineFiles.Find(process.Machine, place)) { WritesThrough = (flags & Synchronous) != 0 });
     }
 
     public static int Close(nint descriptor, ref bool real)
@@ -111,7 +120,10 @@ internal static unsafe partial class SystemCalls
             (disk, token) => open.File is { } file ? file.FlushAsync(token) : disk.FlushDirectoryAsync(open.Path, token));
         if (error == 0 && open is { File: { } written, HasDurableName: false })
         {
-            error = Caller!.Disk.Wait((disk, token) => disk.FlushDirectoryAsync(DiskPath.DirectoryOf(written.Path), token));
+            // Its folder may have been renamed or removed since it was opened.
+            string folder = DiskPath.DirectoryOf(MachineFiles.CurrentPathOf(Caller.Machine, open) ?? written.Path);
+            error = Caller.Disk.Wait((disk, token) => disk.FlushDirectoryAsync(folder, token));
+            error = error == ErrorNumber.NoSuchFile ? 0 : error;
             open.HasDurableName = error == 0;
         }
 
@@ -131,6 +143,7 @@ internal static unsafe partial class SystemCalls
             return Fail(error);
         }
 
+        Touch(open.Inode);
         Notify(open, FileChanges.Modified);
         return 0;
     }
@@ -152,11 +165,22 @@ internal static unsafe partial class SystemCalls
         File(descriptor, ref real) is not { Inode: not null } file || Caller!.Locks.TryChange(Caller, file, operation) ? 0
             : Fail(ErrorNumber.TryAgain);
 
+    // Such a lock excludes only other processes, and a machine has one.
+    public static int LockFileRegion(nint descriptor, long offset, long length, short type, ref bool real)
+    {
+        real = Caller is null;
+        return 0;
+    }
+
     public static int PosixFAdvise(nint descriptor, long offset, long length, int advice, ref bool real) => Accepted(descriptor, ref real);
 
     public static int FAllocate(nint descriptor, long offset, long length, ref bool real) => Accepted(descriptor, ref real);
 
-    public static int FChMod(nint descriptor, int mode, ref bool real) => Accepted(descriptor, ref real);
+    public static int FChMod(nint descriptor, int mode, ref bool real)
+    {
+        real = Caller is null;
+        return real || Caller!.Descriptors.File(descriptor) is not null ? 0 : Fail(ErrorNumber.ReadOnlyFileSystem);
+    }
 
     public static uint GetFileSystemType(nint descriptor, ref bool real)
     {

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Net;
 using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Hosting.Services;
@@ -8,6 +9,8 @@ namespace SimGraph.Hosting;
 
 internal static unsafe partial class SystemCalls
 {
+    private const int HostNotFound = 5;
+
     /// <summary>What a name resolves to.</summary>
     public struct HostEntry
     {
@@ -29,12 +32,35 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
+    public static int GetDomainName(byte* name, int length, ref bool real)
+    {
+        real = Caller is null;
+        PutText(string.Empty, name, length);
+        return 0;
+    }
+
+    /// <summary>The name of an address. The framework never asks for that of a service.</summary>
+    public static int GetNameInfo(
+        byte* address, int length, byte isV6, byte* host, int hostLength, byte* service, int serviceLength, int flags, ref bool real)
+    {
+        if (Caller is not { } process)
+        {
+            real = true;
+            return 0;
+        }
+
+        var bytes = new ReadOnlySpan<byte>(address, length);
+        string? name = IPAddress.IsLoopback(new IPAddress(bytes)) ? "localhost"
+            : MachineAddresses.Find(process.Machine, BinaryPrimitives.ReadUInt32BigEndian(bytes[^sizeof(uint)..]), port: 0)?.Host;
+        PutText(name ?? string.Empty, host, hostLength);
+        return name is null ? HostNotFound : 0;
+    }
+
     public static int GetHostEntryForName(byte* name, int addressFamily, HostEntry* entry, ref bool real)
     {
         // An address, whether it is IPv6, and the scope.
         const int AddressBytes = 24;
         const int TryAgain = 1;
-        const int HostNotFound = 5;
         if (Caller is not { } process)
         {
             real = true;

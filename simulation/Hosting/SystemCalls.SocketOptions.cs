@@ -8,6 +8,9 @@ internal static unsafe partial class SystemCalls
     private const int SocketLevel = 0xFFFF;
     private const int ReuseAddress = 4;
     private const int Broadcast = 0x20;
+    private const int SendBuffer = 0x1001;
+    private const int ReceiveBuffer = 0x1002;
+    private const int DefaultBufferBytes = 64 * 1024;
 
     public static int GetSocketErrorOption(nint socket, int* error, ref bool real)
     {
@@ -47,7 +50,9 @@ internal static unsafe partial class SystemCalls
 
     public static int SetSockOpt(nint socket, int level, int name, byte* value, int length, ref bool real)
     {
-        if (Find(socket, ref real) is UdpSocket udp && level == SocketLevel && length == sizeof(int))
+        HostedSocket? found = length == sizeof(int) ? Find(socket, ref real) : null;
+        found?.Options[(level, name)] = *(int*)value;
+        if (found is UdpSocket udp && level == SocketLevel)
         {
             udp.ReusesAddress = name == ReuseAddress ? *(int*)value != 0 : udp.ReusesAddress;
             udp.AllowsBroadcast = name == Broadcast ? *(int*)value != 0 : udp.AllowsBroadcast;
@@ -72,9 +77,11 @@ internal static unsafe partial class SystemCalls
 
     public static int GetSockOpt(nint socket, int level, int name, byte* value, int* length, ref bool real)
     {
-        if (Find(socket, ref real) is UdpSocket udp && level == SocketLevel && *length == sizeof(int))
+        if (Find(socket, ref real) is { } found && *length == sizeof(int))
         {
-            *(int*)value = (name == ReuseAddress && udp.ReusesAddress) || (name == Broadcast && udp.AllowsBroadcast) ? 1 : 0;
+            // Programs take the size of their own buffers from these.
+            int unset = (level, name) is (SocketLevel, SendBuffer or ReceiveBuffer) ? DefaultBufferBytes : 0;
+            *(int*)value = found.Options.GetValueOrDefault((level, name), unset);
             return 0;
         }
 

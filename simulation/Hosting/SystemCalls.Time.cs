@@ -3,6 +3,7 @@ namespace SimGraph.Hosting;
 internal static unsafe partial class SystemCalls
 {
     private const long NanosecondsPerTick = 100;
+    private const int ClockReadNanoseconds = 20;
 
     // Programs take a timestamp of zero for none, so the machine was started an hour before the run.
     private const long UptimeTicks = TimeSpan.TicksPerHour;
@@ -10,19 +11,19 @@ internal static unsafe partial class SystemCalls
     public static ulong GetTimestamp(ref bool real)
     {
         real = Caller is null;
-        return real ? 0 : (ulong)((Caller!.Platform.Clock.GetTimestamp() + UptimeTicks) * NanosecondsPerTick);
+        return real ? 0 : (ulong)((ReadClock().GetTimestamp() + UptimeTicks) * NanosecondsPerTick);
     }
 
     public static long GetLowResolutionTimestamp(ref bool real)
     {
         real = Caller is null;
-        return real ? 0 : (Caller!.Platform.Clock.GetTimestamp() + UptimeTicks) / TimeSpan.TicksPerMillisecond;
+        return real ? 0 : (ReadClock().GetTimestamp() + UptimeTicks) / TimeSpan.TicksPerMillisecond;
     }
 
     public static long GetSystemTimeAsTicks(ref bool real)
     {
         real = Caller is null;
-        return real ? 0 : (Caller!.Platform.Clock.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks;
+        return real ? 0 : (ReadClock().GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks;
     }
 
     public static void GetNonCryptographicallySecureRandomBytes(byte* buffer, int length, ref bool real)
@@ -47,5 +48,12 @@ internal static unsafe partial class SystemCalls
     {
         GetNonCryptographicallySecureRandomBytes(buffer, length, ref real);
         return 1;
+    }
+
+    // So that a loop that only watches the clock ends.
+    private static TimeProvider ReadClock()
+    {
+        s_threads!.CountBusyTime(ClockReadNanoseconds);
+        return Caller!.Platform.Clock;
     }
 }

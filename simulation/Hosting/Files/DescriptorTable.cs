@@ -24,6 +24,9 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
     /// <summary>Whether each open descriptor remembers the stack that opened it: slow.</summary>
     public bool KeepsOrigins { get; init; }
 
+    /// <summary>Null for that of the simulator.</summary>
+    public string? WorkingFolder { get; set; }
+
     public EventPort Events { get; } = new();
 
     /// <summary>Which ports its sockets are bound to.</summary>
@@ -76,6 +79,9 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
         StandardError => _error,
         _ => _open.GetValueOrDefault(number) as ConsoleStream,
     };
+
+    /// <summary>Whether it is standard input, or a copy of it, which is kept as <see cref="Stream.Null"/>.</summary>
+    public bool IsInput(nint number) => number == 0 || _open.GetValueOrDefault(number) == Stream.Null;
 
     public void FlushConsole()
     {

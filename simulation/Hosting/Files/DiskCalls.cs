@@ -4,6 +4,7 @@
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Threads;
 using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Files;
 
@@ -34,6 +35,10 @@ internal sealed class DiskCalls(HostedProcess process, ThreadControl threads)
         file = opened;
         return error;
     }
+
+    /// <summary>Without a target, it removes the folder.</summary>
+    public int MoveFolder(string source, string? target) =>
+        Wait((disk, token) => ((ProcessDisk)disk).MoveDirectoryAsync(source, target, token));
 
     public int Close(IFile file) => Wait(async (_, _) => await file.DisposeAsync());
 

@@ -18,6 +18,9 @@ internal sealed class HostedFile(string path, IFile? file, DiskInode? inode)
     /// <summary>Its descriptor and its mapped views. The last of them closes the file.</summary>
     public int References { get; set; } = 1;
 
+    /// <summary>O_SYNC: each write is flushed.</summary>
+    public bool WritesThrough { get; init; }
+
     public long Position { get; set; }
 
     /// <summary>

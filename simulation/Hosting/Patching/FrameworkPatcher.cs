@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Patching;
 internal static class FrameworkPatcher
 {
     /// <summary>Part of the name of a private runtime: raise it with each change of what is patched in.</summary>
-    public const int Format = 3;
+    public const int Format = 4;
 
     private const string CoreFile = "System.Private.CoreLib.dll";
     private const string Marker = "Native_";

@@ -17,7 +17,7 @@ internal static class HarmlessCalls
         "ConvertErrorPalToPlatform", "ConvertErrorPlatformToPal", "GetErrNo", "SetErrNo", "StrErrorR", "SNPrintF_1I", "SNPrintF_1S",
 
         // The environment and the system.
-        "GetCwd", "GetDefaultSearchOrderPseudoHandle", "GetEGid", "GetEUid", "GetOSArchitecture", "GetProcessPath", "GetUnixRelease",
+        "GetDefaultSearchOrderPseudoHandle", "GetEGid", "GetEUid", "GetOSArchitecture", "GetProcessPath", "GetUnixRelease",
         "GetUnixVersion", "SysConf", "GetGroupList", "GetGroups", "GetPriority", "GetPwNamR", "GetPwUidR",
         "GetRLimit", "ReadLink", "RealPath",
 

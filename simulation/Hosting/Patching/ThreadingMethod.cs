@@ -3,7 +3,7 @@ using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>A method of System.Private.CoreLib that starts, blocks or wakes a thread.</summary>
+/// <summary>A method of System.Private.CoreLib that starts, blocks or wakes a thread, or concerns its whole process.</summary>
 /// <param name="Call">What it asks the simulator.</param>
 /// <param name="Type">Its class.</param>
 /// <param name="Name">Its name.</param>
@@ -18,6 +18,13 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.Sleep, "System.Threading.Thread", "Sleep", null, "Int32"),
         new(ThreadCall.Join, "System.Threading.Thread", "Join", 0, "Int32"),
         new(ThreadCall.WaitOne, "System.Threading.WaitHandle", "WaitOneNoCheck", 0),
+        new(ThreadCall.WaitAny, "System.Threading.WaitHandle", "WaitMultiple", 0, "ReadOnlySpan`1", "Boolean", "Int32"),
+        new(ThreadCall.WaitAny, "System.Threading.WaitHandle", "WaitAnyMultiple", 0, "ReadOnlySpan`1", "Int32"),
+        new(ThreadCall.RegisterWait, "System.Threading.PortableThreadPool/WaitThread", "RegisterWaitHandle", 0),
+        new(ThreadCall.Spin, "System.Threading.Thread", "SpinWait", null, "Int32"),
+        new(ThreadCall.Spin, "System.Threading.Thread", "Yield", null),
+        new(ThreadCall.Interrupt, "System.Threading.Thread", "Interrupt", 0),
+        new(ThreadCall.EnterLock, "System.Threading.Monitor", "TryEnter_Slowpath", 0, "Object", "Int32"),
         new(ThreadCall.EnterLock, "System.Threading.Monitor", "Enter_Slowpath", 0, "Object"),
         new(ThreadCall.WaitForPulse, "System.Threading.Monitor", "Wait", 0, "Object", "Int32"),
         new(ThreadCall.Pulse, "System.Threading.Monitor", "Pulse", 0, "Object"),
@@ -26,6 +33,12 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.QueueWork, "System.Threading.ThreadPoolWorkQueue", "EnqueueAtHighPriority", 1),
         new(ThreadCall.SetTimer, "System.Threading.TimerQueue", "SetTimer", 0),
         new(ThreadCall.Exit, "System.Environment", "Exit", null, "Int32"),
+        new(ThreadCall.FailFast, "System.Environment", "FailFast", 1, "StackCrawlMark&", "String", "Exception", "String"),
+        new(ThreadCall.Identify, "System.Environment", "GetCommandLineArgs", null),
+        new(ThreadCall.Identify, "System.AppContext", "get_BaseDirectory", null),
+        new(ThreadCall.Identify, "System.Reflection.Assembly", "GetEntryAssembly", null),
+        new(ThreadCall.OpenMutex, "System.Threading.Mutex", "CreateMutex", 1),
+        new(ThreadCall.OpenMutex, "System.Threading.Mutex", "OpenExistingWorker", 0),
     ];
 
     /// <summary>Null if this version of the framework does not have it.</summary>

@@ -10,13 +10,15 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
 {
     private static readonly ThreadingMethod ProcessorNumber = new(default, "System.Threading.Thread", "GetCurrentProcessorId", null);
     private static readonly ThreadingMethod Finalizers = new(default, "System.GC", "RunFinalizers", null);
-    private static readonly ThreadingMethod Spin = new(default, "System.Threading.Thread", "SpinWait", null, "Int32");
-    private static readonly ThreadingMethod Yield = new(default, "System.Threading.Thread", "Yield", null);
+    private static readonly ThreadingMethod WaitOne = new(default, "System.Threading.WaitHandle", "WaitOne", null, "Int32");
+
+    private static readonly ThreadingMethod SignalAndWait =
+        new(default, "System.Threading.WaitHandle", "SignalAndWait", null, "WaitHandle", "WaitHandle", "Int32");
 
     /// <summary>Patches all of them, or returns those that this version of the framework does not have.</summary>
     public IReadOnlyList<ThreadingMethod> Apply()
     {
-        ThreadingMethod[] all = [.. ThreadingMethod.All, ProcessorNumber, Finalizers, Spin, Yield];
+        ThreadingMethod[] all = [.. ThreadingMethod.All, ProcessorNumber, Finalizers, WaitOne, SignalAndWait];
         ThreadingMethod[] missing = [.. all.Where(method => method.Find(core) is null)];
         if (missing.Length > 0)
         {
@@ -45,15 +47,33 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         // A collection comes at no fixed moment, and so would finalizers.
         InsertFirst(Finalizers.Find(core)!, il => [il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Ret)]);
 
-        // One thread runs at a time, so nothing changes while it spins or gives its core to another process.
-        InsertFirst(Spin.Find(core)!, il => [il.Create(OpCodes.Ret)]);
-        InsertFirst(Yield.Find(core)!, il => [il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Ret)]);
+        SplitSignalAndWait(SignalAndWait.Find(core)!);
         return [];
+    }
+
+    /// <summary>With a timeout, it becomes <c>SignalAndWait(signal, awaited, 0) || awaited.WaitOne(timeout)</c>.</summary>
+    private void SplitSignalAndWait(MethodDefinition method)
+    {
+        Instruction first = method.Body.Instructions[0], end = Instruction.Create(OpCodes.Ret);
+        InsertFirst(method, il =>
+        [
+            il.Create(OpCodes.Ldarg_2), il.Create(OpCodes.Brfalse, first),
+            il.Create(OpCodes.Ldarg_0), il.Create(OpCodes.Ldarg_1), il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Call, method),
+            il.Create(OpCodes.Dup), il.Create(OpCodes.Brtrue, end), il.Create(OpCodes.Pop),
+            il.Create(OpCodes.Ldarg_1), il.Create(OpCodes.Ldarg_2), il.Create(OpCodes.Call, WaitOne.Find(core)!), end,
+        ]);
     }
 
     /// <summary>The answer is returned instead of running the method, unless it is negative.</summary>
     private void AskFirst(MethodDefinition method, ThreadingMethod patch)
     {
+        if (method.ReturnType.MetadataType is not (MetadataType.Void or MetadataType.Boolean or MetadataType.Int32))
+        {
+            // No answer fits its result, so it only notifies the simulator.
+            InsertFirst(method, il => [.. Ask(il, method, patch), il.Create(OpCodes.Pop)]);
+            return;
+        }
+
         var answer = new VariableDefinition(core.TypeSystem.Int32);
         method.Body.Variables.Add(answer);
         method.Body.InitLocals = true;
@@ -108,6 +128,20 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         method.Body.OptimizeMacros();
     }
 
+    /// <summary>Adds the argument <c>waitAll</c>, if there is one, to the number of the call, and loads the span as an array.</summary>
+    private static Instruction[] LoadHandles(ILProcessor il, MethodDefinition method)
+    {
+        ParameterDefinition span = method.Parameters[0];
+        MethodDefinition copy = span.ParameterType.Resolve().Methods.Single(static one => one.Name == "ToArray");
+        return
+        [
+            il.Create(method.Parameters[1].ParameterType.MetadataType == MetadataType.Boolean ? OpCodes.Ldarg_1 : OpCodes.Ldc_I4_0),
+            il.Create(OpCodes.Add),
+            il.Create(OpCodes.Ldarga, span),
+            il.Create(OpCodes.Call, new MethodReference(copy.Name, copy.ReturnType, span.ParameterType) { HasThis = true }),
+        ];
+    }
+
     /// <summary>Leaves the answer on the stack.</summary>
     private IEnumerable<Instruction> Ask(ILProcessor il, MethodDefinition method, ThreadingMethod patch)
     {
@@ -117,10 +151,11 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         site.Parameters.Add(new ParameterDefinition(core.TypeSystem.Int32));
         ParameterDefinition? number = method.Parameters.FirstOrDefault(
             parameter => parameter.ParameterType.MetadataType is MetadataType.Int32 or MetadataType.UInt32);
+        OpCode load = patch.Argument switch { null => OpCodes.Ldnull, 0 => OpCodes.Ldarg_0, _ => OpCodes.Ldarg_1 };
         return
         [
             il.Create(OpCodes.Ldc_I4, (int)patch.Call),
-            patch.Argument switch { null => il.Create(OpCodes.Ldnull), 0 => il.Create(OpCodes.Ldarg_0), _ => il.Create(OpCodes.Ldarg_1) },
+            .. patch.Call == ThreadCall.WaitAny ? LoadHandles(il, method) : [il.Create(load)],
             number is null ? il.Create(OpCodes.Ldc_I4_M1) : il.Create(OpCodes.Ldarg, number),
             il.Create(OpCodes.Ldsfld, hook[HookType.Threading]),
             il.Create(OpCodes.Calli, site),

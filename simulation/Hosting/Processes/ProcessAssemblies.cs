@@ -21,7 +21,6 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
     private readonly string[] _frameworks;
     private readonly HashSet<string> _newer;
     private readonly ReusableAssemblies? _reusable;
-    private Assembly? _entry;
 
     /// <param name="program">Path of the assembly that has <c>Main</c>.</param>
     /// <param name="number">Unique in the operating system process.</param>
@@ -48,13 +47,15 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
     /// <summary>Null if the assemblies cannot be reused.</summary>
     public UsedStatics? Statics { get; }
 
-    public int RunEntryPoint(string[] arguments)
+    public Assembly? Entry { get; private set; }
+
+    /// <summary>Null if <c>Main</c> returns nothing.</summary>
+    public int? RunEntryPoint(string[] arguments)
     {
-        Assembly program = _entry ??= SystemCalls.Unsimulated(() => LoadProgram(_program));
-        Assembly.SetEntryAssembly(program);
+        Assembly program = Entry ??= SystemCalls.Unsimulated(() => LoadProgram(_program));
         MethodInfo entry = program.EntryPoint ?? throw new InvalidOperationException($"{_program} has no Main");
         object?[]? given = entry.GetParameters().Length == 0 ? null : [arguments];
-        return entry.Invoke(null, BindingFlags.DoNotWrapExceptions, null, given, null) as int? ?? 0;
+        return entry.Invoke(null, BindingFlags.DoNotWrapExceptions, null, given, null) as int?;
     }
 
     protected override Assembly? Load(AssemblyName assemblyName)

@@ -27,6 +27,7 @@ internal sealed class ProgramLoader
             free.User = process;
             free.Assemblies.Statics!.Reset();
             CoreLibrary.RemoveHandlers(free.Assemblies);
+            _ = ProcessStatics.TakeExitHandlers(free.Assemblies);
             return free.Assemblies;
         }
 
@@ -40,6 +41,7 @@ internal sealed class ProgramLoader
     {
         _copies.ForEach(static copy => copy.User = null);
         _core?.Restore();
+        CoreLibrary.ClearWaitThreads();
     }
 
     private sealed record Copy(string Program, ProcessAssemblies Assemblies)

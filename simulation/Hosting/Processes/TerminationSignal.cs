@@ -7,10 +7,10 @@ namespace SimGraph.Hosting.Processes;
 /// <summary>SIGTERM, as a process manager sends it before it kills.</summary>
 internal static class TerminationSignal
 {
-    /// <summary>Of a process that had no handler.</summary>
+    /// <summary>Of a process that did not cancel it.</summary>
     public const int ExitCode = 143;
 
-    /// <summary>Calls the handlers that the process has registered; without one it ends.</summary>
+    /// <summary>Calls the handlers that the process has registered; unless one cancels the signal, it ends.</summary>
     public static void Send(HostedProcess process)
     {
         List<Action<PosixSignalContext>> handlers = [.. CoreLibrary.HandlersOf(PosixSignal.SIGTERM).Where(handler =>
@@ -21,14 +21,23 @@ internal static class TerminationSignal
             return;
         }
 
+        var context = new PosixSignalContext(PosixSignal.SIGTERM);
+        int running = handlers.Count;
         foreach (Action<PosixSignalContext> handler in handlers)
         {
-            process.Queue(new Call(handler));
+            process.Queue(new Call(() =>
+            {
+                handler(context);
+                if (--running == 0 && !context.Cancel)
+                {
+                    process.Exit(ExitCode);
+                }
+            }));
         }
     }
 
-    private sealed class Call(Action<PosixSignalContext> handler) : IThreadPoolWorkItem
+    private sealed class Call(Action action) : IThreadPoolWorkItem
     {
-        public void Execute() => handler(new PosixSignalContext(PosixSignal.SIGTERM));
+        public void Execute() => action();
     }
 }

@@ -14,6 +14,9 @@ internal abstract class HostedSocket(HostedProcess process, bool isV6)
     /// <summary>Of blocking calls, in milliseconds.</summary>
     public int ReceiveTimeout { get; set; } = Timeout.Infinite;
 
+    /// <summary>The integer options that the program has set, so that it can read them back.</summary>
+    public Dictionary<(int Level, int Name), int> Options { get; } = [];
+
     public uint LocalAddress { get; set; }
 
     public int LocalPort { get; set; }

@@ -22,6 +22,7 @@ internal static class CoreLibrary
         typeof(Thread).GetMethod("ResetThreadPoolThread", Any)!.CreateDelegate<Action<Thread>>();
 
     private static readonly PropertyInfo IsPoolThread = typeof(Thread).GetProperty("IsThreadPoolThread")!;
+    private static readonly FieldInfo ThreadBody = TypeOf("System.Threading.Thread+StartHelper").GetField("_start", Any)!;
     private static readonly Type TimerQueue = TypeOf("System.Threading.TimerQueue");
     private static readonly Array TimerQueues = (Array)TimerQueue.GetProperty("Instances", Any)!.GetValue(null)!;
 
@@ -43,6 +44,38 @@ internal static class CoreLibrary
     }
 
     public static void MarkAsPoolThread(Thread thread) => IsPoolThread.SetValue(thread, true);
+
+    /// <summary>Wraps the delegate of a thread that begins. Otherwise its exception would end the simulator's process.</summary>
+    public static void CatchExceptions(object startHelper, Action<Exception> failed)
+    {
+        object? body = ThreadBody.GetValue(startHelper);
+        ThreadBody.SetValue(startHelper, new ParameterizedThreadStart(argument =>
+        {
+            Exception failure;
+            try
+            {
+                (body as ThreadStart)?.Invoke();
+                (body as ParameterizedThreadStart)?.Invoke(argument);
+                return;
+            }
+#pragma warning disable CA1031 // What leaves a thread ends its hosted process.
+            catch (Exception exception)
+#pragma warning restore CA1031
+            {
+                failure = exception;
+            }
+
+            // Outside the handler, because the thread may be ended in this call.
+            failed(failure);
+        }));
+    }
+
+    /// <summary>Forgets the pool's wait threads, which have ended with their run.</summary>
+    public static void ClearWaitThreads()
+    {
+        Type pool = TypeOf("System.Threading.PortableThreadPool");
+        pool.GetField("_waitThreadsHead", Any)!.SetValue(pool.GetField("ThreadPoolInstance", Any)!.GetValue(null), null);
+    }
 
     /// <summary>Forgets the timers of a processor, whose process has ended.</summary>
     public static void ClearTimers(int processor) => TimerQueues.SetValue(NewTimerQueue.Invoke([processor]), processor);

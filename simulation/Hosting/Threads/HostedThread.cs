@@ -29,6 +29,9 @@ internal sealed class HostedThread(string name)
 
     public bool HasEnded { get; set; }
 
+    /// <summary>Whether its present or next wait throws.</summary>
+    public bool IsInterrupted { get; set; }
+
     /// <summary>Class constructors that it is in.</summary>
     public int Initializers { get; set; }
 

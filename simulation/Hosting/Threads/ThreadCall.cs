@@ -23,7 +23,7 @@ internal enum ThreadCall
     /// <summary><c>WaitHandle.WaitOneNoCheck</c>: the handle, milliseconds.</summary>
     WaitOne = 5,
 
-    /// <summary><c>Monitor.Enter_Slowpath</c>: the lock object, which another thread holds.</summary>
+    /// <summary><c>Monitor.Enter_Slowpath</c> and <c>TryEnter_Slowpath</c>: the lock object, milliseconds.</summary>
     EnterLock = 6,
 
     /// <summary><c>Monitor.Wait</c>: the lock object, milliseconds.</summary>
@@ -55,4 +55,28 @@ internal enum ThreadCall
 
     /// <summary>A type of a reusable assembly is about to initialize its static fields: its handle.</summary>
     UseStatics = 16,
+
+    /// <summary><c>WaitHandle.WaitMultiple</c> and <c>WaitAnyMultiple</c>: an array of the handles, milliseconds.</summary>
+    WaitAny = 17,
+
+    /// <summary>The same with <c>waitAll</c>, which the patch adds to <see cref="WaitAny"/>.</summary>
+    WaitAll = 18,
+
+    /// <summary><c>Thread.SpinWait</c> and <c>Thread.Yield</c>.</summary>
+    Spin = 19,
+
+    /// <summary><c>Thread.Interrupt</c>: the thread object.</summary>
+    Interrupt = 20,
+
+    /// <summary><c>PortableThreadPool.WaitThread.RegisterWaitHandle</c>: the wait thread.</summary>
+    RegisterWait = 21,
+
+    /// <summary>Before the command line, the base directory or the entry assembly is read.</summary>
+    Identify = 22,
+
+    /// <summary><c>Environment.FailFast</c>: the message.</summary>
+    FailFast = 23,
+
+    /// <summary>Before a mutex is created or opened: its name, if any.</summary>
+    OpenMutex = 24,
 }

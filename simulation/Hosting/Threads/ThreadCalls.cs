@@ -12,16 +12,18 @@ internal static class ThreadCalls
 {
     private const int Unanswered = -1;
     private const int Done = 1;
+    private const int SpinNanoseconds = 1_000;
 
     private static readonly ConditionalWeakTable<Thread, HostedThread> Started = [];
-    private static readonly ConditionalWeakTable<object, List<PulseWait>> WaitsForPulse = [];
+    private static readonly ConditionalWeakTable<object, HostedProcess> WaitThreads = [];
     private static ThreadControl? s_control;
 
     public static void Begin(ThreadControl control)
     {
         s_control = control;
         Started.Clear();
-        WaitsForPulse.Clear();
+        WaitThreads.Clear();
+        MonitorWaits.Clear();
     }
 
     /// <summary>What the hook of the private runtime calls.</summary>
@@ -34,9 +36,16 @@ internal static class ThreadCalls
         }
 
         ThreadControl control = s_control!;
+        if ((ThreadCall)call == ThreadCall.Spin)
+        {
+            // Nobody really spins: one thread runs at a time, so nothing changes meanwhile.
+            control.CountBusyTime(SpinNanoseconds);
+            return 0;
+        }
+
         if (control.Current is not { } process)
         {
-            return (ThreadCall)call == ThreadCall.Begin ? BeginThread() : Unanswered;
+            return (ThreadCall)call == ThreadCall.Begin ? BeginThread(subject!) : Unanswered;
         }
 
         switch ((ThreadCall)call)
@@ -48,7 +57,7 @@ internal static class ThreadCalls
                 control.Add(adopted, thread);
                 return Unanswered;
             case ThreadCall.Begin:
-                return BeginThread();
+                return BeginThread(subject!);
             case ThreadCall.QueueWork:
                 process.Queue(subject!);
                 return Done;
@@ -70,23 +79,14 @@ internal static class ThreadCalls
             case ThreadCall.End:
                 control.End(self);
                 return Unanswered;
-            case ThreadCall.Sleep:
-                bool yields = milliseconds == 0;
-                control.Wait(yields ? static () => true : static () => false, yields ? Timeout.Infinite : milliseconds, "time to pass");
+            case ThreadCall.Interrupt:
+                control.Find((Thread)subject!)?.IsInterrupted = true;
                 return Done;
-            case ThreadCall.Join:
-                return !Started.TryGetValue((Thread)subject!, out HostedThread? other) ? Unanswered
-                    : other.HasEnded || control.Wait(() => other.HasEnded, milliseconds, $"thread '{other.Name}' to end") ? Done : 0;
-            case ThreadCall.WaitOne:
-                return milliseconds == 0 ? Unanswered : WaitOne(control, (WaitHandle)subject!, milliseconds) ? Done : 0;
-            case ThreadCall.EnterLock:
-                EnterLock(control, subject!);
-                return Done;
-            case ThreadCall.WaitForPulse:
-                return WaitForPulse(control, subject!, milliseconds) ? Done : 0;
-            case ThreadCall.Pulse:
-            case ThreadCall.PulseAll:
-                Pulse(subject!, all: call == ThreadCall.PulseAll);
+            case ThreadCall.RegisterWait:
+                // Each process gets wait threads of its own, which end with it.
+                return WaitThreads.GetOrAdd(subject!, process) == process ? Unanswered : 0;
+            case ThreadCall.Pulse or ThreadCall.PulseAll when Monitor.IsEntered(subject!):
+                MonitorWaits.Pulse(subject!, all: call == ThreadCall.PulseAll);
                 return Done;
             case ThreadCall.Switch:
                 if (self.Initializers == 0 && process.IsSwitchDue())
@@ -102,104 +102,58 @@ internal static class ThreadCalls
                 self.Initializers--;
                 return Done;
             case ThreadCall.Exit:
-                process.Exit(milliseconds);
-                control.Wait(static () => false, Timeout.Infinite, "its process to end");
-                return Done;
-            default:
+                Environment.ExitCode = milliseconds;
+                ProcessStatics.RaiseExit(process);
+                process.Exit(Environment.ExitCode);
+                return WaitForEnd();
+            case ThreadCall.FailFast:
+                process.FailFast((string?)subject);
+                return WaitForEnd();
+            case ThreadCall.Identify:
+                ProcessStatics.Identify(process);
                 return Unanswered;
+            case ThreadCall.OpenMutex when subject is string { Length: > 0 }:
+                // It would be shared with all machines, and with real processes.
+                SystemCalls.Refuse("NamedMutex");
+                return Unanswered;
+            default:
+                // The runtime refuses an invalid timeout.
+                return milliseconds < Timeout.Infinite ? Unanswered : Wait(control, call, subject, milliseconds);
         }
     }
 
+    private static int Wait(ThreadControl control, ThreadCall call, object? subject, int milliseconds) => call switch
+    {
+        ThreadCall.Sleep when milliseconds == 0 => Flag(control.WaitInterruptibly(static () => true, Timeout.Infinite, "time to pass")),
+        ThreadCall.Sleep => Flag(control.WaitInterruptibly(static () => false, milliseconds, "time to pass")),
+        ThreadCall.Join when Started.TryGetValue((Thread)subject!, out HostedThread? other) =>
+            Flag(other.HasEnded || control.WaitInterruptibly(() => other.HasEnded, milliseconds, $"thread '{other.Name}' to end")),
+        ThreadCall.WaitForPulse when Monitor.IsEntered(subject!) => Flag(MonitorWaits.WaitForPulse(control, subject!, milliseconds)),
+        _ when milliseconds == 0 => Unanswered,
+        ThreadCall.EnterLock => Flag(MonitorWaits.Enter(control, subject!, milliseconds)),
+        ThreadCall.WaitOne => Flag(HandleWaits.Wait(control, [(WaitHandle)subject!], all: true, milliseconds) == 0),
+        ThreadCall.WaitAny or ThreadCall.WaitAll => HandleWaits.Wait(
+            control, subject as WaitHandle[] ?? HandleWaits.Borrow((SafeWaitHandle[])subject!), call == ThreadCall.WaitAll, milliseconds),
+        _ => Unanswered,
+    };
+
+    private static int WaitForEnd() => Flag(s_control!.Wait(static () => false, Timeout.Infinite, "its process to end"));
+
+    private static int Flag(bool value) => value ? 1 : 0;
+
     // On the thread that begins, which does not hold the baton yet.
-    private static int BeginThread()
+    private static int BeginThread(object startHelper)
     {
         if (Started.TryGetValue(Thread.CurrentThread, out HostedThread? self))
         {
             ThreadControl.Begin(self);
+            CoreLibrary.CatchExceptions(startHelper, exception =>
+            {
+                self.Process!.Fail(exception);
+                _ = WaitForEnd();
+            });
         }
 
         return Unanswered;
-    }
-
-    private static bool WaitOne(ThreadControl control, WaitHandle handle, int milliseconds)
-    {
-        // As in the runtime, the handle stays open during the wait, even if another thread disposes it.
-        SafeWaitHandle native = handle.SafeWaitHandle;
-        bool isHeld = false;
-        native.DangerousAddRef(ref isHeld);
-        try
-        {
-            return handle.WaitOne(0) || control.Wait(() => handle.WaitOne(0), milliseconds, $"a {handle.GetType().Name}");
-        }
-        finally
-        {
-            native.DangerousRelease();
-        }
-    }
-
-    private static void EnterLock(ThreadControl control, object subject)
-    {
-        while (!Monitor.TryEnter(subject))
-        {
-            control.Wait(() => IsFree(subject), Timeout.Infinite, $"the lock of a {subject.GetType()}");
-        }
-    }
-
-    private static bool IsFree(object subject)
-    {
-        if (!Monitor.TryEnter(subject))
-        {
-            return false;
-        }
-
-        Monitor.Exit(subject);
-        return true;
-    }
-
-    private static bool WaitForPulse(ThreadControl control, object subject, int milliseconds)
-    {
-        var wait = new PulseWait();
-        List<PulseWait> waits = WaitsForPulse.GetOrCreateValue(subject);
-        waits.Add(wait);
-        int depth = 0;
-        while (Monitor.IsEntered(subject))
-        {
-            Monitor.Exit(subject);
-            depth++;
-        }
-
-        bool pulsed = control.Wait(() => wait.IsPulsed, milliseconds, $"a pulse of a {subject.GetType()}");
-        waits.Remove(wait);
-        while (depth-- > 0)
-        {
-            EnterLock(control, subject);
-        }
-
-        return pulsed;
-    }
-
-    private static void Pulse(object subject, bool all)
-    {
-        if (!WaitsForPulse.TryGetValue(subject, out List<PulseWait>? waits))
-        {
-            return;
-        }
-
-        foreach (PulseWait wait in waits)
-        {
-            if (!wait.IsPulsed)
-            {
-                wait.IsPulsed = true;
-                if (!all)
-                {
-                    return;
-                }
-            }
-        }
-    }
-
-    private sealed class PulseWait
-    {
-        public bool IsPulsed { get; set; }
     }
 }

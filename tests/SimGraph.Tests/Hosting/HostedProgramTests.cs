@@ -43,6 +43,10 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [Theory]
     [InlineData("exit 3", ViolationClass.Safety, "hosted.exit-code")]
     [InlineData("throw", ViolationClass.Unhandled, "unhandled.InvalidOperationException")]
+    [InlineData("end throw", ViolationClass.Unhandled, "unhandled.FormatException")]
+    [InlineData("end fail-fast", ViolationClass.Safety, "hosted.exit-code")]
+    [InlineData("end named-mutex", ViolationClass.Harness, "hosted.unsupported-call")]
+    [InlineData("end device", ViolationClass.Harness, "hosted.unsupported-call")]
     [InlineData("unsupported", ViolationClass.Harness, "hosted.unsupported-call")]
     public void A_program_that_does_not_end_well_is_a_violation(string command, ViolationClass violation, string name)
     {

@@ -52,6 +52,53 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
         AssertPrints("map", "other view 1, read 1", "written 2, private 9", "after close 010203");
 
     [Fact]
+    public void Files_and_folders_are_copied_moved_and_removed() => AssertPrints(
+        "file-operations", "replaced: new old", "copied: True", "written: 2001, 0 s ago", "refused: True True True True",
+        "moved: newer False", "left: 0");
+
+    [Fact]
+    public void Each_kind_of_wait_lets_other_threads_run_and_takes_virtual_time()
+    {
+        string[] lines =
+        [
+            "any (258, 1, False) 5", "all (False, True, False) 5", "signal True 5", "registered (False, True) 5", "monitor (False, True) 5",
+            "lock (False, True) 5", "mutex (False, True) 5", "readers (False, True) 5", "collections (1, 7) 5", "interrupt True 5",
+            "yield True 6", "spin True 6", "clock True 6",
+        ];
+
+        // The second process must not depend on the wait thread of the first.
+        var plan = new HostedPlan { Machines = [$"a={Programs} waits", $"b={Programs} waits"], ChecksLeaks = true };
+        Assert.Equal([.. lines, .. lines], Run(plan, Profiles.Swarm));
+    }
+
+    [Fact]
+    public void Each_process_has_its_own_arguments_addresses_and_exit()
+    {
+        string same = $"True {Path.GetDirectoryName(Programs)}/ lo=127.0.0.1";
+        Assert.Equal(
+            [$"one 3 {same} eth0=10.0.0.1 no input", "one exits", $"other 5 {same} eth0=10.0.0.2 no input", "other exits"],
+            Run(new HostedPlan { Machines = [$"a={Programs} describe one", $"b={Programs} describe other"] }, Profiles.Swarm));
+    }
+
+    [Fact]
+    public void A_signal_that_no_handler_cancels_ends_the_process() => Assert.Equal(
+        ["signaled"],
+        Run(new HostedPlan { Machines = [$"a={Programs} signal", $"b={Programs} exit 0"], ChecksLeaks = true }, Profiles.Swarm));
+
+    [Fact]
+    public void Socket_options_and_the_name_of_an_address_can_be_read() => AssertPrints("network", "True 65536 m ''");
+
+    [Fact]
+    public void What_is_written_through_survives_a_power_loss()
+    {
+        var plan = new HostedPlan { Machines = [$"db={Programs} write-through {_folder}", $"m={Programs} seconds"], Unreliable = ["db"] };
+        var kinds = new List<TraceKind>();
+        List<string> starts = Run(plan, Profiles.Performance, happened => kinds.Add(happened.Kind)).FindAll(static line => line[0] == 's');
+        Assert.InRange(kinds.Count(static kind => kind == TraceKind.PowerLoss), 1, starts.Count - 1);
+        Assert.Equal(Enumerable.Range(0, starts.Count).Select(static i => $"start {i}"), starts);
+    }
+
+    [Fact]
     public void A_wait_outlasts_the_disposal_of_its_handle() => AssertPrints("disposed-event", "signaled: True", "signaled: False");
 
     [Fact]

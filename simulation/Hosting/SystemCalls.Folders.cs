@@ -1,0 +1,61 @@
+using System.Text;
+using SimGraph.Hosting.Files;
+
+namespace SimGraph.Hosting;
+
+internal static unsafe partial class SystemCalls
+{
+    public static int RmDir(byte* path, ref bool real)
+    {
+        if (Changed(path, ref real) is not { } place)
+        {
+            return 0;
+        }
+
+        int error = MachineFiles.Find(Caller!.Machine, place) is not null ? ErrorNumber.NotDirectory
+            : IsReal($"/{place}") ? ErrorNumber.ReadOnlyFileSystem
+            : Caller.Disk.MoveFolder(place, target: null);
+        if (error != 0)
+        {
+            return Fail(error == ErrorNumber.FileExists ? ErrorNumber.DirectoryNotEmpty : error);
+        }
+
+        Notify(place, FileChanges.Deleted | FileChanges.IsFolder);
+        return 0;
+    }
+
+    // The framework makes each path absolute before it uses it, so the real working folder can stay.
+    public static int ChDir(byte* path, ref bool real)
+    {
+        if (Changed(path, ref real) is not { } place)
+        {
+            return 0;
+        }
+
+        if (!Directory.Exists($"/{place}"))
+        {
+            return Fail(Exists(place) ? ErrorNumber.NotDirectory : ErrorNumber.NoSuchFile);
+        }
+
+        Caller!.Descriptors.WorkingFolder = $"/{place}";
+        return 0;
+    }
+
+    public static byte* GetCwd(byte* buffer, int length, ref bool real)
+    {
+        if (Caller?.Descriptors.WorkingFolder is not { } folder)
+        {
+            real = true;
+            return null;
+        }
+
+        if (Encoding.UTF8.GetByteCount(folder) >= length)
+        {
+            Fail(ErrorNumber.OutOfRange);
+            return null;
+        }
+
+        PutText(folder, buffer, length);
+        return buffer;
+    }
+}

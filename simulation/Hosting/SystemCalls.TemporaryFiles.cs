@@ -1,0 +1,33 @@
+using System.Runtime.InteropServices;
+
+namespace SimGraph.Hosting;
+
+internal static unsafe partial class SystemCalls
+{
+    public static nint MksTemps(byte* template, int suffixLength, ref bool real) =>
+        TryChooseName(template, suffixLength, ref real) ? Open(template, WriteOnly | Created | CreatedNew, mode: 0, ref real) : 0;
+
+    public static byte* MkdTemp(byte* template, ref bool real) =>
+        TryChooseName(template, suffixLength: 0, ref real) && MkDir(template, mode: 0, ref real) == 0 ? template : null;
+
+    /// <summary>Replaces the XXXXXX before the suffix, so that the path does not exist. False for the simulator's own calls.</summary>
+    private static bool TryChooseName(byte* template, int suffixLength, ref bool real)
+    {
+        const int RandomLetters = 6;
+        real = Caller is null;
+        if (real)
+        {
+            return false;
+        }
+
+        int end = MemoryMarshal.CreateReadOnlySpanFromNullTerminated(template).Length - suffixLength;
+        var letters = new Span<byte>(template + end - RandomLetters, RandomLetters);
+        do
+        {
+            Caller!.Randomness.GetItems("abcdefghijklmnopqrstuvwxyz0123456789"u8, letters);
+        }
+        while (Exists(Changed(template, ref real)!));
+
+        return true;
+    }
+}
