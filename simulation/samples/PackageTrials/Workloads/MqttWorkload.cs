@@ -66,6 +66,11 @@ internal static class MqttWorkload
             await client.ConnectAsync(options, limit.Token);
             await client.SubscribeAsync("news", MqttQualityOfServiceLevel.ExactlyOnce, limit.Token);
         }
+        catch (InvalidOperationException pending) when (pending.Message.Contains("disconnect is pending", StringComparison.Ordinal))
+        {
+            // IsConnected is already false while the client disconnects. The trial fails if that never ends.
+            throw new MqttCommunicationException(pending);
+        }
         catch (Exception) when (client.IsConnected)
         {
             await client.DisconnectAsync(cancellationToken: limit.Token);
