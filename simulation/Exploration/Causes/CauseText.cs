@@ -62,7 +62,7 @@ public static class CauseText
         yield return Invariant($"  choice     {choice.Number} of {report.Choices}: {which}: {chosen}");
         if (choice.Event is { } before)
         {
-            yield return Invariant($"  behind     step {before.Step}, this event:");
+            yield return Invariant($"  after      step {before.Step}, this event:");
             yield return Trace.EventLine.Head;
             yield return Trace.EventLine.Format(before);
         }
