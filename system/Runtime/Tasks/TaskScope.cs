@@ -7,6 +7,7 @@
 // wait for the same end).
 
 using System.Runtime.CompilerServices;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Runtime.Tasks;
@@ -20,7 +21,7 @@ public sealed class TaskScope : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly List<ScopedTask> _tasks = [];
     private readonly List<TaskScope> _children = [];
-    private readonly List<TaskCompletionSource<bool>> _stops = [];
+    private readonly EndSignal _ended = new();
     private Exception? _firstFailure;
     private bool _closed;
     private bool _drained;
@@ -141,7 +142,11 @@ public sealed class TaskScope : IAsyncDisposable
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(limit, TimeSpan.Zero);
         BeginStop();
-        while (!await WaitForDrainAsync(limit))
+
+        // A pause of the whole process (SIGSTOP, a frozen container) lets a timer expire although no task could run. It uses up only one
+        // of two halves, so the tasks still get the other.
+        TimeSpan half = limit / 2;
+        while (!await _ended.WaitAsync(_host.Clock, half) && !await _ended.WaitAsync(_host.Clock, limit - half))
         {
             IReadOnlyList<ScopedTask> alive = SnapshotAlive();
             if (alive.Count > 0)
@@ -149,7 +154,7 @@ public sealed class TaskScope : IAsyncDisposable
                 throw new StopTimeoutException(Path, limit, alive);
             }
 
-            // The last task ended between the limit and the snapshot: what is missing is only the word of it.
+            // The last task ended between the limit and the snapshot: only its signal is missing.
         }
 
         _parent?.Forget(this);
@@ -246,7 +251,6 @@ public sealed class TaskScope : IAsyncDisposable
 
     private void EndIfDrained()
     {
-        TaskCompletionSource<bool>[] stops;
         lock (_gate)
         {
             if (!_closed || _drained || _tasks.Count > 0 || _children.Count > 0)
@@ -255,43 +259,10 @@ public sealed class TaskScope : IAsyncDisposable
             }
 
             _drained = true;
-            stops = [.. _stops];
-            _stops.Clear();
         }
 
         _parent?.Forget(this);
-        foreach (TaskCompletionSource<bool> stop in stops)
-        {
-            stop.TrySetResult(true);
-        }
-    }
-
-    private async Task<bool> WaitForDrainAsync(TimeSpan limit)
-    {
-        TaskCompletionSource<bool> stop = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        lock (_gate)
-        {
-            if (_drained)
-            {
-                return true;
-            }
-
-            _stops.Add(stop);
-        }
-
-        // One source that both ends complete, and not WhenAny over two, which would go on through the thread pool.
-        using ITimer timer = _host.Clock.CreateTimer(
-            static state => ((TaskCompletionSource<bool>)state!).TrySetResult(false), stop, limit, Timeout.InfiniteTimeSpan);
-        bool drained = await stop.Task;
-        if (!drained)
-        {
-            lock (_gate)
-            {
-                _stops.Remove(stop);
-            }
-        }
-
-        return drained;
+        _ended.Set();
     }
 
     private void CollectAlive(List<ScopedTask> alive)
