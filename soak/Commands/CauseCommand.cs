@@ -1,11 +1,12 @@
 using System.CommandLine;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph cause</c>: what a failure needs, and when it was sealed.</summary>
+/// <summary><c>simgraph cause</c>: what a failure needs, and which choice decided it.</summary>
 internal static class CauseCommand
 {
     public const string Name = "cause";
@@ -40,9 +41,11 @@ internal static class CauseCommand
         command.SetAction(parsed =>
         {
             var failing = FailingTarget.Of(what.Of(parsed), parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile));
+            using var pool = new WarmPool(terminal.Error.WriteLine);
             if (failing.Scenario is HostedScenario hosted)
             {
                 hosted.ForwardsChoices = true;
+                hosted.Warm = pool;
             }
 
             var options = new CauseOptions

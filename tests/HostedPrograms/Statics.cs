@@ -26,6 +26,13 @@ internal static class Statics
         return ReferenceEquals(string.Intern(text), text) ? 0 : 1;
     }
 
+    /// <summary>The runtime draws the seeds of hash codes once, which must not shift the program's own random numbers.</summary>
+    public static int PrintHashCodes()
+    {
+        Console.WriteLine($"{Name.GetHashCode(StringComparison.Ordinal)} {HashCode.Combine(1)} {Random.Shared.Next()}");
+        return 0;
+    }
+
     private static class Stock<T>
     {
         public static int Count = 3;

@@ -26,7 +26,7 @@ internal sealed class WarmPool(Action<string> report) : IDisposable
         RunResult? previous = _previous.Value;
         RunResult result = Volatile.Read(ref _hasDiverged) ? launcher.RunOnce(request, run) : RunChecked(request, launcher, run);
         _previous.Value = result;
-        if (previous?.Seed != request.Seed || Agree(previous, result))
+        if (request.AsksForChoices || previous?.Seed != request.Seed || Agree(previous, result))
         {
             return result;
         }
@@ -65,6 +65,7 @@ internal sealed class WarmPool(Action<string> report) : IDisposable
     }
 
     private bool IsFirstFailure(RunResult run) => run.Violation is { } violation
+        && (!_firstFailures.TryGetValue(violation.Name, out ulong known) || run.Seed < known)
         && _firstFailures.AddOrUpdate(violation.Name, run.Seed, (_, first) => Math.Min(first, run.Seed)) == run.Seed;
 
     private RunResult RunWarm(HostedRequest request, RunLauncher launcher, Func<RunProcess, HostedRequest, RunResult> run)

@@ -31,8 +31,8 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     /// <summary>Is given each line that a program prints, on any thread. Without it, a violation has the last ones.</summary>
     public Action<string>? Print { get; init; }
 
-    /// <summary>Executes the runs of a campaign, if set. The caller disposes it.</summary>
-    public WarmPool? Warm { get; init; }
+    /// <summary>Executes the runs of a campaign, or the variants of a failure, if set. The caller disposes it.</summary>
+    public WarmPool? Warm { get; set; }
 
     /// <summary>
     /// Whether the choice source of a request answers the choices, at the cost of a round trip for each. Otherwise the seed does, and so a
@@ -88,6 +88,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     {
         var printed = new Queue<string>();
         var history = new List<string>();
+        var answers = new List<uint>();
         var wanted = new HostedRequest(request.Seed, plan)
         {
             StopAtStep = request.StopAtStep,
@@ -97,7 +98,11 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         };
         RunLauncher launcher = GetLauncher(request.Abort);
         bool isOfCampaign = Print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, plan);
-        RunResult result = Warm is not null && isOfCampaign ? Warm.Run(wanted, launcher, RunIn) : launcher.RunOnce(wanted, RunIn);
+
+        // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
+        bool isVariant = wanted is { AsksForChoices: true, SendsEvents: false, StopAtStep: < long.MaxValue };
+        RunResult result = Warm is not null && (isOfCampaign || isVariant) ? Warm.Run(wanted, launcher, RunIn)
+            : launcher.RunOnce(wanted, RunIn);
         if (Print is null && result.Violation is { } violation && printed.Count > 0)
         {
             string message = string.Join('\n', [violation.Message, "The programs printed, at the end:", .. printed]);
@@ -111,7 +116,8 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         {
             printed.Clear();
             history.Clear();
-            RunResult ended = process.Run(run, request, Keep);
+            ScenarioRequest caller = isVariant ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
+            RunResult ended = process.Run(run, caller, Keep);
             return ended is { Violation: null, Stopped: false } ? Judge(ended, [.. history]) : ended;
         }
 

@@ -26,8 +26,10 @@ internal static class SimulatorHook
             return threads;
         }
 
-        // Draws a seed for the whole process, which is a constant only until the handlers are set.
+        // These draw seeds for the whole process, which are constants only until the handlers are set. Later they would come from the
+        // random numbers of the first program that needs a hash code, and only in the first run of a warm process.
         RuntimeHelpers.RunClassConstructor(typeof(HashCode).TypeHandle);
+        RuntimeHelpers.RunClassConstructor(typeof(object).Assembly.GetType("System.Marvin", throwOnError: true)!.TypeHandle);
         foreach (MethodInfo call in typeof(SystemCalls).GetMethods(BindingFlags.Static | BindingFlags.Public | BindingFlags.DeclaredOnly))
         {
             // Compiled now: in the middle of a call, compiling would make calls of its own.

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Causes;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
@@ -202,6 +203,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
 
     [Theory]
     [InlineData("statics", 6, 0)]
+    [InlineData("hash-codes", 2, 0)]
     [InlineData("interned", 2, 1)]
     public void A_warm_process_is_reset_or_given_up_without_a_false_alarm(string program, int seeds, int differences)
     {
@@ -220,6 +222,20 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         ulong hash = scenario.Run(new ScenarioRequest { Seed = Seed }).Result.Hash;
         scenario.ForwardsChoices = true;
         Assert.Equal(hash, scenario.Run(new ScenarioRequest { Seed = Seed + 1, Choices = new SeededChoices(Seed) }).Result.Hash);
+    }
+
+    [Fact]
+    public void The_cause_of_a_failure_is_found_in_a_warm_process()
+    {
+        var reports = new List<string>();
+        using var pool = new WarmPool(reports.Add);
+        var plan = new HostedPlan { Machines = [$"m={Programs} coin"] };
+        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool, ForwardsChoices = true };
+        var options = new CauseOptions { Jobs = 1, Time = TimeSpan.FromMinutes(10) };
+        CauseReport? report = new CauseSearch(scenario, FailingCase.Of(Seed, plan), options).Run(TestContext.Current.CancellationToken);
+        Assert.Equal("random.hosted", report?.Sealed?.Choice.Site);
+        Assert.Equal(1u, report!.Sealed!.Choice.Value % 2);
+        Assert.Empty(reports);
     }
 
     [Fact]
