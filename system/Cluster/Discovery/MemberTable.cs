@@ -313,7 +313,7 @@ public sealed partial class MemberTable
         return Welcome(record.Epoch);
     }
 
-    /// <summary>Who speaks for itself takes the place of the one that is silent for longest, if there is one.</summary>
+    /// <summary>A node that announces itself replaces the member that has been silent for longest, if there is one.</summary>
     private bool TryMakeRoom(Source source, TimeSpan now)
     {
         Entry? silent = null;
@@ -331,6 +331,8 @@ public sealed partial class MemberTable
             return false;
         }
 
+        // It may have failed since the last tick, and an observer must learn that before the removal.
+        Judge(silent, now);
         Remove(silent);
         return true;
     }
