@@ -181,7 +181,8 @@ public sealed class Explorer
         lock (_gate)
         {
             TimeSpan now = _clock.Elapsed;
-            bool timeIsUp = _options.Time is { } time && now >= time + _options.Grace;
+            bool timeIsUp = (_options.Time is { } time && now >= time + _options.Grace)
+                || (_options.CpuTime is { } cpuTime && CpuTime >= cpuTime + _options.Grace);
             _closed |= cancellation.IsCancellationRequested;
             foreach (ExplorerWorker worker in _workers)
             {

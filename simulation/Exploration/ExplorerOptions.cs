@@ -36,7 +36,7 @@ public sealed record ExplorerOptions
     /// <summary>How long one run may take in real time. Default 10 minutes.</summary>
     public TimeSpan RunTimeMax { get; init; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long runs in flight may go on when the time is up. Default 10 seconds.</summary>
+    /// <summary>How long runs in flight may go on when the time or the processor time is up. Default 10 seconds.</summary>
     public TimeSpan Grace { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Checks the ranges.</summary>

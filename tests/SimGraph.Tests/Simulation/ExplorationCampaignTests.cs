@@ -124,6 +124,15 @@ public sealed class ExplorationCampaignTests
     }
 
     [Fact]
+    public void A_run_that_never_ends_is_given_up_when_the_processor_time_is_up()
+    {
+        // Long enough for a run to begin, although other tests use the same process.
+        ExplorerOptions options = Options with { CpuTime = TimeSpan.FromMilliseconds(300), Grace = TimeSpan.Zero };
+        CampaignReport report = new Explorer(Endless(), options).Run(Cancellation);
+        Assert.Equal((0L, 0, 7), (report.Runs, report.Violations.Count, report.ExitCode));
+    }
+
+    [Fact]
     public void A_run_that_takes_too_long_is_given_up_and_reported()
     {
         CampaignReport report = new Explorer(
