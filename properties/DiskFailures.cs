@@ -1,18 +1,34 @@
 using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Faults;
+using SimGraph.Storage.Audit;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 
-namespace SimGraph.Properties.Cluster;
+namespace SimGraph.Properties;
 
-/// <summary>Tells failures that a broken disk explains from those that nothing explains.</summary>
-internal static class ClusterFailures
+/// <summary>Disk errors of servers, and the exceptions that they explain.</summary>
+internal static class DiskFailures
 {
-    /// <summary>True if the exception, or one behind it, says that the disk failed.</summary>
-    public static bool IsOfDisk(Exception exception)
+    /// <summary>
+    /// Errors without stalls. They are more frequent than those of the cluster scenario, because read replicas, audit logs and uploads
+    /// make few disk calls.
+    /// </summary>
+    public static DiskFaultOptions Draw(FaultDraws faults) => DiskFaultOptions.None with
+    {
+        WriteErrorPartsPerMillion = faults.Rate("disk.write-error", 20_000),
+        ReadErrorPartsPerMillion = faults.Rate("disk.read-error", 20_000),
+        FailedFlushPartsPerMillion = faults.Rate("disk.failed-flush", 20_000),
+        FailedDirectoryFlushPartsPerMillion = faults.Rate("disk.failed-directory-flush", 50_000),
+        MetadataErrorPartsPerMillion = faults.Rate("disk.metadata-error", 20_000),
+    };
+
+    /// <summary>True if the exception, or one of its causes, says that the disk failed.</summary>
+    public static bool Explain(Exception exception)
     {
         for (Exception? cause = exception; cause is not null; cause = cause.InnerException)
         {
-            if (cause is DiskException or WriteAheadLogException or LsmException)
+            if (cause is DiskException or WriteAheadLogException or LsmException or AuditException)
             {
                 return true;
             }

@@ -235,7 +235,7 @@ internal sealed class ClusterNode
 
     private bool ExpectsFailure(Exception exception)
     {
-        bool isDisk = DiskMayFail && ClusterFailures.IsOfDisk(exception);
+        bool isDisk = DiskMayFail && DiskFailures.Explain(exception);
         if (isDisk)
         {
             _world.Count("cluster.disk-aborts");

@@ -19,6 +19,8 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
     /// <summary>The name that stands for the first node.</summary>
     public const string Name = "seed.discovery.test";
 
+    private const int ConnectionsMax = 128;
+
     private int _boots;
 
     public Machine Machine => machine;
@@ -150,7 +152,8 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
         ClusterId = "test",
         Address = new NetworkAddress(machine.Name, 7000 + _boots),
         ListenAddress = new NetworkAddress(machine.Name, IsSeed ? SeedPort : SeedPort + _boots),
-        Table = new MemberTableOptions { ExpireAfter = plan.ExpireAfter },
+        Table = new MemberTableOptions { ExpireAfter = plan.ExpireAfter, MembersMax = plan.MembersMax },
+        ConnectionsMax = plan.HasFewConnections ? plan.Nodes + 1 : ConnectionsMax,
     };
 
     private ISeedSource CreateSeeds(IPlatform platform) => UsesNames

@@ -1,3 +1,4 @@
+using SimGraph.Cluster.Discovery;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Network;
 
@@ -14,6 +15,15 @@ public sealed record DiscoveryPlan
 
     /// <summary>Whether the first node's address comes from a name instead of the list.</summary>
     public bool UsesNames { get; init; }
+
+    /// <summary>Whether a seed, and so each of its clones, has its own address among its seeds.</summary>
+    public bool SeedsListThemselves { get; init; }
+
+    /// <summary>Whether a table has room only for the nodes, so that a new identity must replace a dead one.</summary>
+    public bool HasFullTables { get; init; }
+
+    /// <summary>Whether a node accepts hardly more connections than it has peers.</summary>
+    public bool HasFewConnections { get; init; }
 
     /// <summary>How long faults go on.</summary>
     [ShrinksToLeast(1)]
@@ -41,4 +51,6 @@ public sealed record DiscoveryPlan
 
     /// <summary>In order of time.</summary>
     public IReadOnlyList<DiscoveryFault> Faults { get; init; } = [];
+
+    internal int MembersMax => HasFullTables ? Nodes : new MemberTableOptions().MembersMax;
 }

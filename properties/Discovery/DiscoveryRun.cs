@@ -40,12 +40,13 @@ internal sealed class DiscoveryRun : PhasedRun
             Machine machine = world.AddMachine(
                 $"n{i + 1}", StrictMachines.Options with { WallClockOffset = TimeSpan.FromSeconds(offset) - plan.ClockOffsetMax });
             int number = i;
+            bool isSeed = plan.Seeds.Any(seeds => seeds.Contains(number));
+            IEnumerable<int> listed = plan.Seeds[i].Where(seed => seed > 0 || !plan.UsesNames);
+            listed = isSeed && plan.SeedsListThemselves ? listed.Append(i) : listed;
             _nodes.Add(new DiscoveryNode(world, _truth, machine, plan, new NodeId(++_identities))
             {
-                IsSeed = plan.Seeds.Any(seeds => seeds.Contains(number)),
-                Seeds =
-                    [.. plan.Seeds[i].Where(seed => seed > 0 || !plan.UsesNames)
-                        .Select(seed => new NetworkAddress($"n{seed + 1}", DiscoveryNode.SeedPort))],
+                IsSeed = isSeed,
+                Seeds = [.. listed.Select(static seed => new NetworkAddress($"n{seed + 1}", DiscoveryNode.SeedPort))],
                 UsesNames = plan.UsesNames && plan.Seeds[i].Contains(0),
             });
         }

@@ -93,6 +93,11 @@ internal sealed class DiscoveryWatch(
     {
         _pausedUntil = machine.IsPaused ? world.Now : _pausedUntil;
         MemberSnapshot members = _service!.Members!;
+        if (members.All.Count > plan.MembersMax)
+        {
+            Fail("discovery.table-too-large", $"knows {members.All.Count} members, and may know {plan.MembersMax}");
+        }
+
         LookAtSelf(members);
         foreach (ObservedMember member in members.All)
         {

@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
@@ -70,6 +71,9 @@ public sealed record FanoutPlan : IScriptedPlan
     public bool ChancePoints { get; init; }
 
     public NetworkOptions Network { get; init; } = new();
+
+    /// <summary>Of members and read replicas.</summary>
+    public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
     public IReadOnlyList<MachineFault> Faults { get; init; } = [];
 

@@ -12,11 +12,10 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Fanout;
 
-internal sealed class FanoutRun : ScriptedRun
+internal sealed class FanoutRun : SupervisedRun
 {
     private const string StrangerName = "newer";
     private const string ForeignerName = "foreign";
@@ -37,7 +36,7 @@ internal sealed class FanoutRun : ScriptedRun
     private FanoutFollower? _late;
 
     public FanoutRun(World world, IPlatform harness, FanoutPlan plan)
-        : base(world, harness, plan)
+        : base(world, harness, plan, plan.Disk)
     {
         _plan = plan;
         _cluster = new FixedCluster(plan.Members, plan.FlushEntries);
@@ -187,7 +186,7 @@ internal sealed class FanoutRun : ScriptedRun
                 TransfersMax = 1,
                 TransferIdleLimit = TimeSpan.FromSeconds(3),
             };
-            _members.Add(Add(new FanoutMember(AddMachine(host), _cluster.Member(host), publishing, _checker)));
+            _members.Add(Add(new FanoutMember(AddServer(host), _cluster.Member(host), publishing, _checker)));
         }
     }
 
@@ -229,7 +228,7 @@ internal sealed class FanoutRun : ScriptedRun
                 InboxMax = _plan.InboxMax,
                 PendingEntriesMax = _plan.PendingMax,
             };
-            _followers.Add(Add(new FanoutFollower(World, AddMachine(name), options, _checker, _histories)));
+            _followers.Add(Add(new FanoutFollower(World, AddServer(name), options, _checker, _histories)));
         }
     }
 

@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
@@ -37,6 +38,12 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>True when an import writes two elements per command, which get consecutive ids, and not one.</summary>
     public bool ImportsPairs { get; init; }
 
+    /// <summary>True when clients also import exported files with all kinds of values, and faulty files.</summary>
+    public bool Files { get; init; }
+
+    /// <summary>True when the first client's elements in those files need several commands each.</summary>
+    public bool LargeElements { get; init; }
+
     /// <summary>True when clients also create nodes with vectors and many edges, search for them, and delete them.</summary>
     public bool Deletes { get; init; }
 
@@ -74,6 +81,9 @@ public sealed record HttpPlan : IScriptedPlan
     public TimeSpan FlushTime { get; init; } = TimeSpan.FromMicroseconds(500);
 
     public NetworkOptions Network { get; init; } = new();
+
+    /// <summary>Of members and read replicas.</summary>
+    public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
     public IReadOnlyList<MachineFault> Faults { get; init; } = [];
 

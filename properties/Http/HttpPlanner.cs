@@ -19,6 +19,9 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
     public HttpPlan Draw()
     {
         HttpPlan shape = DrawShape();
+
+        // In a small window, a large command takes longer than an election timeout.
+        shape = shape with { LargeElements = shape.Files && shape.Network.WindowBytes == Windows[0] && Draw("files.large", 3) == 1 };
         return profile == Profiles.Performance
             ? shape
             : shape with
@@ -26,6 +29,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
                 ImpatiencePercent = Draw("impatience", 3) * 10,
                 ChancePoints = _faults.Enabled("chance-points"),
                 Network = shape.Network with { Faults = _faults.OfNetwork() },
+                Disk = Draw("disk-errors", 4) == 1 ? DiskFailures.Draw(_faults) : shape.Disk,
                 Faults = _faults.OfMachines(shape.SafetyTime, shape.Members + shape.Clients + (shape.ReadReplica ? 1 : 0)),
                 Triggers = _faults.AtEvents(shape.SafetyTime, probes, Enum.GetValues<MachineFaultKind>()),
             };
@@ -42,6 +46,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         NeedsTokens = Draw("tokens", 3) == 0,
         Imports = Draw("imports", 3) == 1,
         ImportsPairs = Draw("imports.pairs", 2) == 1,
+        Files = Draw("files", 5) == 1,
         Deletes = Draw("deletes", 3) == 1,
         AllRoutes = Draw("all-routes", 6) == 1,
         StepSize = 2 * Draw("step-size", 4),

@@ -7,12 +7,11 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Http;
 
-internal sealed class HttpRun : ScriptedRun
+internal sealed class HttpRun : SupervisedRun
 {
     private readonly HttpAuditCheck _audit;
     private readonly List<HttpMember> _members = [];
@@ -20,7 +19,7 @@ internal sealed class HttpRun : ScriptedRun
     private readonly List<HttpReplicaClient> _replicaClients = [];
 
     public HttpRun(World world, IPlatform harness, HttpPlan plan)
-        : base(world, harness, plan)
+        : base(world, harness, plan, plan.Disk)
     {
         var cluster = new FixedCluster(plan.Members, plan.FlushEntries);
         var audit = new AuditOptions { FileBytesMax = plan.AuditFileBytes };
@@ -28,13 +27,20 @@ internal sealed class HttpRun : ScriptedRun
         string[] clients = [.. Enumerable.Range(1, plan.Clients).Select(static number => $"c{number}")];
         string tokens = HttpTokens.FileOf(clients);
         HttpOptions http = ServiceOptions(plan);
-        DiskFaultOptions disk = DiskFaultOptions.None with { Flush = DiskLatency.Around(plan.FlushTime) };
-        Machine AddMachine(string name) => world.AddMachine(name, StrictMachines.Options with { Disk = disk });
+        DiskLatency flush = DiskLatency.Around(plan.FlushTime);
+        Machine AddMachine(string name) => world.AddMachine(name, StrictMachines.Options);
+        if (plan.Disk != DiskFaultOptions.None)
+        {
+            // First, so that it has stopped when the members do.
+            Add(new HttpMonitor(AddMachine("monitor"), plan, _members));
+        }
 
-        HttpReplica? replica = plan.ReadReplica ? Add(new HttpReplica(AddMachine("r1"), cluster.ReadReplica("r1"), http, tokens)) : null;
+
+        HttpReplica? replica =
+            plan.ReadReplica ? Add(new HttpReplica(AddServer("r1", flush), cluster.ReadReplica("r1"), http, tokens)) : null;
         foreach (string host in cluster.Hosts)
         {
-            _members.Add(Add(new HttpMember(AddMachine(host), plan, cluster, http, tokens, audit)));
+            _members.Add(Add(new HttpMember(AddServer(host, flush), plan, cluster, http, tokens, audit)));
         }
 
         ImmutableArray<NetworkAddress> services = [.. _members.Select(static member => member.Address)];

@@ -26,6 +26,7 @@ internal sealed class HttpVisitor(
     private HttpMisuse? _misuse;
     private HttpRoleCheck? _roles;
     private HttpImportCheck? _imports;
+    private HttpFileCheck? _files;
     private HttpDeleteCheck? _deletes;
     private HttpRouteCheck? _routes;
 
@@ -41,6 +42,7 @@ internal sealed class HttpVisitor(
         _misuse = new HttpMisuse(world, machine.Name, SendAsync);
         _roles = new HttpRoleCheck(world, machine.Name, SendAsync);
         _imports ??= plan.Imports ? new HttpImportCheck(world, new ImportedGraph(machine.Name, _random), SendAsync) : null;
+        _files ??= plan.Files ? new HttpFileCheck(world, machine.Name, plan.LargeElements && counter == all[0], _random, SendAsync) : null;
         _deletes ??= plan.Deletes ? new HttpDeleteCheck(world, machine.Name, SendAsync) : null;
         _routes ??= plan.AllRoutes ? new HttpRouteCheck(world, machine.Name, SendAsync) : null;
         try
@@ -75,6 +77,7 @@ internal sealed class HttpVisitor(
             < 2 when _imports is not null => _imports.StepAsync(_random, stop),
             2 when _deletes is not null => _deletes.StepAsync(_random, stop),
             3 or 4 or 7 or 8 when _routes is not null => _routes.StepAsync(_random, stop),
+            6 or 10 when _files is not null => _files.StepAsync(_random, stop),
             < 6 => IncrementAsync(node, stop),
             < 8 => ReadAsync(node, stop),
             8 => FollowAsync(stop),

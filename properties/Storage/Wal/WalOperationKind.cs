@@ -3,7 +3,7 @@ namespace SimGraph.Properties.Storage.Wal;
 /// <summary>What an operation of a log's workload does.</summary>
 internal enum WalOperationKind
 {
-    /// <summary>Appends entries behind the last one, without waiting.</summary>
+    /// <summary>Appends entries after the last one, without waiting.</summary>
     Append,
 
     /// <summary>Appends an entry without naming its index.</summary>
@@ -15,7 +15,7 @@ internal enum WalOperationKind
     /// <summary>Appends entries that replace the last ones.</summary>
     Overwrite,
 
-    /// <summary>Appends a state.</summary>
+    /// <summary>Appends a state. Half of these calls are cancelled at once, and awaited.</summary>
     State,
 
     /// <summary>Appends a state with entries.</summary>
@@ -24,7 +24,7 @@ internal enum WalOperationKind
     /// <summary>Moves the start to an entry of the log.</summary>
     Start,
 
-    /// <summary>Moves the start behind the log's end, which forgets all entries.</summary>
+    /// <summary>Moves the start after the log's end, which forgets all entries.</summary>
     Install,
 
     /// <summary>Deletes segments before the start.</summary>

@@ -193,6 +193,9 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
             case WalOperationKind.Overwrite:
                 Post(log, new LogBatch { Entries = Entries(first, operation) });
                 break;
+            case WalOperationKind.State when operation.Distance < 3:
+                await PostAndCancelAsync(log, new LogBatch { State = State(operation) });
+                break;
             case WalOperationKind.State:
                 Post(log, new LogBatch { State = State(operation) });
                 break;
@@ -230,12 +233,32 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         return entries;
     }
 
-    private void Post(WriteAheadLog log, LogBatch batch)
+    private void Post(WriteAheadLog log, LogBatch batch, CancellationToken cancellationToken = default)
     {
         // Before the call: its first write may begin at once.
         _expectation = _expectation with { Pending = _expectation.Pending.Add(batch) };
         _accepted = _accepted.After(batch);
-        _appends.Add(FollowAsync(log.AppendAsync(batch, CancellationToken.None), ++_posted));
+        _appends.Add(FollowAsync(log.AppendAsync(batch, cancellationToken), ++_posted));
+    }
+
+    /// <summary>A cancellation ends only the wait for room in the queue, and then nothing of the batch may ever be in the log.</summary>
+    private async Task PostAndCancelAsync(WriteAheadLog log, LogBatch batch)
+    {
+        using var cancellation = new CancellationTokenSource();
+        WalModel before = _accepted;
+        Post(log, batch, cancellation.Token);
+        cancellation.Cancel();
+        try
+        {
+            await _appends[^1];
+        }
+        catch (OperationCanceledException)
+        {
+            _appends.RemoveAt(_appends.Count - 1);
+            _posted--;
+            _accepted = before;
+            _expectation = _expectation with { Pending = _expectation.Pending.RemoveAt(_expectation.Pending.Count - 1) };
+        }
     }
 
     // To a log that is being stopped, or is: it refuses, or it accepted and keeps; it does not leave anybody waiting.

@@ -331,8 +331,7 @@ public sealed partial class MemberTable
             return false;
         }
 
-        // It may have failed since the last tick, and an observer must learn that before the removal.
-        Judge(silent, now);
+        Judge(silent, now); // It may have failed since the last tick, which an observer must learn first.
         Remove(silent);
         return true;
     }

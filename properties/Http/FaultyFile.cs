@@ -1,0 +1,39 @@
+using System.Collections.Immutable;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>An import that must be refused, and leave no element.</summary>
+/// <param name="Request">Has a correct line before the faulty one, where the whole file must be refused.</param>
+/// <param name="Status">Of the answer.</param>
+/// <param name="Reason">Part of its text.</param>
+internal sealed record FaultyFile(HttpRequest Request, int Status, string Reason)
+{
+    /// <summary>Of the nodes in these files.</summary>
+    public const string Label = "faulty";
+
+    private const string Multipart = "Content-Type: multipart/form-data; boundary=part";
+    private const string Header = """{"format":"simgraph-graph","version":1,"nodes":2,"edges":0,"indexes":0}""";
+    private const string Node = $$$"""{"node":"1","labels":["{{{Label}}}"],"properties":{}}""";
+
+    /// <summary>The first one is faulty only if there is an index on the key <c>indexed</c>.</summary>
+    public static ImmutableArray<FaultyFile> All { get; } =
+    [
+        Csv($"id,indexed\n1,{new string('x', 5_000)}\n", "line 2"),
+        Csv("id:ID,age:int\n1,5\n2,five\n", "line 3"),
+        Csv("id:ID,age:int\n1,5\n1,6\n", "line 3"),
+        Csv("id:ID,name\n1,a\n2,b,c\n", "line 3"),
+        Csv("id:ID,name\n1,a\n2,\"open\n", "line 3"),
+        Csv("id:ID,age:years\n1,5\n", "years"),
+        Csv("id:ID,ok:boolean,x:double\n1,true,1.5\n2,true,1e400\n", "line 3"),
+        Of("jsonl", $"{Header}\n{Node}\n{{\"node\":\n", "line 3"),
+        Of("jsonl", $"{Header}\n{Node}\n", "bad-file"),
+        Of("graphml", $"<graphml><graph>\n<node id='1' labels=':{Label}'/>\n<edge source='1' target='2'/></graph></graphml>", "line 3"),
+        Of("graphml", $"<graphml><graph>\n<node id='1' labels=':{Label}'/>\n<node", "line 3"),
+        new(Csv("--part\r\n\r\nid\r\n1\r\n", string.Empty).Request with { Headers = Multipart }, 400, "last boundary"),
+    ];
+
+    private static FaultyFile Csv(string body, string reason) => Of($"csv&label={Label}", body, reason);
+
+    private static FaultyFile Of(string format, string body, string reason) =>
+        new(new HttpRequest("POST", $"/import?format={format}", body), 422, reason);
+}
