@@ -1,5 +1,5 @@
-// Restores every backup to several indexes and compares the state with what the cluster's members had there; then starts a new cluster
-// from one of them and writes to it.
+// Restores every backup to several indexes and compares the state with what the cluster's members had there; then, after a power loss,
+// starts a new cluster from one of them and writes to it.
 
 using System.Collections.Immutable;
 using System.Globalization;
@@ -14,6 +14,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Graph;
+using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Backup;
@@ -24,11 +25,12 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
     private const string NewCluster = "restored";
     private const int FirstPort = 7100;
     private int _restores;
+    private RestoreOptions? _newCluster;
 
-    /// <summary>True once everything is restored and compared.</summary>
+    /// <summary>True once the new cluster has taken a write.</summary>
     public bool IsDone { get; private set; }
 
-    public async Task RunAsync(IPlatform platform, CancellationToken stop)
+    public async Task RestoreAsync(IPlatform platform, CancellationToken stop)
     {
         Random random = platform.Random.Get("backup.restore");
         for (int folder = 0; folder < keeper.Folders.Count; folder++)
@@ -40,8 +42,8 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
             }
         }
 
-        await StartAsync(platform, random, stop);
-        IsDone = true;
+        BackupSummary newest = await BackupVerification.DescribeAsync(platform.Disk, keeper.Folders[^1], stop);
+        _newCluster = await RestoreAsync(platform, keeper.Folders[^1], Draw(random, newest), plan.NewMembers, stop);
     }
 
     private async Task RestoreAllAsync(IPlatform platform, string folder, Random random, CancellationToken stop)
@@ -91,16 +93,12 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
         }
     }
 
-    private async Task StartAsync(IPlatform platform, Random random, CancellationToken stop)
+    public async Task StartAsync(IPlatform platform, CancellationToken stop)
     {
-        BackupSummary backup = await BackupVerification.DescribeAsync(platform.Disk, keeper.Folders[^1], stop);
-        ulong index = Draw(random, backup);
-        if (await RestoreAsync(platform, keeper.Folders[^1], index, plan.NewMembers, stop) is not { } restored)
-        {
-            return;
-        }
-
-        List<ReplicaNode> nodes = [.. restored.Members.Keys.Select(node => new ReplicaNode(platform, Options(restored, node)))];
+        RestoreOptions restored = _newCluster!;
+        ulong index = restored.Index!.Value;
+        var check = new StartCheck(this, index, commits.At(index).Digest);
+        List<ReplicaNode> nodes = [.. restored.Members.Keys.Select(node => new ReplicaNode(platform, Options(restored, node), check))];
         foreach (ReplicaNode node in nodes)
         {
             await node.StartAsync(stop);
@@ -121,6 +119,7 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
 
             await ConvergeAsync(platform, nodes, stop);
             world.Count("backup.clusters-started");
+            IsDone = true;
         }
         finally
         {
@@ -155,4 +154,36 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
         backup.Base.Index + (ulong)random.NextInt64((long)(backup.End.Index - backup.Base.Index) + 1);
 
     private void Fail(string check, string what) => world.Fail(ViolationClass.Safety, check, what);
+
+    /// <summary>A node must find the restored state on its disk.</summary>
+    private sealed class StartCheck(BackupRestorer restorer, ulong index, UInt128? digest) : IReplicaObserver
+    {
+        public void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)
+        {
+            if (state.AppliedIndex != index || (digest is not null && state.Digest != digest) || last.Index != index + 1)
+            {
+                restorer.Fail("backup.restore-lost", $"restored to {index}, a node has the state at {state.Applied}, log end {last}");
+            }
+        }
+
+        public void RoleChanged(ConsensusRole role, ulong term, NodeId? leader)
+        {
+        }
+
+        public void Committed(LogEntry entry)
+        {
+        }
+
+        public void Applied(LogEntry entry, ReplicatedStateMachine state)
+        {
+        }
+
+        public void StateFlushed(LogPosition position)
+        {
+        }
+
+        public void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state)
+        {
+        }
+    }
 }

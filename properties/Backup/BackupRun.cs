@@ -48,8 +48,11 @@ internal sealed class BackupRun : ClusterPhases
 
         Enter("restore");
         var restorer = new BackupRestorer(World, _keeper, _plan, Cluster.Commits);
-        _keeper.Machine.Boot(restorer.RunAsync);
-        await UntilAsync(() => restorer.IsDone, "backup.restore-stuck", static () => "the restores do not end");
+        _keeper.Machine.Boot(restorer.RestoreAsync);
+        await UntilAsync(() => !_keeper.Machine.IsOn, "backup.restore-stuck", static () => "the restores do not end");
+        _keeper.Machine.PowerLoss();
+        _keeper.Machine.Boot(restorer.StartAsync);
+        await UntilAsync(() => restorer.IsDone, "backup.restore-stuck", static () => "the restored cluster takes no write");
     }
 
     private async Task CrashAsync(CancellationToken cancellationToken)

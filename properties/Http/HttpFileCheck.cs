@@ -37,7 +37,7 @@ internal sealed class HttpFileCheck
         // Five of the largest texts are more than one batch of an import.
         IEnumerable<string> values = Values.Where(_ => random.Next(4) > 0)
             .Concat(Enumerable.Repeat($$"""{"text":"{{new string('x', 60_000)}}"}""", isLarge ? 5 : 0));
-        _properties = $"{{{string.Join(',', values.Select(static (value, i) => $"\"p{i}\":{value}").Prepend("\"indexed\":{\"int64\":1}"))}}}";
+        _properties = """{"indexed":{"int64":1}""" + string.Concat(values.Select(static (value, i) => $",\"p{i}\":{value}")) + "}";
         string[] lines =
         [
             """{"format":"simgraph-graph","version":1,"nodes":1,"edges":1,"indexes":1}""",
@@ -121,11 +121,13 @@ internal sealed class HttpFileCheck
         Require(!lines.Any(static line => LabelOf(line) == FaultyFile.Label), "http.faulty-file-imported", "a refused file left elements");
         foreach (FileImport import in _imports)
         {
-            JsonElement[] found = [.. lines.Where(line => LabelOf(line) == import.Label).Select(static line => line.GetProperty("properties"))];
+            JsonElement[] found =
+                [.. lines.Where(line => LabelOf(line) == import.Label).Select(static line => line.GetProperty("properties"))];
             Require(
                 import.Index == 0 ? found.Length <= import.Elements
                     : found.Length == import.Elements && found.All(properties => JsonElement.DeepEquals(properties, original)),
-                "http.copy-differs", $"{import.Label} has {Shortened(string.Join(", ", found))}, and the original {Shortened(_properties)}");
+                "http.copy-differs",
+                $"{import.Label} has {Shortened(string.Join(", ", found))}, and the original {Shortened(_properties)}");
         }
     }
 

@@ -10,6 +10,11 @@ namespace SimGraph.Properties.Http;
 /// </summary>
 internal sealed class HttpRouteCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
+    /// <summary>Each may leave an index, of which a graph has at most 64.</summary>
+    private const int UnfinishedCommandPassesMax = 8;
+
+    private const string RemoveLabel = """ "remove-label":{"node":"$0","label":"$name"}""";
+
     private const string IndexFile =
         """
         {"format":"simgraph-graph","version":1,"nodes":0,"edges":0,"indexes":1}
@@ -43,6 +48,36 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
         new("GET /count?label=$name", "", 200, """{"nodes":0}"""),
     ];
 
+    // The same by commands, with indexes and refusals. A refused command must apply none of its operations.
+    private static readonly ImmutableArray<Step> CommandSteps =
+    [
+        new("POST /nodes", """{"labels":["$name"],"properties":{"$name":"$name a","n":9223372036854775807}}""", 201),
+        new("POST /nodes", """{"labels":["$name"],"properties":{"$name":"$name b","n":9223372036854775807}}""", 201),
+        new("POST /edges", """{"from":"$0","to":"$1","type":"t","properties":{"old":1}}""", 201),
+        new("GET /nodes?label=$name&limit=1", "", 200, """{"nodes":["$0"],"next":"""),
+        Command(422, "overflow", RemoveLabel, """ "increment-node-property":{"node":"$0","key":"n","by":1}"""),
+        Command(422, "wrong-type", RemoveLabel, """ "increment-node-property":{"node":"$0","key":"$name","by":1}"""),
+        Command(400, "operation 1", RemoveLabel, """ "rename-node":{}"""),
+        new("GET /nodes?label=$name", "", 200, """{"nodes":["$0","$1"]}"""),
+        Command(
+            200, "", """ "set-edge-property":{"edge":"$2","key":"$name","value":"x"}""",
+            """ "remove-edge-property":{"edge":"$2","key":"old"}""", """ "remove-node-property":{"node":"$0","key":"n"}""",
+            RemoveLabel, """ "add-label":{"node":"$0","label":"other"}"""),
+        new("GET /edges/$2", "", 200, """properties":{"$name":{"text":"x"}}"""),
+        new("GET /nodes/$0", "", 200, """["other"],"properties":{"$name":{"text":"$name a"}}"""),
+        Command(200, "", """ "define-index":{"of":"nodes","key":"$name"}"""),
+        Command(409, "index-exists", """ "define-index":{"of":"nodes","key":"$name"}"""),
+        Command(
+            409, "not-unique", """ "set-node-property":{"node":"$1","key":"$name","value":"$name a"}""",
+            """ "upsert-node":{"key":"$name","value":"$name a"}"""),
+        new("GET /nodes?property=$name&is=$name+b", "", 200, """{"nodes":["$1"]}"""),
+        new("GET /nodes?property=$name&prefix=$name+", "", 200, """{"nodes":["$0","$1"]}"""),
+        Command(200, "", """ "delete-edge":{"edge":"$2"}""", """ "delete-node":{"node":"$1"}"""),
+        new("GET /nodes?property=$name&prefix=$name+", "", 200, """{"nodes":["$0"]}"""),
+        Command(200, "", """ "drop-index":{"of":"nodes","key":"$name"}"""),
+        new("GET /nodes?property=$name&is=1", "", 422, "no-such-index"),
+    ];
+
     // Their answers depend on no earlier request. All clients import the same files, sometimes at once.
     private static readonly ImmutableArray<Step> Independent =
     [
@@ -60,8 +95,10 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
     ];
 
     private readonly List<string> _created = [];
+    private ImmutableArray<Step> _steps;
     private int _pass;
     private int _next;
+    private int _unfinishedCommandPasses;
 
     public async Task StepAsync(Random random, CancellationToken stop)
     {
@@ -71,15 +108,26 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
             return;
         }
 
+        // Several at a time, or few passes would reach their end.
+        for (int i = 0; i < 4; i++)
+        {
+            await ContinuePassAsync(random, stop);
+        }
+    }
+
+    private async Task ContinuePassAsync(Random random, CancellationToken stop)
+    {
         // If the client crashes during the request, its next boot begins a new pass.
         (int position, _next) = (_next, 0);
         if (position == 0)
         {
             _pass++;
+            _steps = random.Next(2) == 0 || _unfinishedCommandPasses == UnfinishedCommandPassesMax ? Steps : CommandSteps;
+            _unfinishedCommandPasses += _steps == CommandSteps ? 1 : 0;
             _created.Clear();
         }
 
-        Step step = Steps[position];
+        Step step = _steps[position];
         HttpReply reply = await SendAsync(step, stop);
         if (!IsAnswer(step, reply))
         {
@@ -92,9 +140,16 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
             _created.Add(reply.Json.EnumerateObject().Single().Value.GetString()!);
         }
 
-        _next = (position + 1) % Steps.Length;
-        world.Count("http.route-passes", _next == 0 ? 1 : 0);
+        _next = (position + 1) % _steps.Length;
+        if (_next == 0)
+        {
+            _unfinishedCommandPasses -= _steps == CommandSteps ? 1 : 0;
+            world.Count("http.route-passes");
+        }
     }
+
+    private static Step Command(int status, string content, params string[] operations) =>
+        new("POST /commands", """{"operations":[{""" + string.Join("},{", operations) + "}]}", status, content);
 
     private static string CompareAndSet(string expected, string value) =>
         $$"""{"operations":[{"compare-and-set-node-property":{"node":"$0","key":"k","expected":{{expected}},"value":{{value}} } }]}""";
