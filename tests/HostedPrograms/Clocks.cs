@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Reflection;
 using System.Runtime.InteropServices;
 
 namespace SimGraph.HostedPrograms;
@@ -47,4 +48,19 @@ internal static partial class Clocks
     private static partial int ReadTime(int clock, out TimeSpecification time);
 
     private readonly record struct TimeSpecification(long Seconds, long Nanoseconds);
+
+    /// <summary>Prints the times that the runtime keeps for this process's timers. None may come from the real clock.</summary>
+    public static async Task<int> DescribeTimerQueueAsync()
+    {
+        Task delay = Task.Delay(TimeSpan.FromSeconds(1));
+        Type type = typeof(Timer).Assembly.GetType("System.Threading.TimerQueue", throwOnError: true)!;
+        object queue = ((Array)type.GetProperty("Instances")!.GetValue(null)!).GetValue(Thread.GetCurrentProcessorId())!;
+        foreach (FieldInfo field in type.GetFields(BindingFlags.Instance | BindingFlags.NonPublic))
+        {
+            Console.WriteLine($"{field.Name} {field.GetValue(queue) as long?}");
+        }
+
+        await delay;
+        return 0;
+    }
 }

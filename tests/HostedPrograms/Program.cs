@@ -23,6 +23,7 @@ return args[0] switch
     "udp-send" => Datagrams.SendNumbers(args[1]),
     "unix" => await LocalSockets.RunAsync(args[1]),
     "seconds" => Clocks.MeasureSeconds(),
+    "timer-queue" => await Clocks.DescribeTimerQueueAsync(),
     "sleep" => Clocks.MeasureSleep(),
     "files" => Files.WriteAndRead(args[1]),
     "threads" => Threads.Count(),

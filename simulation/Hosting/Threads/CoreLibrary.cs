@@ -29,6 +29,9 @@ internal static class CoreLibrary
     private static readonly ConstructorInfo NewTimerQueue =
         TimerQueue.GetConstructors(Any).Single(static constructor => !constructor.IsStatic);
 
+    private static readonly FieldInfo TimerThreshold = TimerQueue.GetField("_currentAbsoluteThreshold", Any)
+        ?? throw new MissingFieldException(TimerQueue.Name, "_currentAbsoluteThreshold");
+
     /// <summary>Processes that can run at a time: each needs a processor of its own for its timers, and 0 is the simulator's.</summary>
     public static int ProcessorsMax => TimerQueues.Length;
 
@@ -78,7 +81,14 @@ internal static class CoreLibrary
     }
 
     /// <summary>Forgets the timers of a processor, whose process has ended.</summary>
-    public static void ClearTimers(int processor) => TimerQueues.SetValue(NewTimerQueue.Invoke([processor]), processor);
+    public static void ClearTimers(int processor)
+    {
+        // A queue keeps timers in two lists, which affects their order. It takes the time that separates them from the real clock, so a
+        // run would depend on the uptime of the machine. With this one, all timers are in the first list.
+        object queue = NewTimerQueue.Invoke([processor]);
+        TimerThreshold.SetValue(queue, long.MaxValue / 2);
+        TimerQueues.SetValue(queue, processor);
+    }
 
     /// <summary>The timers that a processor still has.</summary>
     public static IEnumerable<(Delegate Callback, object? State)> TimersOf(int processor)

@@ -216,6 +216,15 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void Timers_do_not_depend_on_the_uptime_of_the_real_machine()
+    {
+        HostedScenario scenario = ScenarioOf($"m={Programs} timer-queue");
+        RunResult first = scenario.Run(new ScenarioRequest { Seed = Seed }).Result;
+        Assert.Null(first.Violation);
+        Assert.Equal(first.Hash, scenario.Run(new ScenarioRequest { Seed = Seed }).Result.Hash);
+    }
+
+    [Fact]
     public void Forwarded_choices_decide_a_run_instead_of_its_seed()
     {
         HostedScenario scenario = ScenarioOf($"m={Programs} clock");
