@@ -72,6 +72,9 @@ public sealed record FanoutPlan : IScriptedPlan
 
     public NetworkOptions Network { get; init; } = new();
 
+    /// <summary>Whether the first host of a member's name refuses connections. Otherwise it is silent.</summary>
+    public bool FirstHostRefuses { get; init; }
+
     /// <summary>Of members and read replicas.</summary>
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 

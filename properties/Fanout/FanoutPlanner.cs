@@ -66,6 +66,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
         Foreigner = Draw("foreigner", 4) == 3,
         NamesSilentFrom = plan.SafetyTime * (Draw("names-silent", 4) / 4.0),
         Network = AddFaults(plan.Network) with { ResolvesNames = Draw("names", 4) == 3 },
+        FirstHostRefuses = Draw("names.first-refuses", 3) == 1,
         Disk = Draw("disk-errors", 3) == 1 ? DiskFailures.Draw(_faults) : plan.Disk,
         Faults = _faults.OfMachines(plan.SafetyTime, plan.Members + plan.Replicas + plan.Forwarders + plan.Writers),
         Triggers = _faults.AtEvents(plan.SafetyTime, FanoutProbes.Required, Enum.GetValues<MachineFaultKind>()),

@@ -190,7 +190,7 @@ internal sealed class FanoutRun : SupervisedRun
         }
     }
 
-    /// <summary>Each member has a name that stands for a machine that is gone, too: that one comes first.</summary>
+    /// <summary>Each member has a name that stands for a machine that is gone or does not listen, too: that one comes first.</summary>
     private void AddNames()
     {
         if (_plan.Network.ResolvesNames)
@@ -198,7 +198,8 @@ internal sealed class FanoutRun : SupervisedRun
             AddMachine(GoneName);
             foreach (FanoutMember member in _members)
             {
-                World.Network.Names.Set($"{member.Machine.Name}.test", GoneName, member.Machine.Name);
+                string first = _plan.FirstHostRefuses ? ReplicaName(1) : GoneName;
+                World.Network.Names.Set($"{member.Machine.Name}.test", first, member.Machine.Name);
             }
         }
     }

@@ -137,6 +137,12 @@ internal sealed class GraphWriter(QueryMachine machine)
             vector[i] = random.NextSingle();
         }
 
+        // Some are equal, which an index treats specially.
+        if (vector[0] < 0.1f)
+        {
+            Array.Fill(vector, 0.5f);
+        }
+
         return vector;
     }
 

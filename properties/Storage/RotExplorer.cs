@@ -1,5 +1,5 @@
 // Flips one bit at rest, in every file that a workload leaves, and lets the component open what it finds: it must notice, or the bit must
-// not matter.
+// not matter. Likewise for a file that is deleted.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
@@ -27,6 +27,11 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
         DiskSnapshot disk = end.Disk.After(losesPower: true, static (_, _) => 0);
         (string Path, long Bytes)[] files =
             [.. disk.Files.Select(path => (path, disk.DurableBytesOf(path))).Where(static file => file.Item2 > 0)];
+        if (workload is IFileLossCheck loss && !files.All(file => Delete(workload, loss, end.Expectation, disk, file.Path)))
+        {
+            return;
+        }
+
         long bytes = files.Sum(static file => file.Bytes);
         for (int flip = 0; flip < limits.FlipsMax && bytes > 0; flip++)
         {
@@ -43,6 +48,14 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
                 return;
             }
         }
+    }
+
+    private bool Delete(IStorageWorkload workload, IFileLossCheck loss, object expectation, DiskSnapshot disk, string path)
+    {
+        worlds.Count("storage.deleted-files");
+        return worlds.Run(
+            new WorldSetting(disk, (platform, stop) => loss.CheckWithoutAsync(platform, expectation, path, stop)) { FaultsBefore = 2 },
+            () => $"without {path}\n{workload.Describe()}");
     }
 
     private bool Flip(IStorageWorkload workload, object expectation, DiskSnapshot disk, string path, long offset, int bit)

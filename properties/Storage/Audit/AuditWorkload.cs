@@ -11,7 +11,7 @@ using SimGraph.Storage.Audit;
 namespace SimGraph.Properties.Storage.Audit;
 
 /// <summary>Appends events, several at a time, while files rotate, are compressed and removed, and clocks jump.</summary>
-internal sealed class AuditWorkload(AuditPlan plan) : IStorageWorkload, IRotCheck
+internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
 {
     private readonly List<Task> _appends = [];
     private AuditExpectation _expectation = AuditExpectation.Nothing;
@@ -129,46 +129,6 @@ internal sealed class AuditWorkload(AuditPlan plan) : IStorageWorkload, IRotChec
         }
 
         await again.StopAsync();
-    }
-
-    /// <inheritdoc/>
-    public async Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop)
-    {
-        AuditExpectation expected = Retiring((AuditExpectation)expectation);
-        await using var scope = new TaskScope(platform.Tasks, "rot");
-        AuditLog log;
-        try
-        {
-            log = await AuditLog.OpenAsync(platform, scope, plan.Options, stop);
-        }
-        catch (AuditCorruptException exception) when (exception.Defect.File == path)
-        {
-            return true;
-        }
-
-        AuditContent found = await AuditContent.ReadAsync(log, stop);
-        await log.StopAsync();
-        if (found.Check.FirstBad is { } defect)
-        {
-            // A compressed file may have been named by its plain form, or the other way round, if the log got on with it meanwhile.
-            return defect.File == path || path.StartsWith(defect.File, StringComparison.Ordinal)
-                || defect.File.StartsWith(path, StringComparison.Ordinal)
-                ? true
-                : throw new StorageViolationException(
-                    "audit.rot-misplaced", $"a bit of {path} was flipped, but the check blames {defect}");
-        }
-
-        if (found.Last == (ulong)expected.Certain.Count)
-        {
-            _ = expected.Find(found);
-            return false;
-        }
-
-        // A damaged last batch looks exactly like a torn one, which is cut, and says so.
-        return log.RecoveredBytesCut > 0 && expected.BeginsWith(found)
-            ? true
-            : throw new StorageViolationException(
-                "audit.rot-unnoticed", $"the log holds {found}, but it ended with event {expected.Certain.Count}");
     }
 
     private AuditExpectation Retiring(AuditExpectation expectation) =>

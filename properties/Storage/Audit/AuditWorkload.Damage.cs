@@ -1,0 +1,78 @@
+// Damage at rest, which an audit log must report: a flipped bit, or a deleted file.
+
+using SimGraph.Runtime;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Storage.Audit;
+
+namespace SimGraph.Properties.Storage.Audit;
+
+internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
+{
+    /// <inheritdoc/>
+    public async Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop)
+    {
+        AuditExpectation expected = Retiring((AuditExpectation)expectation);
+        await using var scope = new TaskScope(platform.Tasks, "rot");
+        AuditLog log;
+        try
+        {
+            log = await AuditLog.OpenAsync(platform, scope, plan.Options, stop);
+        }
+        catch (AuditCorruptException exception) when (exception.Defect.File == path)
+        {
+            return true;
+        }
+
+        AuditContent found = await AuditContent.ReadAsync(log, stop);
+        await log.StopAsync();
+        if (found.Check.FirstBad is { } defect)
+        {
+            // A compressed file may have been named by its plain form, or the other way round, if the log got on with it meanwhile.
+            return defect.File == path || path.StartsWith(defect.File, StringComparison.Ordinal)
+                || defect.File.StartsWith(path, StringComparison.Ordinal)
+                ? true
+                : throw new StorageViolationException(
+                    "audit.rot-misplaced", $"a bit of {path} was flipped, but the check blames {defect}");
+        }
+
+        if (found.Last == (ulong)expected.Certain.Count)
+        {
+            _ = expected.Find(found);
+            return false;
+        }
+
+        // A damaged last batch looks exactly like a torn one, which is cut, and says so.
+        return log.RecoveredBytesCut > 0 && expected.BeginsWith(found)
+            ? true
+            : throw new StorageViolationException(
+                "audit.rot-unnoticed", $"the log holds {found}, but it ended with event {expected.Certain.Count}");
+    }
+
+    /// <inheritdoc/>
+    public async Task CheckWithoutAsync(IPlatform platform, object expectation, string path, CancellationToken stop)
+    {
+        AuditExpectation expected = Retiring((AuditExpectation)expectation);
+        IReadOnlyList<string> names = await platform.Disk.ListAsync(plan.Options.Directory, stop);
+        string newest = names.Where(static name => name.Any(char.IsAsciiDigit)).Max(StringComparer.Ordinal)!;
+        await platform.Disk.DeleteAsync(path, stop);
+        await using var scope = new TaskScope(platform.Tasks, "loss");
+        AuditLog log;
+        try
+        {
+            log = await AuditLog.OpenAsync(platform, scope, plan.Options, stop);
+        }
+        catch (AuditCorruptException)
+        {
+            return;
+        }
+
+        AuditContent found = await AuditContent.ReadAsync(log, stop);
+        await log.StopAsync();
+
+        // Only a hash that is kept elsewhere shows that the end of the chain is missing.
+        if (found.Check.FirstBad is null && !(path.EndsWith(newest, StringComparison.Ordinal) && expected.BeginsWith(found)))
+        {
+            _ = expected.Find(found);
+        }
+    }
+}

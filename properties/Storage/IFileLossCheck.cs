@@ -1,0 +1,11 @@
+using SimGraph.Runtime;
+
+namespace SimGraph.Properties.Storage;
+
+/// <summary>Also implemented by the workload of a component that promises to notice a deleted file.</summary>
+internal interface IFileLossCheck
+{
+    /// <summary>Deletes <paramref name="path"/>, opens the component, reads all of it, and stops it.</summary>
+    /// <exception cref="StorageViolationException">Content is missing, and the component does not say so.</exception>
+    Task CheckWithoutAsync(IPlatform platform, object expectation, string path, CancellationToken stop);
+}
