@@ -19,7 +19,7 @@ internal sealed class HttpVisitor(
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan FollowTimeMax = TimeSpan.FromSeconds(6);
-    private static readonly TimeSpan OverloadTimeMax = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MixedWorkloadTimeMax = TimeSpan.FromMinutes(1);
     private IPlatform? _platform;
     private Random? _random;
     private HttpCaller? _caller;
@@ -66,8 +66,8 @@ internal sealed class HttpVisitor(
             return CreateAsync(stop);
         }
 
-        // A busy service refuses requests in no fair order, so long requests of other clients can starve this one.
-        if (plan.Clients > plan.Members * plan.RequestsMax && world.Now > plan.SafetyTime + OverloadTimeMax)
+        // Progress is measured in increments. A slow reader may rarely get to one, and a busy service refuses requests in no fair order.
+        if (world.Now > plan.SafetyTime + MixedWorkloadTimeMax)
         {
             return IncrementAsync(node, stop);
         }
