@@ -16,8 +16,8 @@ while (parent.ReadRequest() is { } request)
 {
     loader ??= new ProgramLoader(request.Plan.FindsRaces, request.IsWarm);
 
-    // Warm runs are short, and between them the kernel can move this process to a free processor.
-    using ProcessorPin? pin = request.IsWarm ? new ProcessorPin() : null;
+    // For one run only: between warm runs, the kernel can move this process to a free processor.
+    using var pin = new ProcessorPin();
     var run = new HostedRun(request, loader, parent);
     RunResult result = run.Run();
     bool continues = request.IsWarm && Environment.WorkingSet < MemoryBytesMax;
