@@ -50,9 +50,23 @@ internal sealed class SocketListener : IListener
     {
         if (Interlocked.Exchange(ref _disposed, 1) == 0)
         {
+            StopListening();
             _socket.Dispose();
         }
 
         return ValueTask.CompletedTask;
+    }
+
+    // A child process that is being started has a copy of the descriptor until it calls exec. Closing only ours would leave the port taken.
+    private void StopListening()
+    {
+        try
+        {
+            _socket.Shutdown(SocketShutdown.Both);
+        }
+        catch (SocketException)
+        {
+            // Only Linux can shut down a listening socket.
+        }
     }
 }
