@@ -17,7 +17,8 @@ internal static class FrameworkPatcher
         using var framework = new FrameworkFolder(folder);
         ModuleDefinition core = framework.Read(CoreFile);
         var hook = new HookType(core, handlers.Names);
-        List<string> problems = [.. new ThreadingStubs(core, hook).Apply().Select(method => $"{method} is missing in this version")];
+        IEnumerable<object> missing = [.. PrivateMembers.MissingIn(core), .. new ThreadingStubs(core, hook).Apply()];
+        List<string> problems = [.. missing.Select(static member => $"{member} is missing in this version")];
         var stubs = new SystemCallStubs(hook);
         var unused = handlers.Names
             .Where(static name => !name.StartsWith(ProgramPatcher.HandlerPrefix, StringComparison.Ordinal)).ToHashSet();

@@ -1,4 +1,4 @@
-// Members of System.Private.CoreLib that are not public. The private runtime is made for known versions, so they are there.
+// Members of System.Private.CoreLib that are not public. Each is listed in PrivateMembers, so the patcher has checked that it exists.
 
 using System.Reflection;
 using System.Runtime.InteropServices;
@@ -29,8 +29,7 @@ internal static class CoreLibrary
     private static readonly ConstructorInfo NewTimerQueue =
         TimerQueue.GetConstructors(Any).Single(static constructor => !constructor.IsStatic);
 
-    private static readonly FieldInfo TimerThreshold = TimerQueue.GetField("_currentAbsoluteThreshold", Any)
-        ?? throw new MissingFieldException(TimerQueue.Name, "_currentAbsoluteThreshold");
+    private static readonly FieldInfo TimerThreshold = TimerQueue.GetField("_currentAbsoluteThreshold", Any)!;
 
     /// <summary>Processes that can run at a time: each needs a processor of its own for its timers, and 0 is the simulator's.</summary>
     public static int ProcessorsMax => TimerQueues.Length;

@@ -29,6 +29,15 @@ public sealed class PatchingRefusalTests : IDisposable
     }
 
     [Fact]
+    public void A_renamed_private_field_is_named()
+    {
+        using ModuleDefinition core = ModuleDefinition.ReadModule(typeof(object).Assembly.Location);
+        Assert.Empty(PrivateMembers.MissingIn(core));
+        core.GetType("System.Threading.TimerQueue").Fields.Single(static field => field.Name == "_longTimers").Name = "_lateTimers";
+        Assert.Equal(["System.Threading.TimerQueue._longTimers"], PrivateMembers.MissingIn(core));
+    }
+
+    [Fact]
     public void A_structure_with_another_field_is_a_difference()
     {
         using ModuleDefinition core = ModuleDefinition.ReadModule(typeof(object).Assembly.Location);

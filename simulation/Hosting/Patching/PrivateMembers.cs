@@ -1,0 +1,37 @@
+using Mono.Cecil;
+
+namespace SimGraph.Hosting.Patching;
+
+/// <summary>
+/// The members of System.Private.CoreLib that the simulator reaches by reflection. A runtime without one of them is refused before its
+/// first run.
+/// </summary>
+internal static class PrivateMembers
+{
+    private static readonly (string Type, string[] Members)[] Needed =
+    [
+        ("System.AppContext", ["s_dataStore", "s_switches", "UnhandledException", "FirstChanceException"]),
+        ("System.AppDomain", ["ProcessExit"]),
+        ("System.Environment", ["s_commandLineArgs", "s_processId"]),
+        ("System.Globalization.CultureInfo", ["s_DefaultThreadCurrentCulture", "s_DefaultThreadCurrentUICulture"]),
+        ("System.Marvin", [".cctor"]),
+        ("System.Runtime.InteropServices.PosixSignalRegistration", ["s_registrations"]),
+        ("System.Runtime.InteropServices.PosixSignalRegistration/Token", ["Signal", "Handler"]),
+        ("System.Threading.ExecutionContext", ["ResetThreadPoolThread"]),
+        ("System.Threading.PortableThreadPool", ["ThreadPoolInstance", "_waitThreadsHead"]),
+        ("System.Threading.Tasks.Task", ["m_continuationObject", "s_taskIdCounter"]),
+        ("System.Threading.Tasks.TaskScheduler", ["UnobservedTaskException"]),
+        ("System.Threading.Thread", ["ResetThreadPoolThread", "set_IsThreadPoolThread"]),
+        ("System.Threading.Thread/StartHelper", ["_start"]),
+        ("System.Threading.ThreadPoolWorkQueue", ["DispatchWorkItem"]),
+        ("System.Threading.TimerQueue", ["Instances", "_currentAbsoluteThreshold", "_shortTimers", "_longTimers"]),
+        ("System.Threading.TimerQueueTimer", ["_timerCallback", "_state", "_next"]),
+    ];
+
+    public static IEnumerable<string> MissingIn(ModuleDefinition core) =>
+        from needed in Needed
+        from member in needed.Members
+        where core.GetType(needed.Type) is not { } type
+            || !type.Fields.Concat<MemberReference>(type.Methods).Concat(type.Properties).Any(found => found.Name == member)
+        select $"{needed.Type}.{member}";
+}
