@@ -20,6 +20,7 @@ internal static class CoverageCommand
     [
         new("simgraph coverage --known properties/unexercised.txt", "as in CI"),
         new("simgraph coverage --seeds 2000 --lines gaps.txt", "every statement with a branch that no run takes"),
+        new("simgraph coverage --scenario fanout --seeds 500 --lines gaps.txt", "what one scenario leaves out"),
     ];
 
     public static Command Create(Terminal terminal)
@@ -28,21 +29,28 @@ internal static class CoverageCommand
         Option<int?> jobs = CampaignArguments.Jobs();
         var lines = new Option<string?>("--lines") { Description = "Write the statements to this file.", HelpName = "FILE" };
         var known = new Option<string?>("--known") { Description = "Methods that need not be called.", HelpName = "FILE" };
-        var command = new Command(Name, Description) { seeds, jobs, lines, known };
+        string[] all = [.. MutationArea.All.SelectMany(static area => area.Scenarios).Distinct()];
+        Option<string[]> scenarios = new Option<string[]>("--scenario")
+        {
+            Description = "Run only this scenario. Repeat it for more.",
+            HelpName = "NAME",
+        }.AcceptOnlyFromAmong(all);
+        var command = new Command(Name, Description) { seeds, scenarios, jobs, lines, known };
         command.SetAction(parsed =>
         {
             KnownGaps? gaps = parsed.GetValue(known) is not { } file ? null
                 : File.Exists(file) ? new KnownGaps(File.ReadLines(file)) : throw new UsageException($"--known: there is no file {file}");
             using var list = new StreamWriter(Parsing.Create("--lines", parsed.GetValue(lines)) ?? Stream.Null);
-            return Run(parsed.GetValue(seeds), parsed.GetValue(jobs) ?? Environment.ProcessorCount, gaps, list, terminal);
+            string[] chosen = parsed.GetValue(scenarios) is [_, ..] named ? named : all;
+            return Run(chosen, parsed.GetValue(seeds), parsed.GetValue(jobs) ?? Environment.ProcessorCount, gaps, list, terminal);
         });
         return command;
     }
 
-    private static int Run(int seeds, int jobs, KnownGaps? gaps, TextWriter list, Terminal terminal)
+    private static int Run(string[] scenarios, int seeds, int jobs, KnownGaps? gaps, TextWriter list, Terminal terminal)
     {
         var system = new InstrumentedSystem();
-        foreach (string scenario in MutationArea.All.SelectMany(static area => area.Scenarios).Distinct())
+        foreach (string scenario in scenarios)
         {
             // A run of a storage scenario consists of many worlds.
             int runs = scenario.StartsWith("storage", StringComparison.Ordinal) ? Math.Max(1, seeds / 10) : seeds;
