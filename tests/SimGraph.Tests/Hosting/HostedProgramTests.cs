@@ -162,7 +162,8 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     {
         var plan = new HostedPlan { Machines = [$"m={Programs} {program}"], FindsRaces = findsRaces };
         var options = new ExplorerOptions { Seeds = 20, Profile = Profiles.Performance };
-        CampaignReport report = new Explorer(new HostedScenario(plan) { Runtime = fixture.Runtime }, options)
+        using var pool = new WarmPool(static _ => { });
+        CampaignReport report = new Explorer(new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool }, options)
             .Run(TestContext.Current.CancellationToken);
         Assert.Equal(isFound ? ["hosted.exit-code"] : [], report.Violations.Select(static group => group.First.Name));
     }
