@@ -12,7 +12,9 @@ internal abstract class SupervisedRun(World world, IPlatform harness, IScriptedP
     : ScriptedRun(world, harness, plan)
 {
     private static readonly TimeSpan RestartInterval = TimeSpan.FromMilliseconds(500);
-    private readonly bool _disksFail = disk != DiskFaultOptions.None;
+    private readonly bool _disksFail =
+        disk with { StallPartsPerMillion = 0, StallTimeMax = DiskFaultOptions.None.StallTimeMax } != DiskFaultOptions.None;
+
     private readonly Queue<Machine> _failed = new();
 
     /// <summary>The script and the supervisor may both restart a server that failed during a stop.</summary>

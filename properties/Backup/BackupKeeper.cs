@@ -14,6 +14,9 @@ namespace SimGraph.Properties.Backup;
 /// <summary>Takes backups over and over.</summary>
 internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan, ClientOptions client, CommitChecker commits)
 {
+    // Each backup is restored several times, which is most of the cost of a run.
+    private const int FoldersByChoiceMax = 4;
+
     private readonly List<ulong> _acknowledged = [0];
 
     public Machine Machine => machine;
@@ -26,6 +29,9 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
 
     /// <summary>From now on a call either ends or fails: nothing is followed any more.</summary>
     public bool IsEnding { get; set; }
+
+    /// <summary>A new backup begins then, so that the request for a state has to wait.</summary>
+    public required Func<bool> MemberDiskHangs { get; init; }
 
     public void Boot() => machine.Boot(RunAsync);
 
@@ -64,6 +70,11 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
             {
                 await platform.Clock.DelayAsync(plan.PauseMax * random.NextDouble(), stop);
                 await CheckAsync(platform, _acknowledged.Count - 1, stop);
+                if (End > 0 && !IsEnding && _acknowledged.Count < FoldersByChoiceMax && MemberDiskHangs())
+                {
+                    _acknowledged.Add(0);
+                }
+
                 await WorkAsync(platform, random, stop);
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)

@@ -23,7 +23,10 @@ internal sealed class BackupRun : ClusterPhases
     {
         _plan = plan;
         Machine machine = world.AddMachine("b", StrictMachines.Options with { Disk = plan.Disk });
-        _keeper = new BackupKeeper(world, machine, plan, Cluster.Client, Cluster.Commits);
+        _keeper = new BackupKeeper(world, machine, plan, Cluster.Client, Cluster.Commits)
+        {
+            MemberDiskHangs = () => Cluster.Nodes.Any(static node => node.DiskHangs),
+        };
     }
 
     protected override void Start(TaskScope faults)

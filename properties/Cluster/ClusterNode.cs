@@ -150,15 +150,24 @@ internal sealed class ClusterNode
     public Task StopAsync(TimeSpan limit)
     {
         _wasToldToStop = true;
-        return Machine.StopAsync(_diskHangsUntil > _world.Now ? limit + (_diskHangsUntil - _world.Now) : limit);
+        return Machine.StopAsync(DiskHangs ? limit + (_diskHangsUntil - _world.Now) : limit);
     }
 
-    /// <summary>Its disk answers nothing for so long.</summary>
-    public void HangDisk(TimeSpan time)
+    public bool DiskHangs => _diskHangsUntil > _world.Now;
+
+    /// <summary>Its disk, or one folder of it, answers nothing for so long.</summary>
+    public void HangDisk(TimeSpan time, string? folder = null)
     {
         TimeSpan until = _world.Now + time;
         _diskHangsUntil = until > _diskHangsUntil ? until : _diskHangsUntil;
-        Machine.Disk.StallFor(time);
+        if (folder is null)
+        {
+            Machine.Disk.StallFor(time);
+        }
+        else
+        {
+            Machine.Disk.StallFor(time, folder);
+        }
     }
 
     /// <summary>Lets the running process look at its own state.</summary>

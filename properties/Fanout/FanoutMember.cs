@@ -3,6 +3,7 @@ using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Log;
@@ -13,6 +14,8 @@ namespace SimGraph.Properties.Fanout;
 internal sealed class FanoutMember(Machine machine, ReplicaOptions options, PublisherOptions publishing, FanoutChecker checker)
     : IMachineProgram
 {
+    private static readonly TimeSpan NodeOutlivesPublisher = TimeSpan.FromMilliseconds(300);
+
     public Machine Machine => machine;
 
     /// <summary>The state that the running process applies to.</summary>
@@ -52,6 +55,12 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
                 }
 
                 await HostedPrograms.StopAsync(publisher.StopAsync, random);
+                if (random.Next(2) == 0)
+                {
+                    // The node then answers what the publisher has asked, and nobody waits for it.
+                    await platform.Clock.DelayAsync(NodeOutlivesPublisher, CancellationToken.None);
+                }
+
                 await node.StopAsync();
             },
             stop);

@@ -18,13 +18,14 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
     private static readonly int[] CatchUps = [512 * 1024, 1, 300, 4096];
     private static readonly int[] Chunks = [4096, 1, 500, 64 * 1024];
     private static readonly int[] Flushes = [200, 8, 20, 50, 5000];
+    private static readonly TimeSpan StallTimeMax = TimeSpan.FromMilliseconds(150);
 
     private readonly FaultDraws _faults = new(profile, (option, bound) => choices.Draw($"fanout.{option}", bound));
 
     public FanoutPlan Draw()
     {
         FanoutPlan shape = DrawShape();
-        return profile == Profiles.Performance ? shape : AddFaults(shape);
+        return profile == Profiles.Performance ? shape : AddStalls(AddFaults(shape));
     }
 
     private FanoutPlan DrawShape()
@@ -71,6 +72,29 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
         Faults = _faults.OfMachines(plan.SafetyTime, plan.Members + plan.Replicas + plan.Forwarders + plan.Writers),
         Triggers = _faults.AtEvents(plan.SafetyTime, FanoutProbes.Required, Enum.GetValues<MachineFaultKind>()),
     };
+
+    /// <summary>
+    /// Requests of read replicas then wait for a member's log, and the members stop while a late replica catches up. The stalls are too
+    /// short to make a stop time out.
+    /// </summary>
+    private FanoutPlan AddStalls(FanoutPlan plan)
+    {
+        if (Draw("disk-stalls", 4) != 1)
+        {
+            return plan;
+        }
+
+        TimeSpan late = plan.SafetyTime * 0.7;
+        TimeSpan stopAt = late + (plan.ReportInterval * (Draw("disk-stalls.stop", 100) / 100.0));
+        IEnumerable<MachineFault> stops = Enumerable.Range(0, plan.Members)
+            .Select(member => new MachineFault(stopAt, MachineFaultKind.Stop, member, 0, plan.ReportInterval));
+        return plan with
+        {
+            LateReplicaAt = late,
+            Disk = plan.Disk with { StallPartsPerMillion = 1 + Draw("disk-stalls.rate", 500_000), StallTimeMax = StallTimeMax },
+            Faults = [.. plan.Faults.Concat(stops).OrderBy(static fault => fault.At)],
+        };
+    }
 
     /// <summary>In some runs connections and message sockets are as bad as those of Linux and NetMQ.</summary>
     private NetworkOptions AddFaults(NetworkOptions network)

@@ -28,8 +28,15 @@ internal static class StorageFaults
             FailedDirectoryFlushPartsPerMillion = Rate(8_000),
             MetadataErrorPartsPerMillion = Rate(8_000),
             FullPartsPerMillion = Rate(4_000),
-            FullTime = TimeSpan.FromMilliseconds(1 + plan.Next(5_000)),
+            FullTime = DrawFullTime(plan),
             StallPartsPerMillion = Rate(4_000),
         };
+    }
+
+    /// <summary>One in ten outlasts the 30 s for which a tree waits for room or for a flush.</summary>
+    private static TimeSpan DrawFullTime(Random plan)
+    {
+        int milliseconds = 1 + plan.Next(5_000);
+        return TimeSpan.FromMilliseconds(milliseconds % 10 == 0 ? milliseconds + 31_000 : milliseconds);
     }
 }

@@ -50,6 +50,8 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
                 ManeuverKind.FollowerStopsWhileItWrites =>
                     await FollowerStopsWhileItWritesAsync(leader, maneuver.Duration, cancellationToken),
                 ManeuverKind.StateStalls => await StateStallsAsync(leader, maneuver.Duration, cancellationToken),
+                ManeuverKind.LeaderStopsWhileStateStalls =>
+                    await LeaderStopsWhileStateStallsAsync(leader, maneuver.Duration, cancellationToken),
                 _ => throw new InvalidOperationException($"no such maneuver: {maneuver.Kind}"),
             };
             if (isDone)
@@ -206,6 +208,24 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         }
 
         return cluster.Commits.Newest > committed;
+    }
+
+    private async Task<bool> LeaderStopsWhileStateStallsAsync(ClusterNode leader, TimeSpan duration, CancellationToken cancellationToken)
+    {
+        ClusterNode follower = cluster.Voters.First(node => node != leader);
+        follower.IsHeldDown = true;
+        follower.Machine.Crash();
+        await harness.Clock.DelayAsync(duration, cancellationToken);
+        bool leads = cluster.Leader == leader;
+
+        // A stop waits for the state. Only one that is late refuses the requests.
+        TimeSpan duringStop = leader.Options.StopLimit * (3 * harness.Random.Get("maneuver.hang").NextDouble());
+        leader.HangDisk((plan.ElectionTimeout * 3) + duringStop, leader.Options.State.Tree.Folder);
+        await faults.UpAsync([follower], plan.ElectionTimeout, cancellationToken);
+        await harness.Clock.DelayAsync(plan.ElectionTimeout * 2, cancellationToken);
+        await faults.StopAsync(leader, plan.StopLimit);
+        await faults.UpAsync([leader], plan.ElectionTimeout, cancellationToken);
+        return leads;
     }
 
     private Task<bool> HappensAsync(Func<bool> condition, Action action, CancellationToken cancellationToken) =>

@@ -32,4 +32,10 @@ public enum ManeuverKind
     /// so it must stay the leader.
     /// </summary>
     StateStalls,
+
+    /// <summary>
+    /// Crash a follower until it needs a snapshot, let the leader's state hang, and restart the follower. Then stop the leader gracefully
+    /// while requests wait for its state.
+    /// </summary>
+    LeaderStopsWhileStateStalls,
 }

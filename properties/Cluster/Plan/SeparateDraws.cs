@@ -27,6 +27,9 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(25);
     private static readonly TimeSpan StallThinkTimeMin = TimeSpan.FromMilliseconds(200);
 
+    // Long enough for the leader to cut its log after the last entry of an absent follower.
+    private static readonly TimeSpan AbsenceTime = TimeSpan.FromSeconds(8);
+
     /// <summary>The kinds of faults that are drawn here, and not with the rest of the script.</summary>
     public static IReadOnlyList<FaultKind> Kinds { get; } =
         [FaultKind.Suspend, FaultKind.StartTwice, FaultKind.FailingDevice, FaultKind.NamesFail];
@@ -34,7 +37,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     /// <summary>Adds them to some of the runs with faults.</summary>
     public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan
         : draw("state-stalls", 20) == 0 ? StallState(plan)
-        : AddMoves(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))));
+        : AddChunks(AddMoves(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan)))))));
 
     /// <summary>A run whose maneuvers nothing disturbs stays so.</summary>
     private static bool IsCalm(ClusterPlan plan) => plan.Maneuvers.Count > 0 && plan.Faults.Count == 0;
@@ -43,6 +46,9 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     {
         Triggers = new FaultDraws(profile, draw).AtEvents(plan.SafetyTime, ClusterProbes.OfNodes, Enum.GetValues<FaultKind>()),
     };
+
+    /// <summary>With one pair in each chunk of a snapshot, more are under way than its sender remembers.</summary>
+    private ClusterPlan AddChunks(ClusterPlan plan) => draw("separate.chunks", 6) == 1 ? plan with { SnapshotChunkBytes = 1 } : plan;
 
     private ClusterPlan AddMoves(ClusterPlan plan) =>
         plan with { NodesMove = !IsCalm(plan) && plan is { Finding: null, Changes.Count: 0 } && draw("separate.moves", 3) == 1 };
@@ -53,9 +59,17 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         TimeSpan at = plan.ElectionTimeout * 6;
         TimeSpan duration = plan.ElectionTimeout * (StallElectionTimeoutsMin + draw("state-stalls.duration", StallElectionTimeoutsSpread));
         duration = duration < StallMax ? duration : StallMax;
+        List<PlannedManeuver> maneuvers = [new(at, ManeuverKind.StateStalls, duration)];
+        TimeSpan end = at + duration + plan.ElectionTimeout;
+        if (draw("state-stalls.stop", 3) != 0)
+        {
+            maneuvers.Add(new PlannedManeuver(end, ManeuverKind.LeaderStopsWhileStateStalls, AbsenceTime));
+            end += AbsenceTime + (plan.ElectionTimeout * 4);
+        }
+
         return plan with
         {
-            SafetyTime = plan.SafetyTime > at + duration ? plan.SafetyTime : at + duration + plan.ElectionTimeout,
+            SafetyTime = plan.SafetyTime > end ? plan.SafetyTime : end,
             LateJoinAt = TimeSpan.Zero,
 
             // No fault slows the clients down. Without pauses they write so much that one run can take minutes.
@@ -71,7 +85,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
             Network = new NetworkOptions { LatencyBase = plan.Network.LatencyBase },
             Disk = new DiskFaultOptions(),
             Faults = [],
-            Maneuvers = [new PlannedManeuver(at, ManeuverKind.StateStalls, duration)],
+            Maneuvers = maneuvers,
         };
     }
 

@@ -7,7 +7,7 @@ namespace SimGraph.Properties.Storage.Audit;
 /// <param name="Certain">The resources of the acknowledged events, from number 1 on, also of those that retention may have
 /// removed.</param>
 /// <param name="LastHash">The hash that was given out with the last of them, which covers them all; null if that was not learnt.</param>
-/// <param name="Pending">What was appended behind them and not acknowledged, in order: any prefix may be there.</param>
+/// <param name="Pending">What was appended after them and not acknowledged, in order: any prefix may be there.</param>
 /// <param name="MayRetire">Whether retention was ever on.</param>
 internal sealed record AuditExpectation(ImmutableList<string> Certain, string? LastHash, ImmutableList<string> Pending, bool MayRetire)
 {
@@ -24,6 +24,9 @@ internal sealed record AuditExpectation(ImmutableList<string> Certain, string? L
             Pending = Pending.RemoveRange(0, count),
         };
     }
+
+    /// <summary>Exactly the events before this one must be there.</summary>
+    public AuditExpectation Before(int sequence) => new(Certain.AddRange(Pending).GetRange(0, sequence - 1), null, [], MayRetire);
 
     /// <summary>This is what was found, and from then on it is certain. It must be among what may be there.</summary>
     /// <exception cref="StorageViolationException">It is not.</exception>

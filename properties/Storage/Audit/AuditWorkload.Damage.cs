@@ -1,6 +1,8 @@
 // Damage at rest, which an audit log must report: a flipped bit, or a deleted file.
 
+using System.Globalization;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Audit;
 
@@ -55,6 +57,15 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
         IReadOnlyList<string> names = await platform.Disk.ListAsync(plan.Options.Directory, stop);
         string newest = names.Where(static name => name.Any(char.IsAsciiDigit)).Max(StringComparer.Ordinal)!;
         await platform.Disk.DeleteAsync(path, stop);
+        if (expected.Certain.Count % 2 == 0 && newest.EndsWith(".jsonl", StringComparison.Ordinal)
+            && !path.EndsWith(newest, StringComparison.Ordinal))
+        {
+            // As after a power loss in the first line of a file: only its name says where the chain must end.
+            await using IFile file = await platform.Disk.OpenAsync($"{plan.Options.Directory}/{newest}", FileOpenMode.Existing, stop);
+            await file.SetLengthAsync(1, stop);
+            expected = expected.Before(int.Parse(string.Concat(newest.Where(char.IsAsciiDigit)), CultureInfo.InvariantCulture));
+        }
+
         await using var scope = new TaskScope(platform.Tasks, "loss");
         AuditLog log;
         try

@@ -1,6 +1,6 @@
-// Export and import. What is exported and imported again is the same graph with other ids; a transfer that is cut short, breaks off, or is
-// told to give up, says so, and never counts as whole; memory stays bounded. The importing side applies commands to a model, so that
-// nothing but the transfer is under test there.
+// Export and import. What is exported and imported again is the same graph with other ids; a transfer that is cut short, loses or repeats
+// a line, breaks off, or is told to give up, says so, and never counts as whole; memory stays bounded. The importing side applies
+// commands to a model, so that nothing but the transfer is under test there.
 
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Runtime;
@@ -33,7 +33,8 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
                 await BreakOffAsync(stop);
                 break;
             case 1:
-                await CutShortAsync(file, stop);
+                int length = Next(file.Length);
+                await RefuseAsync(file[..length], $"the first {length} of {file.Length} bytes", stop);
                 break;
             case 2:
                 await GiveUpAsync(
@@ -41,6 +42,9 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
                 break;
             case 3:
                 await GiveUpImportAsync(file, stop);
+                break;
+            case 4:
+                await ChangeLineAsync(file, stop);
                 break;
             default:
                 await CompareAsync(file, stop);
@@ -87,19 +91,27 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
         Require(false, "part-as-whole", "an export whose target failed has ended as if it were whole");
     }
 
-    private async Task CutShortAsync(byte[] file, CancellationToken stop)
+    private async Task ChangeLineAsync(byte[] file, CancellationToken stop)
     {
-        int length = Next(file.Length);
+        int inside = Next(file.Length);
+        int start = file.AsSpan(..inside).LastIndexOf((byte)'\n') + 1;
+        int end = inside + file.AsSpan(inside).IndexOf((byte)'\n') + 1;
+        await RefuseAsync([.. file[..start], .. file[end..]], $"all lines except the one at byte {start}", stop);
+        await RefuseAsync([.. file[..end], .. file[start..]], $"the lines with the one at byte {start} twice", stop);
+    }
+
+    private async Task RefuseAsync(byte[] damaged, string what, CancellationToken stop)
+    {
         try
         {
-            await ImportAsync(new TransferStream(platform, file[..length]) { PieceBytes = DrawPiece() }, stop);
+            await ImportAsync(new TransferStream(platform, damaged) { PieceBytes = DrawPiece() }, stop);
         }
         catch (GraphImportException)
         {
             return;
         }
 
-        Require(false, "part-as-whole", $"the first {length} of {file.Length} bytes were imported as if they were all");
+        Require(false, "part-as-whole", $"{what} were imported as if they were the export");
     }
 
     private async Task GiveUpImportAsync(byte[] file, CancellationToken stop)

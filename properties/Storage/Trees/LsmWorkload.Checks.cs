@@ -61,4 +61,13 @@ internal sealed partial class LsmWorkload
 
         throw new StorageViolationException("lsm.answers-after-stop", "a stopped tree answered");
     }
+
+    private static void CheckStall(LsmTree tree, LsmStalledException exception)
+    {
+        if (tree.Statistics.FailedAttempts == 0 || exception.Message.Contains("damaged", StringComparison.Ordinal))
+        {
+            throw new StorageViolationException(
+                "lsm.stalled-without-cause", $"no failing call of the disk explains it: {exception.Message}");
+        }
+    }
 }

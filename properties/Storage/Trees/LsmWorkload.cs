@@ -300,12 +300,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         }
         catch (LsmStalledException exception)
         {
-            if (tree.Statistics.FailedAttempts == 0 || exception.Message.Contains("damaged", StringComparison.Ordinal))
-            {
-                throw new StorageViolationException(
-                    "lsm.stalled-without-cause", $"no failing call of the disk explains it: {exception.Message}");
-            }
-
+            CheckStall(tree, exception);
             return false;
         }
         catch (LsmFailedException)
@@ -329,6 +324,11 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         }
         catch (OperationCanceledException) when (deadline.Token.IsCancellationRequested)
         {
+            return;
+        }
+        catch (LsmStalledException exception)
+        {
+            CheckStall(tree, exception);
             return;
         }
         catch (LsmFailedException)

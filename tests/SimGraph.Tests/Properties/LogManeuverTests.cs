@@ -19,6 +19,7 @@ public sealed class LogManeuverTests
     [InlineData(ManeuverKind.FollowerStopsWhileItWrites, 3)]
     [InlineData(ManeuverKind.FollowerStopsWhileItWrites, 5)]
     [InlineData(ManeuverKind.StateStalls, 3)]
+    [InlineData(ManeuverKind.LeaderStopsWhileStateStalls, 3)]
     public void It_is_carried_through_and_nothing_is_lost(ManeuverKind kind, int nodes)
     {
         long completed = 0;
