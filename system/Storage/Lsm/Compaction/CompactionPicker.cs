@@ -42,7 +42,7 @@ internal static class CompactionPicker
         : version.BytesOf(level) / options.BytesMaxOf(level);
 
     /// <summary>
-    /// The next step that brings everything of a range down to one level and rids that of deletes; null when it is done.
+    /// The next step that brings everything of a range down to one level and rids that of deletes and old versions; null when it is done.
     /// </summary>
     /// <param name="version">The present version.</param>
     /// <param name="range">Keys concerned.</param>
@@ -71,10 +71,10 @@ internal static class CompactionPicker
             return null;
         }
 
+        // A table's summary does not tell whether it holds old versions that a snapshot once needed, so every table is written again.
         firstLevel++;
         LsmTable[] last = InRange(version, bottom, range);
-        bool needsCleaning = Array.Exists(last, static table => table.Summary.Deletes > 0 || table.Summary.RangeTombstones > 0);
-        return needsCleaning ? new CompactionPlan(bottom, bottom, last, [], MovesOnly: false) : null;
+        return last.Length > 0 ? new CompactionPlan(bottom, bottom, last, [], MovesOnly: false) : null;
     }
 
     // What stays in level 0 shares no key with these, so no older version stays above a newer one.
