@@ -29,7 +29,7 @@ internal static class CoverageCommand
         Option<int?> jobs = CampaignArguments.Jobs();
         var lines = new Option<string?>("--lines") { Description = "Write the statements to this file.", HelpName = "FILE" };
         var known = new Option<string?>("--known") { Description = "Methods that need not be called.", HelpName = "FILE" };
-        string[] all = [.. MutationArea.All.SelectMany(static area => area.Scenarios).Distinct()];
+        string[] all = [.. MutationArea.Simulated.SelectMany(static area => area.Scenarios).Distinct()];
         Option<string[]> scenarios = new Option<string[]>("--scenario")
         {
             Description = "Run only this scenario. Repeat it for more.",

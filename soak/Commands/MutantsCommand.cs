@@ -44,7 +44,7 @@ internal static class MutantsCommand
             "Processor time for the exploration of each, such as 30s or 5m; its scenarios share the time.");
         var jobs = new Option<int?>("--jobs")
         {
-            Description = "How many defects are tried at a time; with --generic, how many runs. Default: one for each core.",
+            Description = "How many defects are tried at a time. Default: one for each core.",
             HelpName = "N",
             CustomParser = static result => Parsing.Number<int>(result, "--jobs", 1, 1024),
         };
@@ -65,7 +65,8 @@ internal static class MutantsCommand
         Option<int> sample = Parsing.Bound("--sample", "With --generic: another number draws other mistakes.", 0, 0, int.MaxValue);
         var tests = new Option<bool>("--tests")
         {
-            Description = "With --generic: let unit tests try what no run finds. Needs a checkout and the .NET SDK.",
+            Description = "With --generic: let unit tests try what no run finds, and include the code that only real processes run. "
+                + "Needs a checkout and the .NET SDK.",
         };
         var edit = new Option<string?>("--edit")
         {
@@ -89,32 +90,11 @@ internal static class MutantsCommand
                 throw new UsageException("--tests: it goes with --generic; a planted defect names its test");
             }
 
-            Checkout? checkout = parsed.GetValue(generic) is null ? Checkout.Find(Environment.CurrentDirectory) : null;
-            IReadOnlyList<Mutation> mutations =
-                parsed.GetValue(generic) is { } count ? SelectMutations(count, parsed.GetValue(sample), names) : [];
-            IReadOnlyList<PlantedDefect> defects = checkout is null ? [.. mutations.Select(mutation => mutation.ToDefect())]
-                : PlantedIndex.Load(checkout.PlantedFolder).Select(names);
-            foreach (string scenario in defects.SelectMany(defect => defect.Scenarios))
-            {
-                Parsing.Find(scenarios, scenario);
-            }
-
-            if (parsed.GetValue(list))
-            {
-                MutantsView.WriteList(defects, terminal);
-                return ExitCodes.Held;
-            }
-
             var options = new MutantsOptions(
                 parsed.GetValue(time), parsed.GetValue(jobs) ?? Environment.ProcessorCount, parsed.GetValue(keep),
                 FullPath(parsed.GetValue(edit)), parsed.GetValue(shrink));
-            using FileStream? document = Parsing.Create("--markdown", parsed.GetValue(markdown));
-            using var workspace = Workspace.Create(options.KeepFolder, terminal.Error);
-            UnitTests? unitTests = parsed.GetValue(tests) ? new UnitTests(Checkout.Find(Environment.CurrentDirectory), workspace, options)
-                : null;
-            IDefectTrial trial = checkout is null ? new MutationTrial(mutations, workspace, unitTests, options)
-                : new DefectTrial(checkout, workspace, options);
-            return await RunAsync(trial, workspace.Folder, defects, options, document, terminal);
+            var choice = new DefectChoice(names, parsed.GetValue(generic), parsed.GetValue(sample), parsed.GetValue(tests));
+            return await RunAsync(choice, scenarios, options, parsed.GetValue(list), parsed.GetValue(markdown), terminal);
         });
         return command;
     }
@@ -123,26 +103,37 @@ internal static class MutantsCommand
         : File.Exists(patch) ? Path.GetFullPath(patch)
         : throw new UsageException($"--edit: there is no file {patch}");
 
-    /// <summary>Those of these ids, or a sample.</summary>
-    private static IReadOnlyList<Mutation> SelectMutations(int count, int sample, string[] ids)
-    {
-        IReadOnlyDictionary<string, string> equivalent = EquivalentMutations.Load(Environment.CurrentDirectory);
-        IReadOnlyList<Mutation> all = new MutationCatalogue(AppContext.BaseDirectory).FindAll();
-        string? unknown = ids.FirstOrDefault(id => !all.Any(mutation => mutation.Id == id));
-        return unknown is not null ? throw new UsageException(
-            $"--only: there is no place for a mistake called '{unknown}'; `simgraph mutants --generic 100000 --list` lists them")
-            : ids.Length > 0 ? [.. all.Where(mutation => ids.Contains(mutation.Id, StringComparer.Ordinal))]
-            : MutationCatalogue.Sample([.. all.Where(mutation => !equivalent.ContainsKey(mutation.Id))], count, (ulong)sample);
-    }
-
     private static async Task<int> RunAsync(
-        IDefectTrial trial, string folder, IReadOnlyList<PlantedDefect> defects, MutantsOptions options, FileStream? document,
-        Terminal terminal)
+        DefectChoice choice, IReadOnlyList<IScenario> scenarios, MutantsOptions options, bool onlyList, string? markdown, Terminal terminal)
     {
+        using FileStream? document = Parsing.Create("--markdown", markdown);
+        using var workspace = Workspace.Create(options.KeepFolder, terminal.Error);
+        IReadOnlyList<PlantedDefect> defects;
+        IDefectTrial trial;
+        try
+        {
+            (defects, trial) = await choice.SelectAsync(workspace, options, terminal);
+        }
+        catch (OperationCanceledException) when (terminal.Interrupted.IsCancellationRequested)
+        {
+            return ExitCodes.Interrupted;
+        }
+
+        foreach (string scenario in defects.SelectMany(defect => defect.Scenarios))
+        {
+            Parsing.Find(scenarios, scenario);
+        }
+
+        if (onlyList)
+        {
+            MutantsView.WriteList(defects, terminal);
+            return ExitCodes.Held;
+        }
+
         terminal.Out.WriteLine(
             $"{defects.Count} planted defects, profile {Profiles.Swarm}, seeds from 1, at most {Quantity.Time(options.Time)} each, "
-                + $"{options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}, in {folder}");
-        var run = new MutantsRun(defects, trial, terminal);
+                + $"{options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}, in {workspace.Folder}");
+        var run = new MutantsRun(defects, trial, options.Jobs, terminal);
         return await run.RunAsync(result => Report(result, options, trial is MutationTrial, document, terminal));
     }
 

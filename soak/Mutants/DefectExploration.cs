@@ -18,21 +18,20 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
     /// <summary>Whether the unchanged system passes a seed. Most defects are found by the same few.</summary>
     private readonly ConcurrentDictionary<(string Scenario, ulong Seed), bool> _passes = new();
 
-    /// <summary>Explores a program.</summary>
+    /// <summary>Explores a program, one run at a time, because defects are tried side by side.</summary>
     /// <param name="defect">What is wrong with it.</param>
     /// <param name="program">Its folder.</param>
-    /// <param name="jobs">Runs at a time.</param>
     /// <param name="onStage">Is told what goes on.</param>
     /// <param name="cancellation">Interrupts it.</param>
     public async Task<DefectOutcome> ExploreAsync(
-        PlantedDefect defect, string program, int jobs, Action<string> onStage, CancellationToken cancellation)
+        PlantedDefect defect, string program, Action<string> onStage, CancellationToken cancellation)
     {
         var outcome = new DefectOutcome { Defect = defect, Verdict = DefectVerdict.Survived };
         TimeSpan time = options.Time / defect.Scenarios.Count;
         foreach (string scenario in defect.Scenarios)
         {
             onStage($"explores {scenario}");
-            string[] limits = ["--from", "1", "--cpu-time", Text($"{time.TotalMilliseconds:0}ms"), "--jobs", Text($"{jobs}")];
+            string[] limits = ["--from", "1", "--cpu-time", Text($"{time.TotalMilliseconds:0}ms"), "--jobs", "1"];
             (RunSummary? summary, ChildResult child) = await RunAsync(program, defect, scenario, limits, time + Grace, cancellation);
             outcome = outcome with { Scenario = scenario };
             if (child.TookTooLong)

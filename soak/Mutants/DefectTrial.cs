@@ -10,9 +10,6 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
     private readonly DefectTest _test = new(workspace, options);
 
     /// <inheritdoc/>
-    public int AtOnce => options.Jobs;
-
-    /// <inheritdoc/>
     public async Task PrepareAsync(Action<string> onStage, CancellationToken cancellation)
     {
         onStage("copies the checkout");
@@ -53,9 +50,8 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
             return DefectOutcome.NotTried(defect, problem);
         }
 
-        // Defects are tried side by side, so each has one run at a time.
         string program = PatchBuild.ProgramIn(folder);
-        DefectOutcome outcome = await _exploration.ExploreAsync(defect, program, jobs: 1, onStage, cancellation);
+        DefectOutcome outcome = await _exploration.ExploreAsync(defect, program, onStage, cancellation);
         if (outcome.Verdict == DefectVerdict.Found && options.ShrinkTime is { } time)
         {
             onStage("shrinks");

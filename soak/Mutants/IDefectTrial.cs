@@ -3,9 +3,6 @@ namespace SimGraph.Soak.Mutants;
 /// <summary>Tries planted defects.</summary>
 internal interface IDefectTrial
 {
-    /// <summary>How many may be tried at a time.</summary>
-    int AtOnce => 1;
-
     /// <summary>Makes ready; once, before the first.</summary>
     Task PrepareAsync(Action<string> onStage, CancellationToken cancellation);
 

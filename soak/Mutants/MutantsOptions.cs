@@ -1,7 +1,7 @@
 namespace SimGraph.Soak.Mutants;
 
 /// <param name="Time">Processor time for the exploration of each defect.</param>
-/// <param name="Jobs">Defects that are tried at a time, or runs where they are tried one after the other.</param>
+/// <param name="Jobs">Defects that are tried at a time.</param>
 /// <param name="KeepFolder">Where the copy of the checkout is made and stays; null for one that goes.</param>
 /// <param name="Edit">A patch that has nothing to do with any defect: does the seed that showed one still show it with the patch on top?
 /// Null for no such question.</param>

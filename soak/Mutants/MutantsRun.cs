@@ -6,7 +6,7 @@ namespace SimGraph.Soak.Mutants;
 /// Tries defects, some at a time, and keeps what became of each, in their order. Also when it is interrupted, or the trial itself fails,
 /// what was done until then is reported.
 /// </summary>
-internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTrial trial, Terminal terminal)
+internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTrial trial, int jobs, Terminal terminal)
 {
     private readonly DefectOutcome?[] _outcomes = new DefectOutcome?[defects.Count];
 
@@ -43,7 +43,7 @@ internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTr
 
     private Task TryAllAsync(MutantsProgress progress)
     {
-        var options = new ParallelOptions { MaxDegreeOfParallelism = trial.AtOnce, CancellationToken = terminal.Interrupted };
+        var options = new ParallelOptions { MaxDegreeOfParallelism = jobs, CancellationToken = terminal.Interrupted };
         return Parallel.ForAsync(0, defects.Count, options, async (i, cancellation) =>
         {
             string place = $"{i + 1} of {defects.Count}, {defects[i].Patch}";

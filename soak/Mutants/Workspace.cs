@@ -57,6 +57,9 @@ internal sealed class Workspace : IDisposable
             // A compiler is several times faster once it has run. This copy has one of its own, which ends with it.
             ["SharedCompilationId"] = CompilerServer,
             ["ProvideCommandLineArgs"] = "true",
+
+            // Many defects make a test hang, and the tests that are tried against them need seconds.
+            ["SIMGRAPH_TEST_MINUTES"] = "2",
             ["CustomAfterMicrosoftCommonTargets"] = recorder,
         };
     }
@@ -166,13 +169,6 @@ internal sealed class Workspace : IDisposable
 
     /// <summary>Puts what is built aside as the program of the unchanged system.</summary>
     public void KeepUnchanged() => CopyFolder(Built, Unchanged);
-
-    /// <summary>Takes a program that is built already, such as this one, for that of the unchanged system.</summary>
-    public void TakeProgram(string folder)
-    {
-        CopyFolder(folder, Built);
-        KeepUnchanged();
-    }
 
     /// <summary>Applies a patch to the copy.</summary>
     public Task<ChildResult> ApplyAsync(string patch, CancellationToken cancellation) => ApplyAsync(patch, Tree, cancellation);

@@ -9,7 +9,7 @@ namespace SimGraph.Soak.Rendering;
 /// </summary>
 internal static class GenericMutantsView
 {
-    private const double FoundTarget = 0.95;
+    private const double FoundTarget = 0.97;
 
     public static void Write(MutantsResult result, TextWriter output)
     {

@@ -15,7 +15,7 @@ internal sealed class InstrumentedSystem : AssemblyLoadContext
 
     public InstrumentedSystem()
     {
-        foreach (string name in MutationArea.All.Select(static area => area.Assembly).Distinct())
+        foreach (string name in MutationArea.Simulated.Select(static area => area.Assembly).Distinct())
         {
             using ModuleDefinition module = SourceMethods.Read(AppContext.BaseDirectory, name);
             List<CodeBlock> blocks = BlockInstrumenter.Instrument(module);

@@ -1,41 +1,51 @@
 namespace SimGraph.Soak.Mutants.Generic;
 
-/// <summary>A part of the system in which mistakes are made, and what explores it.</summary>
+/// <summary>A part of the system in which mistakes are made, and what tests it.</summary>
 /// <param name="Assembly">Name of the file without its ending.</param>
-/// <param name="Namespace">Types in it and in those below it.</param>
-/// <param name="Scenarios">In order; they share the time.</param>
-internal sealed record MutationArea(string Assembly, string Namespace, params string[] Scenarios)
+/// <param name="Namespace">Types in it and in those below it, unless an area with a longer namespace has them.</param>
+/// <param name="Scenarios">In order; they share the time. Empty for code that only real processes run.</param>
+/// <param name="Tests">Namespaces below <c>SimGraph.Tests</c>, in the order in which they are tried. A star includes those below.</param>
+internal sealed record MutationArea(string Assembly, string Namespace, string[] Scenarios, string[] Tests)
 {
-    /// <summary>Namespaces of its unit tests, with a star for those below them.</summary>
-    public IReadOnlyList<string> Tests => Assembly == "SimGraph.Runtime"
-        ? ["SimGraph.Tests.Runtime*", "SimGraph.Tests.Conformance*", "SimGraph.Tests.Stops*"]
-        : [$"SimGraph.Tests.{Assembly["SimGraph.".Length..]}*"];
+    private const string Cluster = "SimGraph.Cluster";
+    private const string Replication = "SimGraph.Replication";
+    private const string Storage = "SimGraph.Storage";
+    private const string Runtime = "SimGraph.Runtime";
 
-    public bool Holds(string typeNamespace) =>
-        typeNamespace == Namespace || typeNamespace.StartsWith($"{Namespace}.", StringComparison.Ordinal);
-
-    /// <summary>The parts that scenarios run.</summary>
+    /// <summary>All of <c>system/</c>.</summary>
     public static IReadOnlyList<MutationArea> All { get; } =
     [
-        new("SimGraph.Cluster", "SimGraph.Cluster.Consensus", "consensus", "cluster"),
-        new("SimGraph.Cluster", "SimGraph.Cluster.Discovery", "discovery", "cluster"),
-        new("SimGraph.Replication", "SimGraph.Replication.Node", "cluster"),
-        new("SimGraph.Replication", "SimGraph.Replication.StateMachine", "cluster"),
-        new("SimGraph.Replication", "SimGraph.Replication.Peers", "cluster"),
-        new("SimGraph.Replication", "SimGraph.Replication.Discovery", "discovery", "cluster"),
-        new("SimGraph.Replication", "SimGraph.Replication.Client", "cluster", "http"),
-        new("SimGraph.Replication", "SimGraph.Replication.Wire", "cluster"),
-        new("SimGraph.Replication", "SimGraph.Replication.Folder", "cluster"),
-        new("SimGraph.Replication", "SimGraph.Replication.Backup", "backup"),
-        new("SimGraph.Replication", "SimGraph.Replication.Fanout", "fanout"),
-        new("SimGraph.Storage", "SimGraph.Storage.Log", "storage-wal", "cluster"),
-        new("SimGraph.Storage", "SimGraph.Storage.Lsm", "storage-lsm", "storage-kv"),
-        new("SimGraph.Storage", "SimGraph.Storage.Graph", "storage-graph"),
-        new("SimGraph.Storage", "SimGraph.Storage.Audit", "storage-audit"),
-        new("SimGraph.Runtime", "SimGraph.Runtime.Tasks", "primitives", "query", "cluster"),
-        new("SimGraph.Runtime", "SimGraph.Runtime.Concurrency", "primitives", "query", "cluster"),
-        new("SimGraph.Query", "SimGraph.Query", "query", "http"),
-        new("SimGraph.Http", "SimGraph.Http", "http"),
-        new("SimGraph.Transfer", "SimGraph.Transfer", "http"),
+        new(Cluster, $"{Cluster}.Consensus", ["consensus", "cluster"], ["Cluster"]),
+        new(Cluster, $"{Cluster}.Discovery", ["discovery", "cluster"], ["Cluster.Discovery", "Replication"]),
+        new(Replication, Replication, ["cluster"], ["Replication*", "Stops*"]),
+        new(Replication, $"{Replication}.StateMachine", ["cluster"], ["Replication*"]),
+        new(Replication, $"{Replication}.Peers", ["cluster"], ["Replication", "Stops*"]),
+        new(Replication, $"{Replication}.Discovery", ["discovery", "cluster"], ["Replication", "Stops*"]),
+        new(Replication, $"{Replication}.Client", ["cluster", "http"], ["Replication", "Stops*"]),
+        new(Replication, $"{Replication}.Wire", ["cluster"], ["Replication*"]),
+        new(Replication, $"{Replication}.Folder", ["cluster"], ["Replication*"]),
+        new(Replication, $"{Replication}.Backup", ["backup"], ["Replication.Backup", "Stops*"]),
+        new(Replication, $"{Replication}.Fanout", ["fanout"], ["Replication.Fanout", "Stops*"]),
+        new(Storage, Storage, ["storage-wal", "cluster"], ["Storage.WriteAhead", "Storage", "Stops*"]),
+        new(Storage, $"{Storage}.Lsm", ["storage-lsm", "storage-kv"], ["Storage.Lsm", "Storage", "Stops*"]),
+        new(Storage, $"{Storage}.Graph", ["storage-graph", "http"], ["Storage.Graph", "Storage"]),
+        new(Storage, $"{Storage}.Audit", ["storage-audit"], ["Storage.Audit", "Storage", "Stops*"]),
+        new(Runtime, Runtime, ["primitives", "cluster"], ["Runtime*", "Conformance*", "Stops*"]),
+        new(Runtime, $"{Runtime}.Tasks", ["primitives", "query", "cluster"], ["Runtime*", "Conformance*", "Stops*"]),
+        new(Runtime, $"{Runtime}.Concurrency", ["primitives", "query", "cluster"], ["Runtime*", "Conformance*", "Stops*"]),
+        new(Runtime, $"{Runtime}.Production", [], ["Runtime*", "Conformance*"]),
+        new("SimGraph.Query", "SimGraph.Query", ["query", "http"], ["Query*", "Http*", "Stops*"]),
+        new("SimGraph.Http", "SimGraph.Http", ["http"], ["Http*", "Stops*", "Server"]),
+        new("SimGraph.Transfer", "SimGraph.Transfer", ["http"], ["Transfer", "Http*", "Server"]),
+        new("SimGraph.ZeroMq", "SimGraph.ZeroMq", [], ["ZeroMq", "Conformance*"]),
+        new("simgraph-server", "SimGraph.Server", [], ["Server"]),
     ];
+
+    /// <summary>The parts that scenarios run.</summary>
+    public static IReadOnlyList<MutationArea> Simulated { get; } = [.. All.Where(static area => area.Scenarios.Length > 0)];
+
+    /// <summary>The area of a namespace; null for one outside of the system, such as those that the compiler adds.</summary>
+    public static MutationArea? Of(string typeNamespace) => All
+        .Where(area => typeNamespace == area.Namespace || typeNamespace.StartsWith($"{area.Namespace}.", StringComparison.Ordinal))
+        .MaxBy(static area => area.Namespace.Length);
 }

@@ -17,18 +17,18 @@ internal sealed class MutationCatalogue(string programFolder)
         "ToString", "PrintMembers", "GetHashCode", "Equals", "Describe", "Validate", "Dispose", "DisposeAsync",
     };
 
-    /// <summary>Every mutation there is, in the order of areas, types, methods and instructions.</summary>
-    public IReadOnlyList<Mutation> FindAll()
+    /// <summary>Every mutation in some areas, in the order of areas, types, methods and instructions.</summary>
+    public IReadOnlyList<Mutation> FindAll(IEnumerable<MutationArea> areas)
     {
         var found = new List<Mutation>();
-        foreach (IGrouping<string, MutationArea> assembly in MutationArea.All.GroupBy(area => area.Assembly))
+        foreach (IGrouping<string, MutationArea> assembly in areas.GroupBy(area => area.Assembly))
         {
             using ModuleDefinition module = Read(assembly.Key);
             foreach (MutationArea area in assembly)
             {
                 var numbers = new Dictionary<(string Source, MutationOperator Operator), int>();
                 found.AddRange(module.Types
-                    .Where(type => area.Holds(type.Namespace))
+                    .Where(type => MutationArea.Of(type.Namespace) == area)
                     .SelectMany(WithNested)
                     .SelectMany(type => type.Methods)
                     .SelectMany(method => In(area, method, numbers)));

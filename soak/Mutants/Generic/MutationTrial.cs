@@ -1,7 +1,7 @@
 namespace SimGraph.Soak.Mutants.Generic;
 
 /// <summary>
-/// Makes mistakes in a copy of this program, without a build, and explores each. What no run shows goes to the unit tests, if there are
+/// Makes mistakes in copies of this program, without a build, and explores each. What no run shows goes to the unit tests, if there are
 /// any.
 /// </summary>
 internal sealed class MutationTrial(
@@ -11,40 +11,36 @@ internal sealed class MutationTrial(
     private readonly DefectExploration _exploration = new(workspace, options);
 
     /// <inheritdoc/>
-    public async Task PrepareAsync(Action<string> onStage, CancellationToken cancellation)
+    public Task PrepareAsync(Action<string> onStage, CancellationToken cancellation)
     {
-        if (tests is not null)
-        {
-            await tests.PrepareAsync(onStage, cancellation);
-        }
-
         onStage("copies the program");
-        workspace.TakeProgram(AppContext.BaseDirectory);
+        Workspace.CopyFolder(AppContext.BaseDirectory, workspace.Unchanged);
+        return Task.CompletedTask;
     }
 
     /// <inheritdoc/>
     public async Task<DefectOutcome> TryAsync(PlantedDefect defect, Action<string> onStage, CancellationToken cancellation)
     {
         Mutation mutation = _mutations[defect.Patch];
-        DefectOutcome outcome = await ExploreAsync(defect, mutation, onStage, cancellation);
-        return outcome.Verdict == DefectVerdict.Survived && tests is not null
-            && await tests.FindAsync(mutation, onStage, cancellation) is { } test
-            ? outcome with { Defect = defect with { Test = test }, Verdict = DefectVerdict.FoundByTest }
-            : outcome;
-    }
-
-    private async Task<DefectOutcome> ExploreAsync(
-        PlantedDefect defect, Mutation mutation, Action<string> onStage, CancellationToken cancellation)
-    {
-        string file = $"{mutation.Area.Assembly}.dll";
-        new MutationCatalogue(workspace.Unchanged).Write(mutation, workspace.Built);
+        string folder = workspace.NewTrialFolder(defect);
         try
         {
-            return await _exploration.ExploreAsync(defect, workspace.Built, options.Jobs, onStage, cancellation);
+            var outcome = new DefectOutcome { Defect = defect, Verdict = DefectVerdict.Survived };
+            if (defect.Scenarios.Count > 0)
+            {
+                string program = Path.Combine(folder, "program");
+                Workspace.CopyFolder(workspace.Unchanged, program);
+                new MutationCatalogue(workspace.Unchanged).Write(mutation, program);
+                outcome = await _exploration.ExploreAsync(defect, program, onStage, cancellation);
+            }
+
+            return outcome.Verdict == DefectVerdict.Survived && tests is not null
+                ? await tests.TryAsync(mutation, outcome, Path.Combine(folder, "tests"), onStage, cancellation)
+                : outcome;
         }
         finally
         {
-            File.Copy(Path.Combine(workspace.Unchanged, file), Path.Combine(workspace.Built, file), overwrite: true);
+            workspace.EndTrial(folder);
         }
     }
 }

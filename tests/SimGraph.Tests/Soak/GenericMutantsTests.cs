@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Soak;
 public sealed class GenericMutantsTests
 {
     private static readonly MutationCatalogue Catalogue = new(AppContext.BaseDirectory);
-    private static readonly IReadOnlyList<Mutation> All = Catalogue.FindAll();
+    private static readonly IReadOnlyList<Mutation> All = Catalogue.FindAll(MutationArea.All);
 
     [Fact]
     public void There_are_places_for_every_mistake_and_each_has_a_name_of_its_own()
@@ -25,14 +25,33 @@ public sealed class GenericMutantsTests
     }
 
     [Fact]
+    public void Every_namespace_of_the_system_is_in_an_area_whose_tests_exist()
+    {
+        string[] namespaces =
+        [
+            .. Directory.EnumerateFiles(RepositoryFiles.Find("system"), "*.cs", SearchOption.AllDirectories)
+                .Where(static path => !path.Split(Path.DirectorySeparatorChar).Contains("obj"))
+                .SelectMany(File.ReadLines)
+                .Where(static line => line.StartsWith("namespace ", StringComparison.Ordinal))
+                .Select(static line => line["namespace ".Length..].TrimEnd(';'))
+                .Distinct(),
+        ];
+        Assert.Contains("SimGraph.Server", namespaces);
+        Assert.All(namespaces, static name => Assert.NotNull(MutationArea.Of(name)));
+        string?[] tested = [.. typeof(GenericMutantsTests).Assembly.GetTypes().Select(static type => type.Namespace).Distinct()];
+        Assert.All(
+            MutationArea.All.SelectMany(static area => area.Tests), tests => Assert.Contains($"SimGraph.Tests.{tests.TrimEnd('*')}", tested));
+    }
+
+    [Fact]
     public void A_sample_takes_of_everything_and_a_larger_one_begins_with_the_smaller()
     {
-        IReadOnlyList<Mutation> sample = MutationCatalogue.Sample(All, 120);
-        Assert.Equal(120, sample.Distinct().Count());
+        IReadOnlyList<Mutation> sample = MutationCatalogue.Sample(All, 150);
+        Assert.Equal(150, sample.Distinct().Count());
         Assert.Equal(Enum.GetValues<MutationOperator>(), sample.Select(mutation => mutation.Operator).Distinct().Order());
         Assert.Equal(MutationArea.All.Count, sample.Select(mutation => mutation.Area).Distinct().Count());
-        Assert.Equal(sample, MutationCatalogue.Sample(All, 200).Take(120));
-        Assert.InRange(sample.Intersect(MutationCatalogue.Sample(All, 120, seed: 1)).Count(), 0, 60);
+        Assert.Equal(sample, MutationCatalogue.Sample(All, 200).Take(150));
+        Assert.InRange(sample.Intersect(MutationCatalogue.Sample(All, 150, seed: 1)).Count(), 0, 60);
         Assert.Equal(All.Count, MutationCatalogue.Sample(All, int.MaxValue).Count);
     }
 

@@ -265,7 +265,8 @@ public sealed class MutantsTests
     {
         using var output = new StringWriter();
         var terminal = Terminal.Of(output, TextWriter.Null, isInteractive: false, interrupted);
-        int exitCode = await new MutantsRun([.. trial.Defects], trial, terminal).RunAsync(result => MutantsView.Write(result, terminal));
+        int exitCode = await new MutantsRun([.. trial.Defects], trial, jobs: 1, terminal)
+            .RunAsync(result => MutantsView.Write(result, terminal));
         return (exitCode, output.ToString().ReplaceLineEndings("\n"));
     }
 
