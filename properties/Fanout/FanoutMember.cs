@@ -57,7 +57,7 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
                 await HostedPrograms.StopAsync(publisher.StopAsync, random);
                 if (random.Next(2) == 0)
                 {
-                    // The node then answers what the publisher has asked, and nobody waits for it.
+                    // The node must go on without its publisher.
                     await platform.Clock.DelayAsync(NodeOutlivesPublisher, CancellationToken.None);
                 }
 

@@ -47,7 +47,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         Triggers = new FaultDraws(profile, draw).AtEvents(plan.SafetyTime, ClusterProbes.OfNodes, Enum.GetValues<FaultKind>()),
     };
 
-    /// <summary>With one pair in each chunk of a snapshot, more are under way than its sender remembers.</summary>
+    /// <summary>With one pair in each chunk, a snapshot has many places at which it can break off.</summary>
     private ClusterPlan AddChunks(ClusterPlan plan) => draw("separate.chunks", 6) == 1 ? plan with { SnapshotChunkBytes = 1 } : plan;
 
     private ClusterPlan AddMoves(ClusterPlan plan) =>

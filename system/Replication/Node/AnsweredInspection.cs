@@ -1,3 +1,4 @@
+using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Replication.Node;
@@ -5,34 +6,49 @@ namespace SimGraph.Replication.Node;
 /// <summary>An inspection that somebody waits for.</summary>
 internal abstract class AnsweredInspection<TResult> : ReplicaInspection
 {
+    private readonly object _gate = new();
     private readonly TaskCompletionSource<TResult> _result = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>What is found when the node stops.</summary>
     protected abstract TResult Nothing { get; }
 
     /// <inheritdoc/>
-    public override void Refuse() => _result.TrySetResult(Nothing);
+    public override void Refuse() => Answer(Nothing);
 
-    /// <summary>Waits for the look.</summary>
+    /// <summary>Waits for the result, which then belongs to the caller.</summary>
     public async Task<TResult> WaitAsync(CancellationToken cancellationToken)
     {
         using TokenSubscription subscription = cancellationToken.Subscribe(
-            static (state, token) => ((TaskCompletionSource<TResult>)state!).TrySetCanceled(token), _result);
+            static (state, token) => ((AnsweredInspection<TResult>)state!).Cancel(token), this);
         return await _result.Task;
     }
 
-    /// <summary>Says what was found.</summary>
+    /// <summary>Gives a result that needs no disposal.</summary>
     protected void Answer(TResult result)
     {
-        if (!_result.TrySetResult(result))
+        lock (_gate)
         {
-            // Nobody waits any more.
-            Discard(result);
+            _result.TrySetResult(result);
         }
     }
 
-    /// <summary>Lets go of what nobody waits for.</summary>
-    protected virtual void Discard(TResult result)
+    /// <summary>Gives a result with a frozen state. If the caller has given up, nothing is frozen, because nobody would release it.</summary>
+    protected void AnswerFrozen(ReplicatedStateMachine machine, Func<FrozenState, TResult> resultOf)
     {
+        lock (_gate)
+        {
+            if (!_result.Task.IsCompleted)
+            {
+                _result.SetResult(resultOf(machine.Freeze()));
+            }
+        }
+    }
+
+    private void Cancel(CancellationToken token)
+    {
+        lock (_gate)
+        {
+            _result.TrySetCanceled(token);
+        }
     }
 }

@@ -18,7 +18,8 @@ internal sealed partial class PeerSender
     /// <summary>Queues a snapshot and the message that speaks of it; replaces one that was not begun yet.</summary>
     public void SendSnapshot(ConsensusMessage asked, FrozenState state)
     {
-        var transfer = new SnapshotTransfer(About(asked, state), state, NextTransferId());
+        int marksMax = _platform.Probes.Buggify("repl.one-snapshot-mark") ? 1 : SnapshotTransfer.MarksMax;
+        var transfer = new SnapshotTransfer(About(asked, state), state, NextTransferId(), marksMax);
         SnapshotTransfer? replaced;
         SnapshotTransfer? kept;
         bool isRetired;
@@ -104,6 +105,7 @@ internal sealed partial class PeerSender
                 return from;
             }
 
+            _platform.Probes.Reachable("repl.snapshot-begun-anew");
             transfer.BeginAnew(NextTransferId());
         }
     }

@@ -8,9 +8,10 @@ namespace SimGraph.Replication.Peers;
 /// can go on where the receiver got to when a connection broke; more of them than a connection holds under way are of no use. Used by one
 /// task at a time.
 /// </summary>
-internal sealed class SnapshotTransfer(ConsensusMessage message, FrozenState state, ulong id) : IDisposable
+internal sealed class SnapshotTransfer(ConsensusMessage message, FrozenState state, ulong id, int marksMax) : IDisposable
 {
-    private const int MarksMax = 64;
+    /// <summary>The usual number of divisions that are remembered.</summary>
+    public const int MarksMax = 64;
 
     private readonly Queue<SnapshotMark> _marks = new();
 
@@ -26,7 +27,7 @@ internal sealed class SnapshotTransfer(ConsensusMessage message, FrozenState sta
     /// <summary>A chunk ended.</summary>
     public void Note(SnapshotMark mark)
     {
-        if (_marks.Count == MarksMax)
+        if (_marks.Count == marksMax)
         {
             _marks.Dequeue();
         }

@@ -40,7 +40,7 @@ public sealed class SnapshotTransferTests : IDisposable
     public async Task What_arrived_before_the_connection_broke_is_not_sent_again()
     {
         using FrozenState state = _sender.Machine.Freeze();
-        var transfer = new SnapshotTransfer(About(state), state, Transfer);
+        var transfer = new SnapshotTransfer(About(state), state, Transfer, SnapshotTransfer.MarksMax);
         var openTables = new PartialSnapshot(_clock, TimeSpan.FromSeconds(30));
         StagedState staged = _receiver.Machine.BeginReceive(state.Position, long.MaxValue);
         int firstPart = await StreamAsync(transfer, SnapshotMark.Beginning, staged, chunksMax: 3);
@@ -57,7 +57,10 @@ public sealed class SnapshotTransferTests : IDisposable
 
         StagedState uninterrupted = _receiver.Machine.BeginReceive(state.Position, long.MaxValue);
         int whole = await StreamAsync(
-            new SnapshotTransfer(About(state), state, Transfer + 1), SnapshotMark.Beginning, uninterrupted, int.MaxValue);
+            new SnapshotTransfer(About(state), state, Transfer + 1, SnapshotTransfer.MarksMax),
+            SnapshotMark.Beginning,
+            uninterrupted,
+            int.MaxValue);
         await uninterrupted.AbandonAsync();
         Assert.Equal(whole, firstPart + secondPart);
     }
@@ -99,7 +102,7 @@ public sealed class SnapshotTransferTests : IDisposable
     public void A_receiver_that_holds_something_else_gets_everything()
     {
         using FrozenState state = _sender.Machine.Freeze();
-        var transfer = new SnapshotTransfer(About(state), state, Transfer);
+        var transfer = new SnapshotTransfer(About(state), state, Transfer, SnapshotTransfer.MarksMax);
         transfer.Note(new SnapshotMark(100, 5, [1]));
         Assert.Equal(100, transfer.Find(100, 5)?.Length);
         Assert.Null(transfer.Find(100, 6));

@@ -10,8 +10,6 @@ internal sealed class FreezeInspection : AnsweredInspection<FreezeResult>
     protected override FreezeResult Nothing => default;
 
     /// <inheritdoc/>
-    public override void LookAtState(ReplicatedStateMachine machine) => Answer(new FreezeResult(machine.Freeze(), machine.Digest));
-
-    /// <inheritdoc/>
-    protected override void Discard(FreezeResult result) => result.State?.Dispose();
+    public override void LookAtState(ReplicatedStateMachine machine) =>
+        AnswerFrozen(machine, state => new FreezeResult(state, machine.Digest));
 }

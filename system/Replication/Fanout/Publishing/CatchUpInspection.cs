@@ -35,8 +35,5 @@ internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze
 
     /// <inheritdoc/>
     public override void LookAtState(ReplicatedStateMachine machine) =>
-        Answer(new CatchUpResult(RefusalReason.None, null, machine.Freeze()));
-
-    /// <inheritdoc/>
-    protected override void Discard(CatchUpResult result) => result.State?.Dispose();
+        AnswerFrozen(machine, static state => new CatchUpResult(RefusalReason.None, null, state));
 }

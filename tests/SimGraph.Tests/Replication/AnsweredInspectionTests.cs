@@ -1,0 +1,51 @@
+using SimGraph.Replication.Node;
+using SimGraph.Replication.StateMachine;
+using Xunit;
+
+namespace SimGraph.Tests.Replication;
+
+public sealed class AnsweredInspectionTests : IDisposable
+{
+    private readonly StateMachineUnderTest _machine = new(sessionsMax: 3);
+    private readonly Freezing _inspection = new();
+
+    public void Dispose() => _machine.Dispose();
+
+    [Fact]
+    public async Task A_state_that_was_frozen_reaches_its_caller_even_if_that_gives_up_afterwards()
+    {
+        _inspection.LookAtState(_machine.Machine);
+        using FrozenState? state = await _inspection.WaitAsync(new CancellationToken(canceled: true));
+        Assert.Same(Assert.Single(_inspection.Frozen), state);
+    }
+
+    [Fact]
+    public async Task Nothing_is_frozen_for_a_caller_that_has_given_up()
+    {
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _inspection.WaitAsync(new CancellationToken(canceled: true)));
+        _inspection.LookAtState(_machine.Machine);
+        Assert.Empty(_inspection.Frozen);
+    }
+
+    [Fact]
+    public async Task Nothing_is_frozen_after_a_refusal()
+    {
+        _inspection.Refuse();
+        _inspection.LookAtState(_machine.Machine);
+        Assert.Null(await _inspection.WaitAsync(TestContext.Current.CancellationToken));
+        Assert.Empty(_inspection.Frozen);
+    }
+
+    private sealed class Freezing : AnsweredInspection<FrozenState?>
+    {
+        public List<FrozenState> Frozen { get; } = [];
+
+        protected override FrozenState? Nothing => null;
+
+        public override void LookAtState(ReplicatedStateMachine machine) => AnswerFrozen(machine, state =>
+        {
+            Frozen.Add(state);
+            return state;
+        });
+    }
+}
