@@ -6,8 +6,8 @@ namespace SimGraph.Hosting.Reuse;
 /// <summary>A private runtime runs no finalizers, so the objects that wait for one would keep all earlier runs in memory.</summary>
 internal static unsafe class FinalizerQueue
 {
-    private static readonly nint TakeNext = typeof(GC).GetMethods(BindingFlags.Static | BindingFlags.NonPublic)
-        .Single(static method => method.Name.Contains("GetNextFinaliz", StringComparison.Ordinal)).MethodHandle.GetFunctionPointer();
+    private static readonly nint TakeNext =
+        typeof(GC).GetMethod("GetNextFinalizeableObject", BindingFlags.Static | BindingFlags.NonPublic)!.MethodHandle.GetFunctionPointer();
 
     /// <summary>Empties it between two runs. Only finalizers that free resources of the runtime itself are called.</summary>
     public static void Drain()
