@@ -10,14 +10,14 @@ namespace SimGraph.Tests.Server;
 /// </summary>
 internal sealed class ServerProcess : IDisposable
 {
+    private const string LeadsText = " is Leader in term ";
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
     private readonly Process _process;
     private readonly object _gate = new();
     private readonly List<string> _output = [];
     private readonly List<(Func<string, bool> Wanted, TaskCompletionSource Said)> _waiting = [];
-    private readonly TaskCompletionSource _listens = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly TaskCompletionSource _leads = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ulong _ledTerm;
+    private int _endedStreams;
 
     public ServerProcess(NodeId node, IReadOnlyDictionary<NodeId, NetworkAddress> members, string dataDirectory, params string[] more)
         : this(
@@ -46,8 +46,8 @@ internal sealed class ServerProcess : IDisposable
             RedirectStandardError = true,
         };
 
-        // A test must not report to the collector of the machine that runs it.
-        foreach (string name in start.Environment.Keys.Where(static name => name.StartsWith("OTEL_", StringComparison.Ordinal)).ToList())
+        // A test must not report to the collector of the machine that runs it, and the server refuses the settings of test runs.
+        foreach (string name in start.Environment.Keys.Where(static name => name.Split('_')[0] is "OTEL" or "SIMGRAPH").ToList())
         {
             start.Environment.Remove(name);
         }
@@ -67,10 +67,10 @@ internal sealed class ServerProcess : IDisposable
     public NodeId Node { get; }
 
     /// <summary>Ends when the node says that it listens; fails if the process ends before.</summary>
-    public Task Listens => _listens.Task;
+    public Task Listens => SaysAsync(static line => line.Contains(" listens at ", StringComparison.Ordinal));
 
-    /// <summary>Ends when the node says for the first time that it leads.</summary>
-    public Task Leads => _leads.Task;
+    /// <summary>Ends when the node says for the first time that it leads; fails if the process ends before.</summary>
+    public Task Leads => SaysAsync(static line => line.Contains(LeadsText, StringComparison.Ordinal));
 
     /// <summary>The newest term that this node said to lead; 0 for none.</summary>
     public ulong LedTerm
@@ -110,6 +110,7 @@ internal sealed class ServerProcess : IDisposable
             }
             else
             {
+                Assert.True(_endedStreams < 2, $"node {Node.Value} ended:\n{Output}");
                 _waiting.Add((wanted, said));
             }
         }
@@ -161,11 +162,14 @@ internal sealed class ServerProcess : IDisposable
     {
         if (line is null)
         {
-            var ended = new InvalidOperationException($"node {Node.Value} ended:\n{Output}");
-            _listens.TrySetException(ended);
             lock (_gate)
             {
-                _waiting.ForEach(waiter => waiter.Said.TrySetException(ended));
+                // Output and error end one after the other, and the second may still bring the awaited line.
+                if (++_endedStreams == 2)
+                {
+                    var ended = new InvalidOperationException($"node {Node.Value} ended:\n{Output}");
+                    _waiting.ForEach(waiter => waiter.Said.TrySetException(ended));
+                }
             }
 
             return;
@@ -175,20 +179,13 @@ internal sealed class ServerProcess : IDisposable
         {
             _output.Add(line);
             _waiting.FindAll(waiter => waiter.Wanted(line)).ForEach(static waiter => waiter.Said.TrySetResult());
-            const string Leads = " is Leader in term ";
-            int at = line.IndexOf(Leads, StringComparison.Ordinal);
+            int at = line.IndexOf(LeadsText, StringComparison.Ordinal);
             if (at >= 0)
             {
-                string term = line[(at + Leads.Length)..];
+                string term = line[(at + LeadsText.Length)..];
                 _ledTerm = ulong.Parse(
                     term[..term.IndexOf(',', StringComparison.Ordinal)], System.Globalization.CultureInfo.InvariantCulture);
-                _leads.TrySetResult();
             }
-        }
-
-        if (line.Contains(" listens at ", StringComparison.Ordinal))
-        {
-            _listens.TrySetResult();
         }
     }
 }

@@ -27,7 +27,7 @@ public sealed class ServerProcessTests : IAsyncDisposable
         await StartAllAsync();
         GraphClient client = NewClient();
         await WriteAsync(client, acknowledged, 40, cancellationToken);
-        await Task.WhenAny(_servers.Values.Select(server => server.Leads));
+        await await Task.WhenAny(_servers.Values.Select(server => server.Leads));
         ServerProcess leader = _servers.Values.MaxBy(server => server.LedTerm)!;
         leader.Kill();
         await WriteAsync(client, acknowledged, 40, cancellationToken);
