@@ -59,7 +59,7 @@ internal sealed class Workspace : IDisposable
             ["ProvideCommandLineArgs"] = "true",
 
             // Many defects make a test hang, and the tests that are tried against them need seconds.
-            ["SIMGRAPH_TEST_MINUTES"] = "2",
+            ["TEST_LIMIT_MINUTES"] = "2",
             ["CustomAfterMicrosoftCommonTargets"] = recorder,
         };
     }

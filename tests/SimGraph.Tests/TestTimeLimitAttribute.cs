@@ -16,7 +16,7 @@ namespace SimGraph.Tests;
 [AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class TestTimeLimitAttribute : BeforeAfterTestAttribute
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(NightlySettings.Read("SIMGRAPH_TEST_MINUTES", 10))
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(NightlySettings.Read("TEST_LIMIT_MINUTES", 10))
         * Math.Max(NightlySettings.Read("SIMGRAPH_STOPS_FACTOR", 1), NightlySettings.Read("SIMGRAPH_PLANS_FACTOR", 1));
 
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);

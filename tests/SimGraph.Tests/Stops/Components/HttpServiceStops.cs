@@ -15,6 +15,10 @@ namespace SimGraph.Tests.Stops.Components;
 internal sealed class HttpServiceStops : StopSubject
 {
     private const string Scope = "http";
+
+    // Scans of a graph that grows for the whole run would take most of its time. Later writes change a node.
+    private const int NodesMax = 40;
+
     private static readonly HttpOptions Options = HttpLab.Options(1);
 
     private static readonly (string Method, string Target)[] Requests =
@@ -50,6 +54,7 @@ internal sealed class HttpServiceStops : StopSubject
         private readonly HttpService _service;
         private bool _started;
         private int _answering;
+        private int _created;
 
         public Component(StopLab lab, IPlatform platform)
         {
@@ -78,6 +83,11 @@ internal sealed class HttpServiceStops : StopSubject
         public override async Task OperateAsync(int who)
         {
             (string method, string target) = Requests[who];
+            if (method == "POST" && ++_created > NodesMax)
+            {
+                (method, target) = ("PATCH", "/nodes/4096");
+            }
+
             var exchange = new MemoryExchange(method, target, "{}");
             if (who == 3 && _lab.Plan.Variant % 2 == 0)
             {

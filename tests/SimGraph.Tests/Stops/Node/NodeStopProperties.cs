@@ -1,0 +1,17 @@
+using SimGraph.Tests.Stops.Components;
+using Xunit;
+
+namespace SimGraph.Tests.Stops.Node;
+
+public sealed class NodeStopProperties
+{
+    private static readonly StopSubject[] Subjects =
+        [new ReplicaNodeStops(), new DiscoveryServiceStops()];
+
+    public static TheoryData<string> Names => StopProperties.NamesOf(Subjects);
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void A_stop_at_any_moment_ends_in_time_leaves_nothing_and_answers_everybody(string component) =>
+        StopProperties.Check(Subjects, component);
+}

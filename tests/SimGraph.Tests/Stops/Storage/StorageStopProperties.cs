@@ -1,0 +1,17 @@
+using SimGraph.Tests.Stops.Components;
+using Xunit;
+
+namespace SimGraph.Tests.Stops.Storage;
+
+public sealed class StorageStopProperties
+{
+    private static readonly StopSubject[] Subjects =
+        [new WriteAheadLogStops(), new LsmTreeStops(), new KeyValueStoreStops(), new AuditLogStops()];
+
+    public static TheoryData<string> Names => StopProperties.NamesOf(Subjects);
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void A_stop_at_any_moment_ends_in_time_leaves_nothing_and_answers_everybody(string component) =>
+        StopProperties.Check(Subjects, component);
+}
