@@ -83,12 +83,13 @@ internal sealed class HttpServiceStops : StopSubject
         public override async Task OperateAsync(int who)
         {
             (string method, string target) = Requests[who];
+            string body = "{}";
             if (method == "POST" && ++_created > NodesMax)
             {
-                (method, target) = ("PATCH", "/nodes/4096");
+                (method, target, body) = ("PUT", "/nodes/12288/properties/n", "1");
             }
 
-            var exchange = new MemoryExchange(method, target, "{}");
+            var exchange = new MemoryExchange(method, target, body);
             if (who == 3 && _lab.Plan.Variant % 2 == 0)
             {
                 exchange.Slowly(_platform, TimeSpan.FromMilliseconds(1 << _lab.Plan.Variant));
