@@ -14,7 +14,7 @@ namespace SimGraph.Properties.Backup;
 /// <summary>Takes backups over and over.</summary>
 internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan, ClientOptions client, CommitChecker commits)
 {
-    // Each backup is restored several times, which is most of the cost of a run.
+    // Each backup is restored several times, so their number bounds the cost of a run.
     private const int FoldersByChoiceMax = 4;
 
     private readonly List<ulong> _acknowledged = [0];

@@ -11,6 +11,9 @@ namespace SimGraph.Properties.Fanout;
 /// </summary>
 internal sealed class FanoutPlanner(PlanChoices choices, string profile)
 {
+    // When a late replica starts, as a share of the time with faults.
+    private const double LateShare = 0.7;
+
     private static readonly int[] Marks = [1000, 2, 3, 10, 100];
     private static readonly int[] Windows = [65536, 1024, 4096, 16384];
     private static readonly int[] Queues = [1000, 2, 16, 64];
@@ -41,7 +44,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
             Writers = 1 + Draw("writers", 2),
             Forwarders = 1 + Draw("forwarders", 2),
             SafetyTime = safety,
-            LateReplicaAt = Draw("late-replica", 3) == 0 ? safety * 0.7 : TimeSpan.Zero,
+            LateReplicaAt = Draw("late-replica", 3) == 0 ? safety * LateShare : TimeSpan.Zero,
             ThinkTimeMax = TimeSpan.FromMilliseconds(5 + Draw("think-time", 150)),
             ReportInterval = TimeSpan.FromMilliseconds(100 + Draw("report-interval", 900)),
             ReplyLimit = TimeSpan.FromMilliseconds(50 + Draw("reply-limit", 2_000)),
@@ -84,7 +87,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
             return plan;
         }
 
-        TimeSpan late = plan.SafetyTime * 0.7;
+        TimeSpan late = plan.SafetyTime * LateShare;
         TimeSpan stopAt = late + (plan.ReportInterval * (Draw("disk-stalls.stop", 100) / 100.0));
         IEnumerable<MachineFault> stops = Enumerable.Range(0, plan.Members)
             .Select(member => new MachineFault(stopAt, MachineFaultKind.Stop, member, 0, plan.ReportInterval));
