@@ -59,7 +59,7 @@ internal sealed class StoragePlatform : IPlatform, IProbes
         }
     }
 
-    /// <summary>Ends when the probe was reached so many times.</summary>
+    /// <summary>Ends when the probe was reached so many times; fails if that takes a minute.</summary>
     public Task WhenReachedAsync(string name, int count)
     {
         lock (_gate)
@@ -71,7 +71,7 @@ internal sealed class StoragePlatform : IPlatform, IProbes
 
             var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _waiting.Add((name, count, done));
-            return done.Task;
+            return done.Task.WaitAsync(TimeSpan.FromMinutes(1));
         }
     }
 

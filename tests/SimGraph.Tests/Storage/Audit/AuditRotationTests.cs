@@ -18,6 +18,26 @@ public sealed class AuditRotationTests
         return target.ToArray();
     }
 
+    [Theory]
+    [InlineData(23, 1)]
+    [InlineData(25, 2)]
+    public async Task The_age_of_a_file_counts_from_its_first_event_also_after_a_restart(int hours, int files)
+    {
+        var disk = new MemoryDisk();
+        var clock = new ManualClock();
+        await using (OpenedAudit before = await OpenedAudit.OpenAsync(disk, Plain, clock))
+        {
+            await before.AppendAsync(1);
+            clock.Jump(TimeSpan.FromHours(12));
+            await before.AppendAsync(2);
+        }
+
+        clock.Jump(TimeSpan.FromHours(hours - 12));
+        await using OpenedAudit log = await OpenedAudit.OpenAsync(disk, Plain, clock);
+        await log.AppendAsync(3);
+        Assert.Equal(files, FileCount(disk));
+    }
+
     [Fact]
     public async Task No_file_grows_beyond_its_limit_unless_one_line_does()
     {
@@ -161,8 +181,10 @@ public sealed class AuditRotationTests
         }
     }
 
-    [Fact]
-    public async Task Retention_by_age_keeps_the_rest_of_the_chain_checkable_also_after_a_restart()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Retention_by_age_keeps_the_rest_of_the_chain_checkable_also_after_a_restart(bool isMaintainedBefore)
     {
         var disk = new MemoryDisk();
         var clock = new ManualClock();
@@ -176,10 +198,12 @@ public sealed class AuditRotationTests
             }
 
             await log.AppendAsync(81);
+            await (isMaintainedBefore ? log.MaintainAsync() : Task.CompletedTask);
         }
 
+        // The first process may have removed all, some or none of the old files: its maintenance ran beside the appends.
         await using OpenedAudit again = await OpenedAudit.OpenAsync(disk.LosePower(() => false), options, clock);
-        await again.Platform.WhenReachedAsync("audit.retired", 1);
+        await again.Platform.WhenReachedAsync("audit.maintained", 1);
         AuditVerification found = await again.Log.VerifyAsync(CancellationToken.None);
         Assert.True(found.IsSound, found.FirstBad?.ToString());
         Assert.Equal(81UL, found.LastSequence);
