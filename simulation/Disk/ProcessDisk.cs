@@ -95,7 +95,7 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
         DiskPath.Check(path);
         OpenHandle? handle = await NamesAsync(
             path, changes: true, image => Hold(image, image.Lock(path), isLock: true), cancellationToken);
-        var held = new SimulatedLock(handle!, path);
+        var held = new SimulatedLock(process.Machine.World.Scheduler, handle!, path);
         try
         {
             await FlushDirectoryAsync(DiskPath.DirectoryOf(path), cancellationToken);

@@ -90,7 +90,7 @@ internal sealed class SimulatedFile : IFile
     public ValueTask DisposeAsync()
     {
         _handle.Close();
-        return ValueTask.CompletedTask;
+        return _process.Machine.World.Scheduler.CompletedAsync("closes", Path);
     }
 
     // Like the real side, a call in flight holds the file open: it ends first, whatever becomes of the handle.

@@ -27,6 +27,7 @@ public sealed class Machine
         Name = name;
         StopsAreHeard = options.StopsAreHeard;
         ChangesAreAwaited = options.ChangesAreAwaited;
+        CallsAreAwaited = options.CallsAreAwaited;
         _clockStopsWhileSuspended = options.ClockStopsWhileSuspended;
         Clock = new MachineClock(world, options);
         Random = new SimulatedRandomSource(this);
@@ -78,6 +79,8 @@ public sealed class Machine
     internal bool StopsAreHeard { get; }
 
     internal bool ChangesAreAwaited { get; }
+
+    internal bool CallsAreAwaited { get; }
 
     internal SimulatedRandomSource Random { get; }
 

@@ -29,9 +29,9 @@ public sealed record MachineOptions
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
     /// <summary>
-    /// Whether it is a violation, <c>liveness.stop-unheard</c>, that a task begins to read from the disk, or to connect, accept, read or
-    /// write at the network, with a token that does not say that the task was told to stop, or never will. With a slow disk, much to read
-    /// or a silent peer, its stop is late. For programs that do none of this in order to stop; false at first.
+    /// Whether it is a violation, <c>liveness.stop-unheard</c>, that a task begins to read from the disk, or a call of the network that
+    /// may wait for the other side, with a token that does not say that the task was told to stop, or never will. With a slow disk, much to
+    /// read or a silent peer, its stop is late. For programs that do none of this in order to stop; false at first.
     /// </summary>
     public bool StopsAreHeard { get; init; }
 
@@ -42,6 +42,13 @@ public sealed record MachineOptions
     /// shows, also where it does no harm this time. False at first.
     /// </summary>
     public bool ChangesAreAwaited { get; init; }
+
+    /// <summary>
+    /// Whether it is a violation, <c>leak.not-awaited</c>, that a task writes to a connection, connects a message socket, or closes a
+    /// file, lock, connection or listener, and does not await that before it waits for anything else. Such calls mostly end at once, which
+    /// hides the mistake until a peer is slow or the connection uses TLS. False at first.
+    /// </summary>
+    public bool CallsAreAwaited { get; init; }
 
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>

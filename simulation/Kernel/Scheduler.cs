@@ -24,6 +24,7 @@ public sealed class Scheduler
     private readonly ReadySet _ready = new();
     private readonly Queue<ReadyItem> _first = new();
     private readonly EventHeap _events = new();
+    private readonly TrackedResult _result = new();
     private readonly ReadyList? _picked;
     private readonly ChoiceSite _prioritySite;
     private readonly ChoiceSite _dueSite;
@@ -231,6 +232,10 @@ public sealed class Scheduler
     [MethodImpl(MethodImplOptions.NoInlining)]
     private bool IsEventFirst() => _world.Ask(_dueSite, _world.Harness.Index, _coincidences++, 2) == 1;
 
+    /// <summary>What a call returns that has ended at once. If the running task's machine asks for it, the task must await that.</summary>
+    internal ValueTask CompletedAsync(string call, object target) =>
+        Current is { Incarnation.Machine.CallsAreAwaited: true } ? _result.TrackAsync(call, target) : ValueTask.CompletedTask;
+
     private void Step(in ReadyItem item)
     {
         SimulatedTask task = item.Task;
@@ -265,6 +270,11 @@ public sealed class Scheduler
 #pragma warning restore CA1031
         {
             _world.ReportStepFailure(task, exception);
+        }
+
+        if (_result.Ignored is { } ignored)
+        {
+            _world.ReportNotAwaited(task, $"{ignored.Call} {ignored.Target}");
         }
 
         Current = null;

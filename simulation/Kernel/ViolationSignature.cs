@@ -18,7 +18,7 @@ internal static partial class ViolationSignature
         string? detail = name switch
         {
             "unhandled.InvariantViolationException" => Capture(BrokenInvariant, message, string.Empty),
-            "leak.orphan" or "liveness.stop-unheard" => Capture(TaskName, message, "task "),
+            "leak.orphan" or "leak.not-awaited" or "liveness.stop-unheard" => Capture(TaskName, message, "task "),
             _ => name.StartsWith("unhandled.", StringComparison.Ordinal) ? Capture(TaskName, message, "task ") : null,
         };
 

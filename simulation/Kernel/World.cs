@@ -259,6 +259,9 @@ public sealed class World
     internal void ReportChangeNotAwaited(Machine machine, string changed, string what) => Fail(
         ViolationClass.Safety, "disk.change-not-awaited", $"a change of {changed} on {machine.Name} is under way when {what}");
 
+    internal void ReportNotAwaited(SimulatedTask task, string call) => Fail(
+        ViolationClass.Leak, "leak.not-awaited", $"task {task.Path} on {task.Incarnation.Machine.Name} {call} and does not await that");
+
     internal void ReportUnowned(string what) =>
         Fail(ViolationClass.Leak, "leak.unowned", $"{what} has no task that owns it");
 

@@ -85,14 +85,20 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         _pipes.Add(pipe);
         _room.Set();
         Scope.Run("connect", token => StayConnectedAsync(address, pipe, token));
-        return ValueTask.CompletedTask;
+        return _process.Machine.World.Scheduler.CompletedAsync("connects", _entry.Name);
     }
 
     /// <inheritdoc/>
     public async ValueTask<SendOutcome> SendAsync(Message message, CancellationToken cancellationToken)
     {
         SendOutcome outcome = await TrySendAsync(message, cancellationToken);
-        while (outcome == SendOutcome.Full && Kind is MessageSocketKind.Dealer or MessageSocketKind.Push)
+        bool mayWait = Kind is MessageSocketKind.Dealer or MessageSocketKind.Push;
+        if (mayWait)
+        {
+            _process.Machine.CheckStopIsHeard("send on", _entry.Name, cancellationToken);
+        }
+
+        while (outcome == SendOutcome.Full && mayWait)
         {
             await _room.WaitAsync(cancellationToken);
             outcome = await TrySendAsync(message, cancellationToken);
@@ -118,6 +124,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         {
             cancellationToken.ThrowIfCancellationRequested();
             ThrowIfClosed();
+            _process.Machine.CheckStopIsHeard("receive on", _entry.Name, cancellationToken);
             if (_pipes.TryReceive() is { } message)
             {
                 return message;

@@ -17,6 +17,7 @@ internal sealed partial class SimulatedConnection : IConnection
 
     private readonly SimulatedNetwork _network;
     private readonly Incarnation _process;
+    private object? _boxedRemote;
     private readonly PendingCall<int> _reading = new();
     private readonly PendingCall<int> _writing = new();
     private BytePipe? _incoming;
@@ -169,7 +170,7 @@ internal sealed partial class SimulatedConnection : IConnection
         buffer = SendWhatFits(buffer);
         if (buffer.IsEmpty)
         {
-            return ValueTask.CompletedTask;
+            return CompletedAsync("writes to");
         }
 
         _writeRest = buffer;
@@ -204,7 +205,7 @@ internal sealed partial class SimulatedConnection : IConnection
         // As the kernel does: what the process has not read makes the close a reset, because the peer's bytes are lost.
         bool resets = Incoming.Readable > 0 || (_reading.IsWaiting && _network.Options.PendingReadResets);
         Close(resets ? State.Aborted : State.Closed);
-        return ValueTask.CompletedTask;
+        return CompletedAsync("closes the connection to");
     }
 
     /// <summary>Bytes or the end may have arrived for a read that waits.</summary>
@@ -280,6 +281,9 @@ internal sealed partial class SimulatedConnection : IConnection
             Close(reset ? State.Aborted : State.Closed);
         }
     }
+
+    private ValueTask CompletedAsync(string call) =>
+        _network.World.Scheduler.CompletedAsync(call, _boxedRemote ??= RemoteAddress);
 
     private void Close(State how)
     {

@@ -71,7 +71,7 @@ internal sealed class SimulatedListener : IListener
             Close();
         }
 
-        return ValueTask.CompletedTask;
+        return _process.Machine.World.Scheduler.CompletedAsync("closes", LocalAddress);
     }
 
     /// <summary>A handshake has begun.</summary>

@@ -1,6 +1,7 @@
 using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Changes;
+using SimGraph.Properties;
 using SimGraph.Query;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
@@ -114,7 +115,7 @@ internal sealed class HttpLab
 
     private void Boot(int index, HttpOptions options)
     {
-        Machines[index] = World.AddMachine($"n{index + 1}", new MachineOptions { StopsAreHeard = true, ChangesAreAwaited = true });
+        Machines[index] = World.AddMachine($"n{index + 1}", StrictMachines.Options);
         Machines[index].Boot(async (platform, stop) =>
         {
             await using var changes = new ChangeFeed(

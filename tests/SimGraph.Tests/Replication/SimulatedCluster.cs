@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
@@ -34,7 +35,7 @@ internal sealed class SimulatedCluster
         _configure = configure ?? (static options => options);
         for (int node = 1; node <= size; node++)
         {
-            _machines.Add(node, world.AddMachine($"n{node}", new MachineOptions { StopsAreHeard = true, ChangesAreAwaited = true }));
+            _machines.Add(node, world.AddMachine($"n{node}", StrictMachines.Options));
         }
     }
 

@@ -1,5 +1,6 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Messaging;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
@@ -14,7 +15,8 @@ public sealed class StopsAreHeardTests
     private static readonly CancellationToken NoToken = CancellationToken.None;
     private static readonly NetworkAddress Here = new("m", 1);
 
-    public static TheoryData<string> NetworkCalls => ["connect to", "accept at", "write to", "read from"];
+    public static TheoryData<string> NetworkCalls =>
+        ["connect to", "accept at", "write to", "read from", "resolve", "send on", "receive on"];
 
     [Fact]
     public void A_read_with_a_token_that_is_never_cancelled_is_a_violation_although_nobody_stops() =>
@@ -60,14 +62,14 @@ public sealed class StopsAreHeardTests
     [MemberData(nameof(NetworkCalls))]
     public void So_is_a_call_of_the_network_with_a_token_that_is_never_cancelled(string call)
     {
-        Violation found = Run(isChecked: true, (platform, stopping) => ConverseAsync(platform.Network, call, stopping)).Violation!;
+        Violation found = Run(isChecked: true, (platform, stopping) => ConverseAsync(platform, call, stopping)).Violation!;
         Assert.Equal("liveness.stop-unheard", found.Name);
-        Assert.Contains($"begins to {call} m:", found.Message, StringComparison.Ordinal);
+        Assert.Matches($"begins to {call} (m|socket-)", found.Message);
     }
 
     [Fact]
     public void A_conversation_with_the_tasks_own_token_is_none() =>
-        Assert.Null(Run(isChecked: true, (platform, stopping) => ConverseAsync(platform.Network, string.Empty, stopping)).Violation);
+        Assert.Null(Run(isChecked: true, (platform, stopping) => ConverseAsync(platform, string.Empty, stopping)).Violation);
 
     [Fact]
     public void A_machine_that_does_not_ask_for_it_is_not_held_to_it() =>
@@ -82,15 +84,21 @@ public sealed class StopsAreHeardTests
         Assert.Contains(how, result.Violation.Message, StringComparison.Ordinal);
     }
 
-    private static async Task ConverseAsync(INetwork network, string deafCall, CancellationToken stopping)
+    private static async Task ConverseAsync(IPlatform platform, string deafCall, CancellationToken stopping)
     {
         CancellationToken TokenOf(string call) => call == deafCall ? NoToken : stopping;
-        await using IListener listener = await network.ListenAsync(Here, stopping);
+        await using IListener listener = await platform.Network.ListenAsync(Here, stopping);
         Task<IConnection> accepting = listener.AcceptAsync(TokenOf("accept at")).AsTask();
-        await using IConnection dialled = await network.ConnectAsync(Here, TokenOf("connect to"));
+        await using IConnection dialled = await platform.Network.ConnectAsync(Here, TokenOf("connect to"));
         await using IConnection accepted = await accepting;
         await accepted.WriteAsync(new byte[1], TokenOf("write to"));
         Assert.Equal(1, await dialled.ReadAsync(new byte[1], TokenOf("read from")));
+        Assert.Equal(["m"], await platform.Names.ResolveAsync("m", TokenOf("resolve")));
+        await using IMessageSocket pull = platform.Messaging.Open(MessageSocketKind.Pull, new MessageSocketOptions());
+        await using IMessageSocket push = platform.Messaging.Open(MessageSocketKind.Push, new MessageSocketOptions());
+        await push.ConnectAsync(await pull.BindAsync(Here with { Port = 2 }, stopping), stopping);
+        await push.SendAsync(new Message(new byte[1]), TokenOf("send on"));
+        await pull.ReceiveAsync(TokenOf("receive on"));
     }
 
     private static RunResult Run(bool isChecked, Func<IDisk, CancellationToken, Task> body) =>
