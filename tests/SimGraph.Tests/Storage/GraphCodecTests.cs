@@ -11,6 +11,28 @@ public sealed class GraphCodecTests
     private static readonly ElementId[] SomeIds = [new(4096), new(4097), new(8192)];
 
     [Fact]
+    public void Every_error_comes_back_in_answers_and_outcomes_and_no_other_number_does()
+    {
+        GraphError[] errors = Enum.GetValues<GraphError>()[1..];
+        foreach (GraphError error in errors)
+        {
+            Assert.Equal(new FailedAnswer(error), GraphAnswer.Decode(GraphScript.Bytes(new FailedAnswer(error).Encode)));
+            Assert.Equal(error, GraphOutcome.Decode(GraphScript.Bytes(GraphOutcome.Failed(error, 0).Encode)).Error);
+        }
+
+        Assert.Throws<FormatException>(() => GraphAnswer.Decode([(byte)AnswerKind.Failed, (byte)(errors[^1] + 1)]));
+    }
+
+    [Fact]
+    public void The_size_by_which_a_command_is_limited_is_that_of_its_bytes() => GraphChoices.Check(tests: 500, sizeMax: 100, choices =>
+    {
+        GraphCommand command = GraphScript.Command(choices, SomeIds, SomeIds);
+        const int HeaderBytes = 3;
+        Assert.Equal(
+            GraphScript.Bytes(command.Encode).Length, HeaderBytes + command.Operations.Sum(static operation => 1 + operation.BodyBytes));
+    });
+
+    [Fact]
     public void Commands_come_back_equal() => GraphChoices.Check(tests: 500, sizeMax: 100, choices =>
     {
         GraphCommand command = GraphScript.Command(choices, SomeIds, SomeIds);
