@@ -10,6 +10,12 @@ namespace SimGraph.Tests.Replication;
 public sealed class CodecTests
 {
     [Theory]
+    [InlineData(0, 1)]
+    [InlineData(1, 0)]
+    public void No_write_is_accepted_at_index_or_term_zero(byte term, byte index) =>
+        Assert.Throws<ProtocolException>(() => AcceptedPosition.Decode([term, 0, 0, 0, 0, 0, 0, 0, index, 0, 0, 0, 0, 0, 0, 0]));
+
+    [Theory]
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(40)]

@@ -21,6 +21,20 @@ public sealed class MessageConnectionTests
     };
 
     [Fact]
+    public void The_end_between_two_messages_is_no_failure() => Between(
+        async (peer, stop) =>
+        {
+            await using var messages = new MessageConnection(peer, LengthMax);
+            await messages.SendAsync(new byte[3], stop);
+        },
+        async (connection, stop) =>
+        {
+            await using var messages = new MessageConnection(connection, LengthMax);
+            Assert.Equal(3, (await messages.ReceiveAsync(stop))?.Length);
+            Assert.Null(await messages.ReceiveAsync(stop));
+        });
+
+    [Fact]
     public void A_message_arrives_whole() => Between(
         async (peer, stop) =>
         {
@@ -46,6 +60,7 @@ public sealed class MessageConnectionTests
     [InlineData(new byte[] { 255, 255, 255, 127 }, "more than 1000")]
     [InlineData(new byte[] { 255, 255, 255, 255 }, "more than 1000")]
     [InlineData(new byte[] { 5, 0, 0, 0, 1 }, "before its message was complete")]
+    [InlineData(new byte[] { 5, 0, 0, 0 }, "before its message was complete")]
     [InlineData(new byte[] { 5, 0 }, "before its message was complete")]
     public void A_broken_message_ends_the_connection(byte[] bytes, string problem) => Between(
         async (peer, stop) =>

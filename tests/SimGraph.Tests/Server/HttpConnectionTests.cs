@@ -95,6 +95,21 @@ public sealed class HttpConnectionTests : IDisposable
         Assert.Contains("\"stopping\"", await ReadAsync(follower), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_body_without_a_length_may_be_as_long_as_the_limit_and_no_longer()
+    {
+        using ServerProcess server = Start("127.0.0.1");
+        await server.Leads;
+        const int Limit = 8 * 1024 * 1024;
+        foreach ((int length, int status) in ((int, int)[])[(Limit, 201), (Limit + 1, 413)])
+        {
+            const string Head = "POST /nodes HTTP/1.1\r\nHost: a\r\nConnection: close\r\nTransfer-Encoding: chunked\r\n\r\n";
+            TcpClient client = await SendAsync($"{Head}{length:x}\r\n{"{}".PadRight(length)}\r\n0\r\n\r\n");
+            using var reader = new StreamReader(client.GetStream());
+            Assert.StartsWith($"HTTP/1.1 {status} ", await reader.ReadLineAsync(Cancellation), StringComparison.Ordinal);
+        }
+    }
+
     private ServerProcess Start(string host, params string[] more)
     {
         var node = new NodeId(1);

@@ -70,6 +70,28 @@ public sealed class InterruptedImportTests
     }
 
     [Fact]
+    public async Task An_import_that_continues_reports_every_read_that_fails()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store) { BreaksAt = 12 };
+        await Assert.ThrowsAsync<IOException>(() => ImportAsync(connection));
+        connection.Reconnect(lateAfter: 0);
+        for (int reads = 0; ; reads++)
+        {
+            connection.ReadsUntilFailure = reads;
+            Exception? thrown = await Record.ExceptionAsync(() => ImportAsync(connection));
+            Assert.Equal(connection.ReadsUntilFailure < 0 ? "the read fails" : null, thrown?.Message);
+            if (thrown is null)
+            {
+                break;
+            }
+        }
+
+        connection.ReadsUntilFailure = -1;
+        await AssertCompleteAsync(store);
+    }
+
+    [Fact]
     public async Task Two_importers_of_the_same_files_import_them_once()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());

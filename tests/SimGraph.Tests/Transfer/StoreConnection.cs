@@ -25,6 +25,9 @@ internal sealed class StoreConnection(StoreUnderTest store) : IGraphConnection
     /// <summary>Whether a late command has arrived.</summary>
     public bool WasLate { get; private set; }
 
+    /// <summary>Reads until one fails; negative for never.</summary>
+    public int ReadsUntilFailure { get; set; } = -1;
+
     /// <summary>The next importer connects; a late command arrives behind so many of its commands.</summary>
     public void Reconnect(int lateAfter)
     {
@@ -62,7 +65,7 @@ internal sealed class StoreConnection(StoreUnderTest store) : IGraphConnection
     public async Task<GraphAnswer> ReadAsync(GraphQuery query, CancellationToken cancellationToken)
     {
         using AsyncLock.Holder turn = await _turn.EnterAsync(cancellationToken);
-        return await store.AskAsync(query);
+        return ReadsUntilFailure-- == 0 ? throw new IOException("the read fails") : await store.AskAsync(query);
     }
 
     private Task<GraphOutcome> ApplyAsync(GraphCommand command) => store.ApplyAsync(command, ++_index);

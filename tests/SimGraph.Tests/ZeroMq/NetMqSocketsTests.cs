@@ -28,6 +28,27 @@ public sealed class NetMqSocketsTests
     }
 
     [Fact]
+    public async Task A_socket_with_room_for_one_message_goes_on_reading_when_that_is_taken()
+    {
+        const int Messages = 200;
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        await using var sockets = new NetMqSockets();
+        IMessageSocket pull = sockets.Open(MessageSocketKind.Pull, new MessageSocketOptions { ReceiveHighWaterMark = 1 });
+        IMessageSocket push = sockets.Open(MessageSocketKind.Push, new MessageSocketOptions());
+        await push.ConnectAsync(await pull.BindAsync(new NetworkAddress("127.0.0.1", 0), cancellation), cancellation);
+        for (int i = 0; i < Messages; i++)
+        {
+            await push.SendAsync(new Message(new[] { (byte)i }), cancellation);
+        }
+
+        for (int i = 0; i < Messages; i++)
+        {
+            Message received = await pull.ReceiveAsync(cancellation).AsTask().WaitAsync(TimeSpan.FromSeconds(30), cancellation);
+            Assert.Equal([(byte)i], received[0].ToArray());
+        }
+    }
+
+    [Fact]
     public async Task One_that_was_never_used_starts_nothing()
     {
         await using var sockets = new NetMqSockets();

@@ -1,5 +1,6 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
+using SimGraph.Properties;
 using SimGraph.Replication.Discovery;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
@@ -15,6 +16,24 @@ public sealed class DiscoveryServiceTests
 {
     private static readonly NetworkAddress Seed = new("n1", 9200);
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
+
+    [Fact]
+    public void As_many_connections_are_served_as_allowed_and_the_next_is_reset()
+    {
+        RunResult result = Worlds.Run(7, async (world, harness) =>
+        {
+            await StartAsync(world, 1, configure: options => options with { ConnectionsMax = 2 });
+            var request = new DiscoveryRequest(1, "test", 0, WantsList: false, null);
+            await using DiscoveryConnection first = await DiscoveryConnection.DialAsync(harness, Seed, Limit, CancellationToken.None);
+            await first.AskAsync(request, Limit, CancellationToken.None);
+            await using DiscoveryConnection second = await DiscoveryConnection.DialAsync(harness, Seed, Limit, CancellationToken.None);
+            await second.AskAsync(request, Limit, CancellationToken.None);
+            await using DiscoveryConnection third = await DiscoveryConnection.DialAsync(harness, Seed, Limit, CancellationToken.None);
+            await Assert.ThrowsAsync<NetworkException>(() => third.AskAsync(request, Limit, CancellationToken.None));
+            await StopAllAsync(world);
+        });
+        Assert.True(result.Violation is null, result.Violation?.ToString());
+    }
 
     [Fact]
     public void Nodes_that_know_one_seed_find_each_other_and_a_client_finds_all()
@@ -166,7 +185,7 @@ public sealed class DiscoveryServiceTests
         World world, int id, string? name = null, Func<DiscoveryOptions, DiscoveryOptions>? configure = null)
     {
         var started = new TaskCompletionSource<DiscoveryService>(TaskCreationOptions.RunContinuationsAsynchronously);
-        Machine machine = world.AddMachine(name ?? $"n{id}", new MachineOptions());
+        Machine machine = world.AddMachine(name ?? $"n{id}", StrictMachines.Options);
         machine.Boot(async (platform, stop) =>
         {
             DiscoveryOptions options = Options(id, machine.Name);

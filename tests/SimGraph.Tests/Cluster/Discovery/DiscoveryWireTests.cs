@@ -11,6 +11,19 @@ namespace SimGraph.Tests.Cluster.Discovery;
 public sealed class DiscoveryWireTests
 {
     [Fact]
+    public void Every_verdict_comes_back_and_no_other_number_does()
+    {
+        DiscoveryVerdict[] verdicts = Enum.GetValues<DiscoveryVerdict>();
+        foreach (DiscoveryVerdict verdict in verdicts)
+        {
+            DiscoveryAnswer answer = Answer() with { Verdict = verdict, Own = verdict == DiscoveryVerdict.Refused ? null : Record(3) };
+            Assert.Equal(verdict, DiscoveryAnswer.Decode(WireSamples.Encode(answer)).Verdict);
+        }
+
+        Assert.Throws<ProtocolException>(() => DiscoveryAnswer.Decode(WireSamples.Encode(Answer() with { Verdict = verdicts[^1] + 1 })));
+    }
+
+    [Fact]
     public void Questions_and_answers_keep_every_field()
     {
         var request = new DiscoveryRequest(

@@ -9,6 +9,16 @@ public sealed class MemberTableTests
 {
     private static readonly NodeId Two = new(2);
 
+    [Fact]
+    public void The_first_answer_of_a_boot_is_remembered_beside_the_last()
+    {
+        MemberTable table = Table();
+        table.HearAnswer(Record(2), askedAt: At(1), now: At(1));
+        table.HearAnswer(Record(2), askedAt: At(2), now: At(2));
+        ObservedMember member = table.Snapshot(At(2)).Find(Two)!;
+        Assert.Equal((At(1), At(2)), (member.FirstHeard, member.LastHeard));
+    }
+
     [Theory]
     [InlineData(2, AdmissionVerdict.Fenced)]
     [InlineData(1, AdmissionVerdict.Welcome)]

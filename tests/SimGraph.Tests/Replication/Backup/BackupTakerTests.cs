@@ -7,8 +7,10 @@ using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Replication.Backup;
@@ -102,6 +104,27 @@ public sealed class BackupTakerTests : IAsyncDisposable
         Assert.Contains("no member served", failed.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<BackupException>(() => BackupVerification.VerifyAsync(Disk.Disk, "other", Cancellation));
     }
+
+    [Fact]
+    public void As_many_attempts_are_made_as_allowed() => Assert.Null(Worlds.Run(1, async (_, harness) =>
+    {
+        var address = new NetworkAddress(harness.MachineName, 1);
+        await using IListener listener = await harness.Network.ListenAsync(address, CancellationToken.None);
+        await using var scope = new TaskScope(harness.Tasks, "member");
+        int attempts = 0;
+        scope.Run("reset", async stop =>
+        {
+            while (true)
+            {
+                await using IConnection connection = await listener.AcceptAsync(stop);
+                attempts++;
+                connection.Abort();
+            }
+        });
+        var taker = new BackupTaker(harness, new BackupOptions { Addresses = [address], Folder = Folder, AttemptsMax = 3 });
+        await Assert.ThrowsAsync<BackupException>(() => taker.TakeAsync(CancellationToken.None));
+        Assert.Equal(3, attempts);
+    }).Violation);
 
     [Fact]
     public async Task States_that_are_frozen_are_bounded_and_let_go_with_their_connection()

@@ -4,6 +4,7 @@
 using System.Text;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Wire;
+using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Messaging;
 using SimGraph.Runtime.Network;
@@ -17,6 +18,7 @@ namespace SimGraph.Tests.Replication.Fanout;
 
 public sealed class ReadReplicaTests
 {
+    private const int FlushEntries = 20;
     private static readonly byte[] Topic = "simgraph/"u8.ToArray();
 
     [Fact]
@@ -106,11 +108,23 @@ public sealed class ReadReplicaTests
     [Fact]
     public void A_silent_publisher_is_left_once_in_each_limit_and_not_more_often() => Run(async scene =>
     {
+        Assert.Equal(0, scene.Replica.Status.SourceChanges);
         await scene.Publisher.DisposeAsync();
         await scene.Router.DisposeAsync();
         await scene.Platform.Clock.DelayAsync(TimeSpan.FromSeconds(26), CancellationToken.None);
 
         Assert.InRange(scene.Replica.Status.SourceChanges, 4, 5);
+    });
+
+    [Fact]
+    public void The_state_is_flushed_after_so_many_entries() => Run(async scene =>
+    {
+        await scene.PublishAsync([.. Enumerable.Range(1, FlushEntries - 1).Select(static index => Entry((ulong)index))]);
+        await scene.SettleAsync();
+        Assert.Empty(await scene.ListTablesAsync());
+        await scene.PublishAsync(Entry(FlushEntries));
+        await scene.SettleAsync();
+        Assert.Single(await scene.ListTablesAsync());
     });
 
     private static byte[] Entry(ulong index, ulong term = 1) =>
@@ -129,7 +143,8 @@ public sealed class ReadReplicaTests
                 NetworkAddress publish = await publisher.BindAsync(new NetworkAddress("n1", 9090), CancellationToken.None);
                 NetworkAddress control = await router.BindAsync(new NetworkAddress("n1", 9091), CancellationToken.None);
                 var replica = new ReadReplica(
-                    clientPlatform, new ReadReplicaOptions { Name = "r1", Sources = [new FanoutSource(publish, control)] });
+                    clientPlatform,
+                    new ReadReplicaOptions { Name = "r1", Sources = [new FanoutSource(publish, control)], FlushEntries = FlushEntries });
                 await replica.StartAsync(CancellationToken.None);
                 var scene = new Scene(clientPlatform, publisher, router, replica);
                 await scene.SettleAsync();
@@ -157,6 +172,10 @@ public sealed class ReadReplicaTests
                 await Publisher.SendAsync(new Message(Topic, payload), CancellationToken.None);
             }
         }
+
+        public async Task<IEnumerable<string>> ListTablesAsync() =>
+            (await Platform.Disk.ListAsync(new StateMachineOptions().Tree.Folder, CancellationToken.None))
+                .Where(static name => name.EndsWith(".sst", StringComparison.Ordinal));
 
         public async Task AnswerAsync(byte[] payload) => await Router.SendAsync(new Message(Identity, payload), CancellationToken.None);
 

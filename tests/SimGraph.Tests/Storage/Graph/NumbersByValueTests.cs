@@ -72,6 +72,26 @@ public sealed class NumbersByValueTests
     }
 
     [Fact]
+    public async Task Numbers_of_both_kinds_are_merged_also_when_every_block_is_read_from_the_disk()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(
+            StoreUnderTest.SmallTables with { BlockCacheBytes = 0, YieldBeforeReads = true });
+        PropertyValue[] values =
+            [.. Enumerable.Range(0, 60).Select(static i => i % 2 == 0 ? PropertyValue.From(i + 0.5) : PropertyValue.From((long)i))];
+        var fill = new GraphCommand([
+            new DefineIndex(ElementKind.Node, "n"),
+            .. values.Select(static value => new CreateNode(LabelSet.Empty, PropertyMap.Of(("n", value))))]);
+        GraphState model = new(new NoProbes());
+        Assert.Equal(model.Apply(fill, 1), await store.ApplyAsync(fill, 1));
+        await store.ReopenAsync(flush: true);
+        foreach (PropertyValue from in values)
+        {
+            var query = new FindByProperty(ElementKind.Node, "n", PropertyCondition.Between(from, null));
+            Assert.Equal(model.Ask(query), await store.AskAsync(query));
+        }
+    }
+
+    [Fact]
     public async Task An_index_finds_every_number_between_every_two_bounds_and_goes_on_from_every_place()
     {
         GraphState model = new(new NoProbes());

@@ -1,0 +1,22 @@
+using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Folder;
+using SimGraph.Replication.Wire;
+using Xunit;
+
+namespace SimGraph.Tests.Replication;
+
+public sealed class FolderGuardTests
+{
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(5, true)]
+    [InlineData(6, false)]
+    public void Another_folder_than_the_recorded_one_is_accepted_only_if_a_newer_membership_records_it(ulong recordedAt, bool isRefused)
+    {
+        var peer = new NodeId(2);
+        var guard = new FolderGuard(new NodeId(1), "c", incarnation: 10, cluster: default);
+        guard.Follow(new Membership([new Member(peer, "n2:1", 0) { Incarnation = 20 }], []), index: 5);
+        Assert.Equal(isRefused, guard.Refuse(peer, new FolderClaim(default, Incarnation: 21, recordedAt, PredatesUid: false)) is not null);
+        Assert.Null(guard.Refuse(peer, new FolderClaim(default, Incarnation: 20, recordedAt, PredatesUid: false)));
+    }
+}
