@@ -128,6 +128,23 @@ public sealed class DiscoveryServiceTests
     }
 
     [Fact]
+    public void A_stop_does_not_wait_for_a_name_server_that_is_silent()
+    {
+        RunResult result = Worlds.Run(8, async (world, harness) =>
+        {
+            world.Network.Names.Latency = Timeout.InfiniteTimeSpan;
+            var service = new DiscoveryService(
+                harness, Options(1, harness.MachineName), new DnsSeedSource(harness, [new NetworkAddress("seeds", 9200)], Limit));
+            await service.StartAsync(CancellationToken.None);
+            await harness.Clock.DelayAsync(Limit / 10, CancellationToken.None);
+            TimeSpan begun = world.Now;
+            await service.StopAsync();
+            Assert.Equal(begun, world.Now);
+        });
+        Assert.True(result.Violation is null, result.Violation?.ToString());
+    }
+
+    [Fact]
     public void Silent_strangers_do_not_keep_members_out()
     {
         RunResult result = Worlds.Run(5, async (world, harness) =>
