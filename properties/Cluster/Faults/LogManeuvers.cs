@@ -212,7 +212,12 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
 
     private async Task<bool> LeaderStopsWhileStateStallsAsync(ClusterNode leader, TimeSpan duration, CancellationToken cancellationToken)
     {
-        ClusterNode follower = cluster.Voters.First(node => node != leader);
+        // The other nodes may be spares that are not members yet.
+        if (cluster.Voters.FirstOrDefault(node => node != leader) is not { } follower)
+        {
+            return false;
+        }
+
         follower.IsHeldDown = true;
         follower.Machine.Crash();
         await harness.Clock.DelayAsync(duration, cancellationToken);
