@@ -106,8 +106,7 @@ internal static class MutantsCommand
     private static async Task<int> RunAsync(
         DefectChoice choice, IReadOnlyList<IScenario> scenarios, MutantsOptions options, bool onlyList, string? markdown, Terminal terminal)
     {
-        using FileStream? document = Parsing.Create("--markdown", markdown);
-        using var workspace = Workspace.Create(options.KeepFolder, terminal.Error);
+        using var workspace = Workspace.Create(onlyList ? null : options.KeepFolder, terminal.Error);
         IReadOnlyList<PlantedDefect> defects;
         IDefectTrial trial;
         try
@@ -130,6 +129,7 @@ internal static class MutantsCommand
             return ExitCodes.Held;
         }
 
+        using FileStream? document = Parsing.Create("--markdown", markdown);
         terminal.Out.WriteLine(
             $"{defects.Count} planted defects, profile {Profiles.Swarm}, seeds from 1, at most {Quantity.Time(options.Time)} each, "
                 + $"{options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}, in {workspace.Folder}");
