@@ -168,6 +168,7 @@ public sealed class TreeFaultTests
         Assert.Contains("no space", stalled.Message, StringComparison.Ordinal);
         Assert.True(lab.Tree.Statistics.Stalls.Count > 0 && lab.Tree.Statistics.FailedAttempts > 0);
         Assert.Equal(1, lab.Tree.Statistics.Stalls.Histogram.Sum());
+        await Assert.ThrowsAsync<LsmStalledException>(() => lab.Tree.FlushAsync(None));
         disk.Full = false;
         for (int i = 0; i < 20; i++)
         {
