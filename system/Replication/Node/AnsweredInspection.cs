@@ -32,7 +32,7 @@ internal abstract class AnsweredInspection<TResult> : ReplicaInspection
         }
     }
 
-    /// <summary>Gives a result with a frozen state. If the caller has given up, nothing is frozen, because nobody would release it.</summary>
+    /// <summary>Gives a result with a frozen state. Nothing is frozen for a caller that has given up: nobody would release it.</summary>
     protected void AnswerFrozen(ReplicatedStateMachine machine, Func<FrozenState, TResult> resultOf)
     {
         lock (_gate)

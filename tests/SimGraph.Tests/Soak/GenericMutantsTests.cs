@@ -40,7 +40,8 @@ public sealed class GenericMutantsTests
         Assert.All(namespaces, static name => Assert.NotNull(MutationArea.Of(name)));
         string?[] tested = [.. typeof(GenericMutantsTests).Assembly.GetTypes().Select(static type => type.Namespace).Distinct()];
         Assert.All(
-            MutationArea.All.SelectMany(static area => area.Tests), tests => Assert.Contains($"SimGraph.Tests.{tests.TrimEnd('*')}", tested));
+            MutationArea.All.SelectMany(static area => area.Tests),
+            tests => Assert.Contains($"SimGraph.Tests.{tests.TrimEnd('*')}", tested));
     }
 
     [Fact]
