@@ -276,7 +276,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         {
             // What was not written is thrown away; where the last step fails, the tree has.
             _failed |= exception is LsmFailedException;
-            _shown = before;
+            _shown = _failed ? before : null;
             return;
         }
 
