@@ -29,6 +29,7 @@ public sealed partial class WriteBatch
     private int[] _buckets = [];
     private readonly List<(Slice Start, Slice End)> _ranges = [];
     private int[] _order = [];
+    private Comparison<int>? _compareKeys;
     private bool _orderKnown = true;
     private bool _ascending = true;
 
@@ -199,7 +200,7 @@ public sealed partial class WriteBatch
 
         if (!_ascending)
         {
-            _order.AsSpan(0, count).Sort(CompareKeys);
+            _order.AsSpan(0, count).Sort(_compareKeys ??= CompareKeys);
         }
 
         _orderKnown = true;
