@@ -25,13 +25,17 @@ internal sealed class LevelCursor(OpenTables openTables, LsmTable[] tables, bool
 
     public override async ValueTask SeekAsync(ReadOnlyMemory<byte> key, ulong sequence, CancellationToken cancellationToken)
     {
-        int index = TreeVersion.FirstReaching(tables, key.Span);
-        if (await EnterAsync(index, cancellationToken))
+        // A table may reach the key only with the end of a range tombstone. The key's versions are then in the next table.
+        for (int index = TreeVersion.FirstReaching(tables, key.Span); await EnterAsync(index, cancellationToken); index++)
         {
             await _inner!.SeekAsync(key, sequence, cancellationToken);
+            if (_inner.IsValid)
+            {
+                break;
+            }
         }
 
-        await ShowForwardAsync(cancellationToken);
+        ShowInner();
     }
 
     public override async ValueTask SeekToFirstAsync(CancellationToken cancellationToken)

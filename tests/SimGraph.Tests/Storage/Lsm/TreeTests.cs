@@ -8,6 +8,28 @@ public sealed class TreeTests
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
+    public async Task A_cursor_that_turns_forward_passes_a_key_at_which_a_range_delete_ends_the_table_before()
+    {
+        await using TreeLab lab = await TreeLab.OpenAsync(new MemoryDisk());
+
+        // The snapshot keeps the range delete, of which each table gets its part.
+        await lab.PutAsync("a", "first");
+        using LsmSnapshot snapshot = lab.Tree.TakeSnapshot();
+        await lab.DeleteRangeAsync("a", "z");
+        string[] keys = [.. Enumerable.Range(0, 10).Select(static number => $"k{number}")];
+        await lab.ApplyAsync([.. keys.Select(static key => new TreeChange(key, new string('v', 600)))]);
+        await lab.CompactAsync();
+
+        await using LsmCursor cursor = lab.Tree.OpenCursor(LsmRange.All, at: null);
+        foreach ((string key, string next) in keys.Zip(keys[1..]))
+        {
+            await cursor.SeekBackwardAsync(TreeModel.Bytes(key), None);
+            await cursor.MoveNextAsync(None);
+            Assert.Equal(TreeModel.Bytes(next), cursor.Key.ToArray());
+        }
+    }
+
+    [Fact]
     public async Task A_delete_hides_older_levels_after_flush_compaction_and_restart()
     {
         var disk = new MemoryDisk();
