@@ -5,6 +5,7 @@ using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Forwarding;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
+using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Properties;
@@ -21,6 +22,9 @@ internal sealed class FixedCluster(int count, int flushEntries)
     private readonly ImmutableSortedDictionary<NodeId, NetworkAddress> _members = Enumerable.Range(1, count)
         .ToImmutableSortedDictionary(static number => new NodeId(number), static number => new NetworkAddress($"n{number}", NodePort));
 
+    /// <summary>Of members and read replicas.</summary>
+    public StateMachineOptions State { get; init; } = new();
+
     public IEnumerable<string> Hosts => _members.Values.Select(static address => address.Host);
 
     public static FanoutSource Source(string host) => new(new NetworkAddress(host, PublishPort), new NetworkAddress(host, ControlPort));
@@ -36,6 +40,7 @@ internal sealed class FixedCluster(int count, int flushEntries)
         HeartbeatInterval = TimeSpan.FromMilliseconds(100),
         ElectionTimeout = TimeSpan.FromMilliseconds(500),
         FlushEntries = flushEntries,
+        State = State,
     };
 
     public ClientOptions Client() => new()
@@ -55,5 +60,5 @@ internal sealed class FixedCluster(int count, int flushEntries)
     };
 
     public ReadReplicaOptions ReadReplica(string name) =>
-        new() { Name = name, Sources = [.. Hosts.Select(Source)], ClusterId = Id, FlushEntries = flushEntries };
+        new() { Name = name, Sources = [.. Hosts.Select(Source)], ClusterId = Id, FlushEntries = flushEntries, State = State };
 }

@@ -8,7 +8,6 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
 using SimGraph.Runtime.Time;
-using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
@@ -105,9 +104,9 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
         {
             chunk = await transfer.ReadAsync(job.Chunk, cancellationToken);
         }
-        catch (LsmException)
+        catch (Exception exception) when (DeviceFailure.Is(exception))
         {
-            // The node's own loop meets the same tree: what that means is its business.
+            // The read replica asks again. If the disk stays broken, the node's own loop fails on it.
             chunk = null;
             await EndAsync(transfer);
         }

@@ -5,6 +5,7 @@
 using System.Text;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Wire;
+using SimGraph.Replication.StateMachine;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
@@ -105,17 +106,24 @@ internal sealed class ForwardRequestHandler(
         return isNew;
     }
 
+    private static bool IsSessionGone(ReadOnlySpan<byte> result) =>
+        result is [(byte)ClientResultStatus.SessionExpired or (byte)ClientResultStatus.StaleRequest, ..];
+
     private async Task<ForwardReply> AskAsync(ClusterCaller caller, ForwardRequest request, CancellationToken cancellationToken)
     {
+        // The sender does not see the attempts that are made here. After an unanswered one, it must not hear that nothing was applied.
+        var attempts = new Attempts(platform.Clock.Elapsed());
         try
         {
-            ClientResponse response = await caller.CallAsync(
-                RequestKind.Command, request.Command, new Attempts(platform.Clock.Elapsed()), cancellationToken);
-            return new ForwardReply(request.Ticket, ForwardStatus.Done, response.Body);
+            ClientResponse response = await caller.CallAsync(RequestKind.Command, request.Command, attempts, cancellationToken);
+            return attempts.MayBeApplied && IsSessionGone(response.Body.Span)
+                ? new ForwardReply(request.Ticket, ForwardStatus.Unknown, "the write was sent, then its session ended"u8.ToArray())
+                : new ForwardReply(request.Ticket, ForwardStatus.Done, response.Body);
         }
         catch (RequestRefusedException exception)
         {
-            return new ForwardReply(request.Ticket, ForwardStatus.Refused, Encoding.UTF8.GetBytes(exception.Message));
+            ForwardStatus status = attempts.MayBeApplied ? ForwardStatus.Unknown : ForwardStatus.Refused;
+            return new ForwardReply(request.Ticket, status, Encoding.UTF8.GetBytes(exception.Message));
         }
         catch (TimeoutException exception)
         {

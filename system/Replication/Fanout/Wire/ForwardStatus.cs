@@ -12,6 +12,6 @@ internal enum ForwardStatus : byte
     /// <summary>No member will ever serve it; it was not applied.</summary>
     Refused = 2,
 
-    /// <summary>No leader answered; it may have been applied. Send it again with the same ticket and bytes.</summary>
+    /// <summary>An attempt got no answer; it may have been applied. Send it again with the same ticket and bytes.</summary>
     Unknown = 3,
 }

@@ -1,0 +1,109 @@
+using SimGraph.Cluster.Consensus;
+using SimGraph.Properties;
+using SimGraph.Replication.Client;
+using SimGraph.Replication.Fanout.Following;
+using SimGraph.Replication.Fanout.Forwarding;
+using SimGraph.Replication.Fanout.Publishing;
+using SimGraph.Replication.Node;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+using SimGraph.Storage.Graph;
+using SimGraph.Tests.Simulation;
+using Xunit;
+
+namespace SimGraph.Tests.Replication.Fanout;
+
+/// <summary>Members that publish, in virtual time.</summary>
+public sealed class PublisherFaultTests
+{
+    private static readonly CancellationToken None = CancellationToken.None;
+    private static readonly GraphCommand Create = new(new CreateNode(LabelSet.Empty, PropertyMap.Empty));
+    private static readonly TimeSpan Settle = TimeSpan.FromSeconds(3);
+
+    [Fact]
+    public void A_forwarded_write_whose_answer_and_session_are_lost_is_not_applied_twice()
+    {
+        var cluster = new FixedCluster(3, flushEntries: 1000) { State = new() { SessionsMax = 1 } };
+        Run(cluster, async (world, members, platform) =>
+        {
+            Machine leader = members.Single(static member => member.Node.Status.Role == ConsensusRole.Leader).Machine;
+            Machine follower = members.First(member => member.Machine != leader).Machine;
+            var forwarder = new ForwardingClient(
+                platform, new() { Name = "f", Targets = [FixedCluster.Target(follower.Name)], ReplyLimit = TimeSpan.FromSeconds(20) });
+            var other = new GraphClient(platform, cluster.Client());
+            await forwarder.WriteAsync(Create, None);
+
+            // The leader applies the write. The follower hears nothing of it, and asks again when the session is evicted.
+            world.Network.Partition(leader, follower, PartitionDirection.FirstToSecond);
+            Task<GraphOutcome> write = forwarder.WriteAsync(Create, None);
+            await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(200), None);
+            await other.WriteAsync(Create, None);
+            await platform.Clock.DelayAsync(cluster.Client().RequestLimit, None);
+            world.Network.HealAll();
+
+            await Assert.ThrowsAsync<OutcomeUnknownException>(() => write);
+            Assert.Equal(new CountAnswer(3), await other.ReadAsync(new CountNodes(), None));
+            await forwarder.StopAsync();
+            await other.StopAsync();
+        });
+    }
+
+    [Fact]
+    public void A_read_replica_gets_its_state_although_a_read_of_the_member_fails()
+    {
+        var cluster = new FixedCluster(1, flushEntries: 8) { State = new() { Tree = new() { Folder = "state", BlockCacheBytes = 0 } } };
+        Run(cluster, async (_, members, platform) =>
+        {
+            var client = new GraphClient(platform, cluster.Client());
+            for (int i = 0; i < 40; i++)
+            {
+                await client.WriteAsync(Create, None);
+            }
+
+            await client.StopAsync();
+            await platform.Clock.DelayAsync(Settle, None);
+            members[0].Machine.Disk.FailNext(DiskFaultKind.ReadError);
+            var replica = new ReadReplica(platform, cluster.ReadReplica("r"));
+            await replica.StartAsync(None);
+            await platform.Clock.DelayAsync(TimeSpan.FromSeconds(30), None);
+
+            Assert.Equal(new CountAnswer(40), (await replica.AskAsync(new CountNodes(), None)).Answer);
+            await replica.StopAsync();
+        });
+    }
+
+    private static void Run(FixedCluster cluster, Func<World, List<(Machine Machine, ReplicaNode Node)>, IPlatform, Task> story)
+    {
+        RunResult result = Worlds.Run(1, async (world, harness) =>
+        {
+            List<(Machine Machine, ReplicaNode Node)> members = [];
+            foreach (string host in cluster.Hosts)
+            {
+                Machine machine = world.AddMachine(host, StrictMachines.Options);
+                machine.Boot(async (platform, stop) =>
+                {
+                    // One worker, so that the next write finds its connection open.
+                    var publisher = new CommittedPublisher(platform, cluster.Publisher(host) with { ForwardersMax = 1 });
+                    var node = new ReplicaNode(platform, cluster.Member(host), publisher.Tap());
+                    members.Add((machine, node));
+                    await node.StartAsync(stop);
+                    await publisher.StartAsync(node, stop);
+                    await Worlds.UntilStoppedAsync(stop);
+                    await publisher.StopAsync();
+                    await node.StopAsync();
+                });
+            }
+
+            await harness.Clock.DelayAsync(Settle, None);
+            await world.AddMachine("user", new MachineOptions()).Boot((platform, _) => story(world, members, platform)).Exited;
+            foreach ((Machine machine, _) in members)
+            {
+                await machine.StopAsync(Worlds.StopLimit);
+            }
+        }, static options => options with { ChancePoints = false });
+        Assert.True(result.Violation is null, result.Violation?.Message);
+    }
+}
