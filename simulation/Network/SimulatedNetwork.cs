@@ -106,6 +106,17 @@ public sealed class SimulatedNetwork : MachineDevice
         Faults.Count(NetworkFault.SlowLink, first, second.Index, second);
     }
 
+    /// <summary>Resets all connections of a machine at its end, as a firewall does. A peer learns of it when it sends next.</summary>
+    public void ResetConnections(Machine machine)
+    {
+        ArgumentNullException.ThrowIfNull(machine);
+        Faults.Count(NetworkFault.Reset, machine);
+        foreach (SimulatedConnection end in HostOf(machine).SnapshotEnds())
+        {
+            end.WasReset("the connection was reset");
+        }
+    }
+
     /// <summary>Ends every partition, clog and slow phase. Faults that happen by chance go on: see <see cref="FaultOptions"/>.</summary>
     public void HealAll()
     {

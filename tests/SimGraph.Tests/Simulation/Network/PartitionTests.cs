@@ -13,6 +13,19 @@ public sealed class PartitionTests
         RetransmitLimitMax = TimeSpan.FromSeconds(60),
     };
 
+    [Fact]
+    public void A_reset_of_connections_fails_them_at_once_and_the_peer_learns_of_it_when_it_sends() => NetworkRun.Run(Patient, async run =>
+    {
+        run.Network.ResetConnections(run.Server);
+        NetworkException own = await Assert.ThrowsAsync<NetworkException>(() => run.ReadAsync(run.Far, new byte[8], 1));
+        Assert.Equal(NetworkError.Reset, own.Error);
+        Assert.Null(await run.ReadAsync(run.Near, new byte[8], 5));
+        await run.Near.WriteAsync(new byte[1], CancellationToken.None);
+        NetworkException peer = await Assert.ThrowsAsync<NetworkException>(() => run.ReadAsync(run.Near, new byte[8], 5));
+        Assert.Equal(NetworkError.Reset, peer.Error);
+        Assert.NotNull(await run.TryConnectAsync(1));
+    });
+
     [Theory]
     [InlineData(PartitionDirection.Both)]
     [InlineData(PartitionDirection.FirstToSecond)]
