@@ -29,9 +29,9 @@ public sealed record MachineOptions
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
     /// <summary>
-    /// Whether it is a violation, <c>liveness.stop-unheard</c>, that a task begins to read from the disk, or a call of the network that
-    /// may wait for the other side, with a token that does not say that the task was told to stop, or never will. With a slow disk, much to
-    /// read or a silent peer, its stop is late. For programs that do none of this in order to stop; false at first.
+    /// Whether disk reads, and network calls that may wait for the other side, need a token that the stop of their task cancels. Any other
+    /// token is a violation, <c>liveness.stop-unheard</c>: a slow disk or a silent peer would delay the stop. For programs that make no
+    /// such calls in order to stop; false at first.
     /// </summary>
     public bool StopsAreHeard { get; init; }
 

@@ -10,8 +10,8 @@ using Xunit.v3;
 namespace SimGraph.Tests;
 
 /// <summary>
-/// Makes a test that hangs fail with its name. After ten minutes it is cancelled, which shows the line where it waits. If it ignores that,
-/// the process ends. The factors of nightly runs multiply the limit.
+/// Makes a test that hangs fail with its name. After ten minutes (<c>TEST_LIMIT_MINUTES</c>) it is cancelled, which shows the line where it
+/// waits. If it ignores that, the process ends. The factors of nightly runs multiply the limit.
 /// </summary>
 [AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class TestTimeLimitAttribute : BeforeAfterTestAttribute
