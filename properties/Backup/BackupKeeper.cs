@@ -6,6 +6,7 @@ using SimGraph.Replication.Backup;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 
@@ -14,8 +15,9 @@ namespace SimGraph.Properties.Backup;
 /// <summary>Takes backups over and over.</summary>
 internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan, ClientOptions client, CommitChecker commits)
 {
-    // Each backup is restored several times, so their number bounds the cost of a run.
+    // No new backup is begun without need beyond this many: each is restored several times, which makes a run slow.
     private const int FoldersByChoiceMax = 4;
+    private static readonly TimeSpan LastPause = TimeSpan.FromSeconds(1);
 
     private readonly List<ulong> _acknowledged = [0];
 
@@ -32,6 +34,9 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
 
     /// <summary>A new backup begins then, so that the request for a state has to wait.</summary>
     public required Func<bool> MemberDiskHangs { get; init; }
+
+    /// <summary>Why <see cref="TakeFromEachAsync"/> failed last.</summary>
+    public string LastRefusal { get; private set; } = "nothing";
 
     public void Boot() => machine.Boot(RunAsync);
 
@@ -58,6 +63,33 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
             {
                 Fail("backup.lost", $"{Folders[folder]} was acknowledged up to {_acknowledged[folder]}: {exception.Message}");
             }
+        }
+    }
+
+    /// <summary>Whatever broke off before, each member serves a new backup in the end.</summary>
+    public async Task TakeFromEachAsync(IPlatform platform, CancellationToken stop)
+    {
+        foreach (NetworkAddress member in client.Addresses)
+        {
+            var taker = new BackupTaker(platform, OptionsFor($"last-{member.Host}") with { Addresses = [member] });
+            while (!await TryTakeAsync(taker, stop))
+            {
+                await platform.Clock.DelayAsync(LastPause, stop);
+            }
+        }
+    }
+
+    private async Task<bool> TryTakeAsync(BackupTaker taker, CancellationToken stop)
+    {
+        try
+        {
+            await taker.TakeAsync(stop);
+            return true;
+        }
+        catch (BackupException exception)
+        {
+            LastRefusal = exception.Message;
+            return false;
         }
     }
 
@@ -105,16 +137,8 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     private async Task WorkAsync(IPlatform platform, Random random, CancellationToken stop)
     {
         string folder = Folders[^1];
-        var taker = new BackupTaker(platform, new BackupOptions
-        {
-            Addresses = client.Addresses,
-            ClusterId = client.ClusterId,
-            Folder = folder,
-            RequestLimit = TimeSpan.FromSeconds(2),
-            AttemptsMax = 5,
-            FollowInterval = plan.PauseMax * (0.05 + (0.5 * random.NextDouble())),
-            FileBytesMax = plan.FileBytesMax,
-        });
+        var taker = new BackupTaker(
+            platform, OptionsFor(folder) with { FollowInterval = plan.PauseMax * (0.05 + (0.5 * random.NextDouble())) });
         if (!await platform.Disk.ExistsAsync($"{folder}/backup.manifest", stop))
         {
             BackupSummary taken = await taker.TakeAsync(stop);
@@ -140,6 +164,17 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
             }
         }
     }
+
+    private BackupOptions OptionsFor(string folder) => new()
+    {
+        Addresses = client.Addresses,
+        ClusterId = client.ClusterId,
+        Folder = folder,
+        RequestLimit = TimeSpan.FromSeconds(2),
+        AttemptsMax = 5,
+        FileBytesMax = plan.FileBytesMax,
+        BufferBytes = plan.BufferBytes,
+    };
 
     private void Acknowledge(BackupSummary backup) => _acknowledged[^1] = Math.Max(_acknowledged[^1], backup.End.Index);
 

@@ -24,6 +24,9 @@ public sealed record BackupPlan
     /// <summary>A file of entries is ended at this size.</summary>
     public long FileBytesMax { get; init; } = 64L * 1024 * 1024;
 
+    /// <summary>Bytes that gather before they are written to a file.</summary>
+    public int BufferBytes { get; init; } = 64 * 1024;
+
     /// <summary>Indexes to which each backup is restored, beside its base and its end.</summary>
     public int Indexes { get; init; } = 3;
 

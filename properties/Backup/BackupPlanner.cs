@@ -18,13 +18,14 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
     public BackupPlan Draw()
     {
         ClusterPlan cluster = new ClusterPlanner(choices, profile)
-            .Draw(static shape => shape with { Nodes = Math.Min(shape.Nodes, 3) }) with { Changes = [], Spares = 0 };
+            .Draw(static shape => shape with { Nodes = Math.Min(shape.Nodes, 3) }) with { Changes = [], Spares = 0, BackupsMax = 1 };
         var plan = new BackupPlan
         {
             Cluster = cluster,
             PauseMax = TimeSpan.FromMilliseconds(20 + Draw("pause-max", 4_000)),
             FollowPercent = Draw("follow", 101),
             FileBytesMax = FileSizes[Draw("file-bytes", FileSizes.Length)],
+            BufferBytes = 1 << (2 * Draw("buffer-bytes", 9)),
             Indexes = 1 + Draw("indexes", 3),
             NewMembers = 1 + (2 * Draw("new-members", 2)),
         };

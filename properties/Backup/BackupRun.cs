@@ -48,6 +48,9 @@ internal sealed class BackupRun : ClusterPhases
             "backup.no-progress",
             () => $"the backup ends at {_keeper.End}, and {Cluster.Commits.Newest} is committed");
         await _keeper.Machine.StopAsync(Times.Stop);
+        _keeper.Machine.Boot(_keeper.TakeFromEachAsync);
+        await UntilAsync(
+            () => !_keeper.Machine.IsOn, "backup.not-served", () => $"a member serves no new backup: {_keeper.LastRefusal}");
 
         Enter("restore");
         var restorer = new BackupRestorer(World, _keeper, _plan, Cluster.Commits);

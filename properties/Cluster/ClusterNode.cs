@@ -197,6 +197,7 @@ internal sealed class ClusterNode
                 await inspector.StopAsync();
                 await StopReplicaAsync(platform, replica, random);
                 observer.HasStopped = true;
+                StateChecks.RequireReleased(Machine, State);
                 await RefuseStartAsync(replica);
             },
             stop);
@@ -315,6 +316,7 @@ internal sealed class ClusterNode
         {
             Check();
             CheckFlushIsDue(position);
+            StateChecks.RequireDurable(node.Machine, node.State!, position);
             node._cluster.Commits.StateFlushed(node.Id, position);
         }
 

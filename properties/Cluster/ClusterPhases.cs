@@ -25,6 +25,7 @@ internal abstract class ClusterPhases : PhasedRun
         Cluster = new ClusterUnderTest(world, harness, plan);
         Work = new WorkloadHistory(world, plan.Counters, plan.Clients);
         Cluster.Commits.FirstCommitted = Work.Clients.Committed;
+        Cluster.Acknowledgements.AcknowledgedByAll = Work.Accepted.AcknowledgedByAll;
         Machines = [.. Cluster.Nodes.Select(static node => node.Machine)];
     }
 
@@ -104,7 +105,7 @@ internal abstract class ClusterPhases : PhasedRun
             int readPercent = number >= _plan.Clients - _plan.Readers ? 100 : _plan.ReadPercent;
             var options = new WorkloadOptions(
                 Cluster.Client, _plan.OperationLimit, _plan.ThinkTimeMax, readPercent, _plan.LeaseReadPercent, _plan.OperationsMax,
-                _plan.Acknowledgements, _plan.Sizes);
+                _plan.Acknowledgements, _plan.Sizes, _plan.SharesConnections);
             var workload = new ClientWorkload(World, machine, number, options, Work);
             machine.Boot(workload.RunAsync);
             _clients.Add((machine, workload));

@@ -155,6 +155,7 @@ internal sealed class ClusterUnderTest
             HeartbeatInterval = plan.HeartbeatInterval,
             ElectionTimeout = plan.ElectionTimeout,
             FlushEntries = plan.FlushEntries,
+            BackupsMax = plan.BackupsMax,
             State = StateOptions(plan),
             AppendBytesMax = plan.AppendBytesMax,
         };
@@ -182,6 +183,7 @@ internal sealed class ClusterUnderTest
     private static StateMachineOptions StateOptions(ClusterPlan plan)
     {
         StateMachineOptions options = plan.ReadsFromDisk ? new() { Tree = new() { Folder = "state", BlockCacheBytes = 0 } } : new();
+        options = plan.HasSmallTables ? options with { Tree = options.Tree with { TableBytes = 2048, BlockBytes = 256 } } : options;
         return plan.EvictsSessions ? options with { SessionsMax = Math.Max(1, plan.Clients) } : options;
     }
 

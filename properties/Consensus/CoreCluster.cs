@@ -13,7 +13,7 @@ namespace SimGraph.Properties.Consensus;
 
 internal sealed partial class CoreCluster
 {
-    private readonly ScheduleRandom _random;
+    private readonly SeededRandom _random;
     private readonly IProbes _probes;
     private readonly Action<string>? _log;
     private readonly CoreNode[] _nodes;
@@ -34,7 +34,7 @@ internal sealed partial class CoreCluster
     /// <summary>Without clocks there are no leases, and nodes tick as they like. The log gets a line for each fault and message.</summary>
     public CoreCluster(int seed, int founders, IProbes probes, CoreClocks? clocks, Action<string>? log = null)
     {
-        _random = new ScheduleRandom(seed);
+        _random = new SeededRandom(seed);
         _clocks = clocks;
         _probes = probes;
         _log = log;
@@ -70,8 +70,8 @@ internal sealed partial class CoreCluster
             Start(i);
         }
 
-        _network = new CoreNetwork(
-            _random, _nodes, _checker, new CoreNetworkFaults(Pick(0, 0.02, 0.1, 0.3), Pick(0, 0.05, 0.2), Pick(0, 0.1, 0.5, 1)), log);
+        var faults = new CoreNetworkFaults(Pick(0, 0.02, 0.1, 0.3), Pick(0, 0.05, 0.2), Pick(0, 0.1, 0.5, 1), CutLinksHold: seed % 2 == 1);
+        _network = new CoreNetwork(_random, _nodes, _checker, faults, log);
         _sendAll = node => _network.Send(node, int.MaxValue);
         int crash = (int)Pick(0, 1, 3, 10);
         _weights =

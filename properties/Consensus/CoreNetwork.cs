@@ -8,6 +8,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
     private const int InTransitMax = 400;
 
     private readonly List<ConsensusMessage> _transit = [];
+    private readonly List<ConsensusMessage> _held = [];
     private readonly bool[,] _cut = new bool[nodes.Length, nodes.Length];
 
     /// <summary>Takes up to so many of the messages that a node wants sent.</summary>
@@ -42,7 +43,15 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
 
         int index = random.NextDouble() < faults.Reorder ? random.Next(_transit.Count) : 0;
         ConsensusMessage message = _transit[index];
-        if (random.NextDouble() < faults.Loss || _cut[message.From.Value - 1, message.To.Value - 1])
+        bool isCut = _cut[message.From.Value - 1, message.To.Value - 1];
+        if (isCut && faults.CutLinksHold && _held.Count < InTransitMax)
+        {
+            _held.Add(message);
+            _transit.RemoveAt(index);
+            return;
+        }
+
+        if (random.NextDouble() < faults.Loss || isCut)
         {
             Lose(index);
             return;
@@ -82,8 +91,13 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
         }
     }
 
-    /// <summary>Every link works.</summary>
-    public void Heal() => Array.Clear(_cut);
+    /// <summary>Every link works, and what cut links have held arrives.</summary>
+    public void Heal()
+    {
+        Array.Clear(_cut);
+        _held.ForEach(Deliver);
+        _held.Clear();
+    }
 
     /// <summary>Cuts all links of one node and heals all others.</summary>
     public void Isolate(CoreNode node)
@@ -99,7 +113,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
     /// <summary>Draws the broken links anew: none, one-way cuts at random, two camps, or a minority with a leader in it.</summary>
     public void Recut(Func<CoreNode> drawLeader)
     {
-        Array.Clear(_cut);
+        Heal();
         int kind = random.Next(4);
         if (kind == 0)
         {

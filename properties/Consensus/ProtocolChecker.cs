@@ -14,6 +14,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
     private readonly Dictionary<(ulong Index, ulong Term), (ulong Payload, ulong PreviousTerm)> _entries = [];
     private readonly List<LogEntry> _committed = [];
     private readonly List<ulong> _commitTerms = [];
+    private ulong _newestLeaderTerm;
 
     public ulong CommittedIndex => (ulong)_committed.Count;
 
@@ -49,6 +50,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
 
         if (core.Role == ConsensusRole.Leader)
         {
+            _newestLeaderTerm = Math.Max(_newestLeaderTerm, core.Term);
             int open = 0;
             for (int i = node.Handed.Count - 1; i >= 0 && node.Handed[i].Index > Math.Max(CommittedIndex, core.CommitIndex); i--)
             {
@@ -166,6 +168,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
     {
         LeaseReads++;
         Require(index >= CommittedIndex, node, "a stale lease read");
+        Require(node.Core!.Term >= _newestLeaderTerm, node, "a lease outlives the election of another leader");
     }
 
     /// <summary>The membership at an index, as committed; null if none is.</summary>

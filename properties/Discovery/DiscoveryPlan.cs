@@ -16,6 +16,9 @@ public sealed record DiscoveryPlan
     /// <summary>Whether the first node's address comes from a name instead of the list.</summary>
     public bool UsesNames { get; init; }
 
+    /// <summary>For how long that name stands for a machine that is gone.</summary>
+    public TimeSpan NameIsOutdatedFor { get; init; }
+
     /// <summary>Whether a seed, and so each of its clones, has its own address among its seeds.</summary>
     public bool SeedsListThemselves { get; init; }
 

@@ -63,6 +63,8 @@ public sealed class DiscoveryPlanner
         ClockOffsetMax = TimeSpan.FromSeconds(_faults.Enabled("clock-offset") ? Draw("clock-offset-length", 100_000) : 0),
         Network = plan.Network with { Faults = _faults.OfNetwork() },
         Faults = DrawScript(plan),
+        NameIsOutdatedFor = plan.UsesNames && Draw("outdated-name", 3) == 1
+            ? plan.SafetyTime * Draw("outdated-name.percent", 100) / 100 : TimeSpan.Zero,
     };
 
     private List<DiscoveryFault> DrawScript(DiscoveryPlan plan)

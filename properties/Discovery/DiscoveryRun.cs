@@ -19,6 +19,7 @@ namespace SimGraph.Properties.Discovery;
 
 internal sealed class DiscoveryRun : PhasedRun
 {
+    private const string RetiredHost = "retired";
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
     private readonly DiscoveryPlan _plan;
     private readonly DiscoveryTruth _truth;
@@ -51,7 +52,8 @@ internal sealed class DiscoveryRun : PhasedRun
             });
         }
 
-        world.Network.Names.Set(DiscoveryNode.Name, "n1");
+        world.AddMachine(RetiredHost, StrictMachines.Options);
+        world.Network.Names.Set(DiscoveryNode.Name, plan.NameIsOutdatedFor > TimeSpan.Zero ? RetiredHost : "n1");
         Machines = [.. _nodes.Select(static node => node.Machine)];
     }
 
@@ -63,6 +65,7 @@ internal sealed class DiscoveryRun : PhasedRun
     {
         BootAll();
         faults.Run("look", LookAsync);
+        faults.Run("name", UpdateNameAsync);
         faults.Run("machines", token => PlayAsync(faults, ofLinks: false, token));
         faults.Run("links", token => PlayAsync(faults, ofLinks: true, token));
     }
@@ -70,6 +73,7 @@ internal sealed class DiscoveryRun : PhasedRun
     protected override void Heal()
     {
         _truth.ForgetCuts();
+        World.Network.Names.Set(DiscoveryNode.Name, "n1");
         foreach (DiscoveryNode clone in _clones)
         {
             clone.End(static machine => machine.Crash());
@@ -94,6 +98,12 @@ internal sealed class DiscoveryRun : PhasedRun
     protected override Task StopAsync(Machine machine) => NodeOf(machine).StopAsync();
 
     private DiscoveryNode NodeOf(Machine machine) => _nodes.First(node => node.Machine == machine);
+
+    private async Task UpdateNameAsync(CancellationToken cancellationToken)
+    {
+        await Harness.Clock.DelayAsync(_plan.NameIsOutdatedFor, cancellationToken);
+        World.Network.Names.Set(DiscoveryNode.Name, "n1");
+    }
 
     private async Task LookAsync(CancellationToken cancellationToken)
     {

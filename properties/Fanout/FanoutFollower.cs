@@ -16,6 +16,7 @@ internal sealed class FanoutFollower(
     : IMachineProgram
 {
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(200);
+    private ReplicatedStateMachine? _state;
 
     public Machine Machine => machine;
 
@@ -38,6 +39,7 @@ internal sealed class FanoutFollower(
     public void Boot()
     {
         Replica = null;
+        _state = null;
         AppliedIndex = 0;
         Answers = [];
         machine.Boot(RunAsync);
@@ -58,6 +60,12 @@ internal sealed class FanoutFollower(
             },
             async random =>
             {
+                if (Replica is { Completion.IsFaulted: true })
+                {
+                    // A replica that has failed leaves no caller waiting, also before it is stopped.
+                    await TryAskAsync(replica, writers[0], CancellationToken.None);
+                }
+
                 if (random.Next(2) == 0)
                 {
                     // Answers to a reader that still asks.
@@ -66,6 +74,7 @@ internal sealed class FanoutFollower(
 
                 await reader.StopAsync();
                 await replica.StopAsync();
+                StateChecks.RequireReleased(machine, _state);
             },
             stop);
     }
@@ -114,6 +123,7 @@ internal sealed class FanoutFollower(
 
     private void Reached(ReplicatedStateMachine state)
     {
+        _state = state;
         AppliedIndex = state.AppliedIndex;
         HighestIndex = Math.Max(HighestIndex, AppliedIndex);
         checker.Reached(machine.Name, state, isMember: false);

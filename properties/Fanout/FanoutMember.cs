@@ -62,6 +62,7 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
                 }
 
                 await node.StopAsync();
+                StateChecks.RequireReleased(machine, State);
             },
             stop);
     }

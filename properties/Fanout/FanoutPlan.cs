@@ -66,6 +66,15 @@ public sealed record FanoutPlan : IScriptedPlan
     /// <summary>Entries after which a member flushes, and then cuts its log.</summary>
     public int FlushEntries { get; init; } = 200;
 
+    /// <summary>Whether the members keep one session less than there are writers, so that these evict each other.</summary>
+    public bool EvictsSessions { get; init; }
+
+    /// <summary>Further nodes that each writer creates, so that the transfer of a state takes long.</summary>
+    public int Companions { get; init; }
+
+    /// <summary>Share of the writes that are given up within <see cref="ReplyLimit"/>, in percent.</summary>
+    public int ImpatiencePercent { get; init; }
+
     public ulong IndexesBehindMax { get; init; } = 1000;
 
     public bool ChancePoints { get; init; }

@@ -67,6 +67,9 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
     private FanoutPlan AddFaults(FanoutPlan plan) => plan with
     {
         ChancePoints = _faults.Enabled("chance-points"),
+        EvictsSessions = Draw("evicts-sessions", 5) == 1,
+        Companions = Draw("companions", 6) == 1 ? Draw("companions.count", 200) : 0,
+        ImpatiencePercent = Draw("impatience", 3) * 5,
         Foreigner = Draw("foreigner", 4) == 3,
         NamesSilentFrom = plan.SafetyTime * (Draw("names-silent", 4) / 4.0),
         Network = AddFaults(plan.Network) with { ResolvesNames = Draw("names", 4) == 3 },

@@ -39,7 +39,10 @@ internal sealed class FanoutRun : SupervisedRun
         : base(world, harness, plan, plan.Disk)
     {
         _plan = plan;
-        _cluster = new FixedCluster(plan.Members, plan.FlushEntries);
+        _cluster = new FixedCluster(plan.Members, plan.FlushEntries)
+        {
+            State = plan.EvictsSessions ? new() { SessionsMax = Math.Max(1, plan.Writers + plan.Forwarders - 1) } : new(),
+        };
         _checker = new FanoutChecker(world);
         _nameLatency = world.Network.Names.Latency;
         AddMembers();
@@ -91,7 +94,10 @@ internal sealed class FanoutRun : SupervisedRun
 
     protected override async Task RecoverAsync()
     {
-        await ProgressAsync(() => _histories.Select(static history => history.Acknowledged), "fanout.no-progress");
+        // With too few sessions, fast writers may evict that of a slow one before each of its writes. So one leaves.
+        bool leaves = _plan.EvictsSessions && _writers.Count > 1;
+        await (leaves ? _writers[^1].Machine.StopAsync(Times.Stop) : Task.CompletedTask);
+        await ProgressAsync(() => _histories.SkipLast(leaves ? 1 : 0).Select(static history => history.Acknowledged), "fanout.no-progress");
         foreach (FanoutWriter writer in _writers)
         {
             await writer.Machine.StopAsync(Times.Stop);

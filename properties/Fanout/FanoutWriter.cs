@@ -68,8 +68,9 @@ internal sealed class FanoutWriter(
         while (history.Node is null)
         {
             stop.ThrowIfCancellationRequested();
+            var create = new CreateNode(LabelSet.Of("counter"), PropertyMap.Empty);
             (GraphOutcome? created, _) = await TryAsync(
-                platform, write, new GraphCommand(new CreateNode(LabelSet.Of("counter"), PropertyMap.Empty)), stop);
+                platform, write, new GraphCommand([.. Enumerable.Repeat(create, 1 + plan.Companions)]), stop);
             history.Node = created?.Results[0].Element;
         }
     }
@@ -80,7 +81,10 @@ internal sealed class FanoutWriter(
         string kind = client is null ? "forwards" : "writes";
         try
         {
-            using var deadline = Deadline.After(platform.Clock, OperationLimit, stop);
+            Random random = platform.Random.Get("patience");
+            bool isImpatient = random.Next(100) < plan.ImpatiencePercent;
+            TimeSpan patience = isImpatient ? plan.ReplyLimit / (1 << random.Next(8)) : OperationLimit;
+            using var deadline = Deadline.After(platform.Clock, patience, stop);
             GraphOutcome outcome = await write(command, deadline.Token);
             world.Count($"fanout.{kind}");
             if (!outcome.IsApplied)

@@ -11,6 +11,7 @@ internal sealed class WriterHistory(World world, string name)
     private ElementId? _node;
     private long _acknowledged;
     private long _possible;
+    private long _lastValue;
 
     /// <summary>Increments that were acknowledged.</summary>
     public long Acknowledged => _acknowledged;
@@ -32,6 +33,12 @@ internal sealed class WriterHistory(World world, string name)
     public void Incremented(long value)
     {
         _acknowledged++;
+        if (value <= _lastValue)
+        {
+            Fail("fanout.answer-of-another-write", $"an increment returned {value}, after an earlier one returned {_lastValue}");
+        }
+
+        _lastValue = value;
         if (value > _possible)
         {
             Fail("fanout.applied-twice", $"an increment returned {value}, but at most {_possible} were sent");

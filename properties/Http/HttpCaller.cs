@@ -11,6 +11,9 @@ internal sealed class HttpCaller(IPlatform platform, HttpPlan plan)
     /// <summary>No part of a request or response is longer.</summary>
     public const int MessageBytesMax = 1 << 24;
 
+    /// <summary>The last part of a whole answer, like the last chunk of HTTP: a crash may close the connection in order too.</summary>
+    public static ReadOnlyMemory<byte> EndOfAnswer { get; } = new byte[] { 0 };
+
     /// <summary>Sends a request and takes the answer, or what there is of it when the time is up.</summary>
     public async Task<HttpReply> AskAsync(NetworkAddress address, HttpRequest request, TimeSpan patience, CancellationToken stop)
     {
@@ -44,14 +47,18 @@ internal sealed class HttpCaller(IPlatform platform, HttpPlan plan)
 
             while (await messages.ReceiveAsync(deadline.Token) is { } piece)
             {
+                if (piece.Span.SequenceEqual(EndOfAnswer.Span))
+                {
+                    isWhole = pieces.Count > 0;
+                    break;
+                }
+
                 pieces.Add(Encoding.UTF8.GetString(piece.Span));
                 if (plan.ReadTimeMax > TimeSpan.Zero)
                 {
                     await platform.Clock.DelayAsync(plan.ReadTimeMax * platform.Random.Get("reader").NextDouble(), deadline.Token);
                 }
             }
-
-            isWhole = pieces.Count > 0;
         }
         catch (NetworkException)
         {

@@ -136,7 +136,7 @@ internal sealed class HttpFileCheck
         // A value that is too long for an index is refused only once there is the index.
         FaultyFile file = FaultyFile.All[random.Next(_imports[0].Index == 0 ? 1 : 0, FaultyFile.All.Length)];
         HttpReply reply = await _ask(file.Request, stop);
-        if (!reply.IsCausedByFault && reply.Text.Length > 0)
+        if (!reply.IsCausedByFault)
         {
             _world.Count("http.files-refused");
             Require(
@@ -156,7 +156,7 @@ internal sealed class HttpFileCheck
     {
         HttpReply reply = await _ask(request, stop);
         Require(reply.Status == 200 || reply.IsCausedByFault, "http.unexpected-answer", $"{request.Target}: {reply.Status} {reply.Text}");
-        return reply is { IsWhole: true, Status: 200, Text.Length: > 0 } ? reply : null;
+        return reply is { IsWhole: true, Status: 200 } ? reply : null;
     }
 
     private void Require(bool condition, string violation, string detail)

@@ -1,7 +1,8 @@
-// A client repeats one import until it is acknowledged, and sometimes after that. An export never has an element twice, and from the
-// index of the acknowledgement on, exports and searches show exactly the model.
+// A client repeats one import until it is acknowledged, sometimes twice at once, and sometimes after that. An export never has an element
+// twice, and from the index of the acknowledgement on, exports and searches show exactly the model.
 
 using System.Text.Json;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
@@ -18,7 +19,8 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
     public Task StepAsync(Random random, CancellationToken stop) => random.Next(16) switch
     {
         0 => ExportAsync(stop),
-        var step when step == 1 || _importedAt == 0 => ImportAsync(random, stop),
+        > 10 when _importedAt == 0 => Join.AllAsync([ImportAsync(patience: null, stop), ImportAsync(patience: null, stop)]),
+        var step when step == 1 || _importedAt == 0 => ImportAsync(DrawPatience(random), stop),
         _ when _edges.Length == 0 => ExportAsync(stop),
         2 => ListEdgesAsync(random, stop),
         3 or 4 when !_hasIndex => DefineIndexAsync(stop),
@@ -27,28 +29,32 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         _ => (_queries ??= new HttpQueryCheck(world, graph, SendAsync)).StepAsync(random, _importedAt, _hasIndex, stop),
     };
 
-    private async Task ImportAsync(Random random, CancellationToken stop)
+    // Faults alone rarely hit the short time in which an import writes.
+    private static TimeSpan? DrawPatience(Random random) => random.Next(4) == 0 ? null : TimeSpan.FromMilliseconds(random.Next(5, 300));
+
+    private async Task ImportAsync(TimeSpan? patience, CancellationToken stop)
     {
-        // Faults alone rarely hit the short time in which an import writes.
-        TimeSpan? patience = random.Next(4) == 0 ? null : TimeSpan.FromMilliseconds(random.Next(5, 300));
+        bool wasImported = _importedAt > 0;
         if (await AskAsync(graph.Request with { Patience = patience }, stop) is not [var summary])
         {
             return;
         }
 
         world.Count("http.imports");
-        Require(_importedAt == 0 || summary.GetProperty("repeated").GetBoolean(), "http.imported-twice", $"a repetition says {summary}");
+        Require(!wasImported || summary.GetProperty("repeated").GetBoolean(), "http.imported-twice", $"a repetition says {summary}");
         _importedAt = _importedAt == 0 ? summary.GetProperty("index").GetUInt64() : _importedAt;
     }
 
     private async Task ExportAsync(CancellationToken stop)
     {
-        if (await AskAsync(new HttpRequest("GET", $"/export?at-least={_importedAt}"), stop) is not [var header, .. var lines]
-            || lines.Length < Count("nodes") + Count("edges") + Count("indexes"))
+        if (await AskAsync(new HttpRequest("GET", $"/export?at-least={_importedAt}"), stop) is not [var header, .. var lines])
         {
             return;
         }
 
+        Require(
+            lines.Length == Count("nodes") + Count("edges") + Count("indexes"), "http.part-for-the-whole",
+            $"an export that ended in order has {lines.Length} lines after {header}");
         Dictionary<string, int> positions = [];
         List<string> found = [];
         List<string> edges = [];

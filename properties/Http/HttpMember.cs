@@ -1,15 +1,18 @@
+using SimGraph.Cluster.Consensus;
 using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Changes;
 using SimGraph.Query;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
+using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Audit;
+using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Http;
 
@@ -31,7 +34,8 @@ internal sealed class HttpMember(
         await using var changes = new ChangeFeed(
             platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions { QueueMax = plan.ChangesMax });
         CommittedPublisher? publisher = plan.ReadReplica ? new CommittedPublisher(platform, cluster.Publisher(machine.Name)) : null;
-        var node = new ReplicaNode(platform, cluster.Member(machine.Name), new ChangeTap(changes, publisher?.Tap()));
+        var watch = new StateWatch();
+        var node = new ReplicaNode(platform, cluster.Member(machine.Name), new ChangeTap(changes, publisher?.Tap(watch) ?? watch));
         var scope = new TaskScope(platform.Tasks, "audit");
         AuditLog log;
         try
@@ -75,9 +79,17 @@ internal sealed class HttpMember(
                 await front.StopAsync();
                 await (publisher?.StopAsync() ?? Task.CompletedTask);
                 await node.StopAsync();
+                StateChecks.RequireReleased(machine, watch.State);
                 await log.StopAsync();
                 await (file?.StopAsync() ?? Task.CompletedTask);
             },
             stop);
+    }
+
+    private sealed class StateWatch() : ReplicaTap(inner: null)
+    {
+        public ReplicatedStateMachine? State { get; private set; }
+
+        public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state) => State = state;
     }
 }

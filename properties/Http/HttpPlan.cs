@@ -53,6 +53,12 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>Elements in a step of deleting a node or building an index; 0 for no steps.</summary>
     public int StepSize { get; init; }
 
+    /// <summary>Bytes of an export that gather before they are sent.</summary>
+    public int ExportPieceBytes { get; init; } = 32 * 1024;
+
+    /// <summary>Whether states cache no blocks, so that reads wait for the disk and may fail.</summary>
+    public bool ReadsFromDisk { get; init; }
+
     /// <summary>True when clients write to the members and read from a read replica, which may also lose its disk.</summary>
     public bool ReadReplica { get; init; }
 

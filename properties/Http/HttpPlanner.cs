@@ -22,6 +22,11 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
 
         // In a small window, a large command takes longer than an election timeout.
         shape = shape with { LargeElements = shape.Files && shape.Network.WindowBytes == Windows[0] && Draw("files.large", 3) == 1 };
+
+        // Clients of a read replica follow its changes only where that leaves room for their other requests. With short logs, it installs
+        // states meanwhile.
+        bool isFollowed = shape.ReadReplica && Draw("read-replica.followed", 3) > 0;
+        shape = isFollowed ? shape with { RequestsMax = Requests.Max(), FlushEntries = Flushes.Min() } : shape;
         return profile == Profiles.Performance
             ? shape
             : shape with
@@ -50,7 +55,9 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         Deletes = Draw("deletes", 3) == 1,
         AllRoutes = Draw("all-routes", 6) == 1,
         StepSize = 2 * Draw("step-size", 4),
-        ReadReplica = Draw("read-replica", 16) == 1,
+        ExportPieceBytes = 1 << (5 * Draw("export-piece", 4)),
+        ReadsFromDisk = Draw("reads-from-disk", 2) == 1,
+        ReadReplica = Draw("read-replica", 8) == 1,
         RequestsMax = Requests[Draw("requests", Requests.Length)],
         ClusterClients = 1 + Draw("cluster-clients", 4),
         AuditFileBytes = 1 << (12 + Draw("audit-file", 10)),

@@ -104,7 +104,7 @@ internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<Http
 
     /// <summary>Null if a fault prevented the answer.</summary>
     private async Task<HttpReply?> AskAsync(HttpRequest request, CancellationToken stop) =>
-        await ask(request, stop) is { IsWhole: true, Status: 200, Text.Length: > 0 } reply ? reply : null;
+        await ask(request, stop) is { IsWhole: true, Status: 200 } reply ? reply : null;
 
     private void Compare(string kind, string subject, string expected, string found)
     {

@@ -6,6 +6,7 @@ using System.Globalization;
 using System.Text.Json;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
@@ -18,6 +19,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
 {
     private const ulong IdsPerEntry = 4096;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan FollowPause = TimeSpan.FromMilliseconds(200);
     private readonly HttpCounter _counter = new(machine.World, machine.Name);
     private readonly List<(ulong Index, long Value)> _writes = [];
     private long _highest;
@@ -37,6 +39,8 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
     {
         Random random = platform.Random.Get("workload");
         var caller = new HttpCaller(platform, plan);
+        await using var following = new TaskScope(platform.Tasks, "following");
+        following.Run("changes", token => FollowAsync(platform, caller, token));
         try
         {
             while (true)
@@ -57,6 +61,31 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             // The end of the workload.
+        }
+    }
+
+    /// <summary>Each acknowledged write is told, or said to be missed: also while the read replica installs a state.</summary>
+    private async Task FollowAsync(IPlatform platform, HttpCaller caller, CancellationToken stop)
+    {
+        // A stream takes one of the service's places for as long as it lasts.
+        while (plan.RequestsMax > 2 * plan.Clients)
+        {
+            await platform.Clock.DelayAsync(FollowPause, stop);
+            var request = new HttpRequest("GET", "/changes") { Token = ReadToken };
+            HttpReply reply = await caller.AskAsync(replica.Address, request, Patience, stop);
+            JsonElement[] lines = reply.Status == 200 ? reply.Lines : [];
+            ulong? last = null;
+            foreach (JsonElement line in lines.TakeWhile(static line => !line.TryGetProperty("error", out _)))
+            {
+                ulong index = line.GetProperty("index").GetUInt64();
+                ulong first = line.TryGetProperty("missed-from", out JsonElement missed) ? missed.GetUInt64() : index;
+                if (_writes.Exists(write => write.Index > last && write.Index < first))
+                {
+                    Fail("http.change-untold", $"after entry {last} it is told {line}; acknowledged: {string.Join(' ', _writes)}");
+                }
+
+                last = index;
+            }
         }
     }
 
@@ -155,7 +184,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
     private async Task<HttpReply?> AskAsync(HttpCaller caller, HttpRequest request, int[] expected, CancellationToken stop)
     {
         HttpReply reply = await caller.AskAsync(replica.Address, request, Patience, stop);
-        if (reply is { IsWhole: false } or { Text: "" } or { Status: 408 or 503 or 504 })
+        if (reply is { IsWhole: false } or { Status: 408 or 503 or 504 })
         {
             return null;
         }

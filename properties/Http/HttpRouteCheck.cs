@@ -154,8 +154,8 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
     private static string CompareAndSet(string expected, string value) =>
         $$"""{"operations":[{"compare-and-set-node-property":{"node":"$0","key":"k","expected":{{expected}},"value":{{value}} } }]}""";
 
-    private static bool IsAnswer(Step step, HttpReply reply) => !reply.IsCausedByFault && (reply.Text.Length > 0 || reply.Status == 204)
-        && (!step.IsStream || reply.Status != 200 || reply.Lines[^1].TryGetProperty("end", out _));
+    private static bool IsAnswer(Step step, HttpReply reply) =>
+        !reply.IsCausedByFault && (!step.IsStream || reply.Status != 200 || reply.Lines[^1].TryGetProperty("end", out _));
 
     private async Task<HttpReply> SendAsync(Step step, CancellationToken stop)
     {

@@ -21,7 +21,10 @@ internal sealed class HttpRun : SupervisedRun
     public HttpRun(World world, IPlatform harness, HttpPlan plan)
         : base(world, harness, plan, plan.Disk)
     {
-        var cluster = new FixedCluster(plan.Members, plan.FlushEntries);
+        var cluster = new FixedCluster(plan.Members, plan.FlushEntries)
+        {
+            State = plan.ReadsFromDisk ? new() { Tree = new() { Folder = "state", BlockCacheBytes = 0 } } : new(),
+        };
         var audit = new AuditOptions { FileBytesMax = plan.AuditFileBytes };
         _audit = new HttpAuditCheck(world, audit, plan.NeedsTokens);
         string[] clients = [.. Enumerable.Range(1, plan.Clients).Select(static number => $"c{number}")];
@@ -34,7 +37,6 @@ internal sealed class HttpRun : SupervisedRun
             // First, so that it has stopped when the members do.
             Add(new HttpMonitor(AddMachine("monitor"), plan, _members));
         }
-
 
         HttpReplica? replica =
             plan.ReadReplica ? Add(new HttpReplica(AddServer("r1", flush), cluster.ReadReplica("r1"), http, tokens)) : null;
@@ -85,6 +87,7 @@ internal sealed class HttpRun : SupervisedRun
         ClientsMax = plan.ClusterClients,
         ImportBatchSize = plan.ImportsPairs ? 2 : 1,
         ForcedStepSize = plan.StepSize == 0 ? null : plan.StepSize,
+        ExportPieceBytes = plan.ExportPieceBytes,
         Workers = new() { Workers = 2 },
         Queries = new() { PageSize = 2, Stream = new() { Capacity = 2 } },
     };

@@ -33,12 +33,12 @@ internal sealed class HttpValueCheck(World world, Func<HttpRequest, Cancellation
             IsCompressed = random.Next(4) == 1,
         };
         HttpReply reply = await ask(request, stop);
-        if (returned is not null && reply is { IsWhole: true, Status: 201, Text.Length: > 0 })
+        if (returned is not null && reply is { IsWhole: true, Status: 201 })
         {
             reply = await ask(new HttpRequest("GET", $"/nodes/{reply.Json.GetProperty("node")}") { Headers = headers }, stop);
         }
 
-        if (reply.IsCausedByFault || reply.Text.Length == 0)
+        if (reply.IsCausedByFault)
         {
             return;
         }

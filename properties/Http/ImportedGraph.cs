@@ -21,8 +21,11 @@ internal sealed class ImportedGraph
     public ImportedGraph(string client, Random random)
     {
         Name = $"of-{client}";
-        _numbers = [.. Enumerable.Range(0, 2 + random.Next(6)).Select(_ => Numbers[random.Next(Numbers.Length)])];
-        HttpRequest request = random.Next(3) switch { 0 => AsJsonLines(), 1 => AsCsv(), _ => AsGraphMl() };
+
+        // Some have several batches for each lane of an import.
+        int nodes = 2 + random.Next(random.Next(3) == 0 ? 24 : 6);
+        _numbers = [.. Enumerable.Range(0, nodes).Select(_ => Numbers[random.Next(Numbers.Length)])];
+        HttpRequest request = random.Next(3) switch { 0 => AsJsonLines(), 1 => AsCsv(random), _ => AsGraphMl() };
         Request = request with { IsCompressed = random.Next(4) == 1 };
     }
 
@@ -65,12 +68,14 @@ internal sealed class ImportedGraph
             .. Edges(i => $$"""{"edge":"{{i + 100}}","from":"{{i + 1}}","to":"{{i + 2}}","type":"{{Name}}","properties":{} }"""),
         ]);
 
-    private HttpRequest AsCsv()
+    private HttpRequest AsCsv(Random random)
     {
+        // With such a preamble, a delimiter lies across the end of a buffer of any usual size.
+        string preamble = random.Next(2) == 0 ? string.Empty : new string('p', (1 << random.Next(12, 16)) - random.Next(8));
         string part = $"--part\r\nContent-Disposition: form-data; name=\"{Name}\"\r\n";
         string[] lines =
         [
-            part, $":ID,at:int,{Name}:long,{Name}:double,note",
+            preamble, part, $":ID,at:int,{Name}:long,{Name}:double,note",
             .. Nodes(i => KindOf(i) == "int64" ? $"{i},{i},{_numbers[i]},,{Note}" : $"{i},{i},,{_numbers[i]},{Note}"),
             part, "from;to", .. Edges(static i => $"{i};{i + 1}"), "--part--",
         ];

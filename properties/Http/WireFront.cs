@@ -80,6 +80,7 @@ internal sealed class WireFront(IPlatform platform, HttpService service, Network
             await service.ServeAsync(exchange);
             if (!exchange.IsCut)
             {
+                await messages.SendAsync(HttpCaller.EndOfAnswer, cancellation);
                 connection.CompleteWrites();
             }
 

@@ -8,11 +8,13 @@ namespace SimGraph.Properties.Primitives;
 internal sealed class MailboxTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "mailbox")
 {
     internal const string WithdrawnProbe = "primitives.mailbox.withdrawn";
+    private const int WeightsMax = 5;
     private readonly Queue<int> _items = new();
     private readonly LinkedList<(int Item, Expectation Post)> _waiting = new();
     private Mailbox<int> _mailbox = new(1);
     private Expectation? _reader;
     private int _capacity;
+    private long _weightMax;
     private int _posts;
     private bool _closed;
 
@@ -20,7 +22,8 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
     public override async Task RunAsync()
     {
         _capacity = 1 + Draw(3);
-        _mailbox = new Mailbox<int>(_capacity);
+        _weightMax = Percent(50) ? long.MaxValue : 1 + Draw(2 * WeightsMax);
+        _mailbox = _weightMax == long.MaxValue ? new Mailbox<int>(_capacity) : new Mailbox<int>(_capacity, _weightMax, WeightOf);
         _items.Clear();
         _waiting.Clear();
         _reader = null;
@@ -38,7 +41,7 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
             int item = ++_posts;
             if (Percent(20))
             {
-                bool expected = !_closed && _items.Count < _capacity;
+                bool expected = !_closed && _waiting.Count == 0 && HasRoomFor(item);
                 Accept(item, expected);
                 Check(_mailbox.TryPost(item) == expected, "TryPost takes what there is room for");
                 CheckCount();
@@ -85,7 +88,7 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
         {
             post.Decide(CallEnd.Refused, Now);
         }
-        else if (_items.Count < _capacity)
+        else if (_waiting.Count == 0 && HasRoomFor(item))
         {
             post.Decide(CallEnd.Done, Now);
             Accept(item, taken: true);
@@ -113,9 +116,25 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
             Reached(WithdrawnProbe);
             _waiting.Remove(place);
             post.Decide(CallEnd.Cancelled, Now);
+            AcceptWaiting();
         }
 
         given.Cancel();
+    }
+
+    private static long WeightOf(int item) => 1 + (item * 3 % WeightsMax);
+
+    private bool HasRoomFor(int item) =>
+        _items.Count < _capacity && (_items.Count == 0 || _items.Sum(WeightOf) + WeightOf(item) <= _weightMax);
+
+    private void AcceptWaiting()
+    {
+        while (_waiting.First is { } first && HasRoomFor(first.Value.Item))
+        {
+            _waiting.RemoveFirst();
+            first.Value.Post.Decide(CallEnd.Done, Now);
+            _items.Enqueue(first.Value.Item);
+        }
     }
 
     private void Accept(int item, bool taken)
@@ -191,13 +210,7 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
     private void Receive()
     {
         bool expected = _items.TryDequeue(out int item);
-        if (expected && _waiting.First is { } first)
-        {
-            _waiting.RemoveFirst();
-            first.Value.Post.Decide(CallEnd.Done, Now);
-            _items.Enqueue(first.Value.Item);
-        }
-
+        AcceptWaiting();
         bool received = _mailbox.TryReceive(out int actual);
         Check(received == expected && (!expected || actual == item), $"{(received ? $"item {actual}" : "nothing")} is received where "
             + $"{(expected ? $"item {item}" : "nothing")} is next");

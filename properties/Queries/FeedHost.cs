@@ -102,6 +102,10 @@ internal sealed class FeedHost
     private void Open()
     {
         _scope = new TaskScope(_machine.Platform.Tasks, $"feed-{++_count}");
-        Feed = new ChangeFeed(_machine.Platform, _scope, Last, new ChangeFeedOptions { QueueMax = _machine.Plan.FeedQueue });
+
+        // Room for one subscription of each client, so that a place that is not given back shows.
+        int clients = _machine.Plan.Subscribers + _machine.Plan.Readers;
+        var options = new ChangeFeedOptions { QueueMax = _machine.Plan.FeedQueue, SubscribersMax = Math.Max(1, clients) };
+        Feed = new ChangeFeed(_machine.Platform, _scope, Last, options);
     }
 }

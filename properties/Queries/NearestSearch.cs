@@ -10,6 +10,7 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
     private const int CountMax = 4;
     private const int EfSearch = 3 * CountMax;
     private const int SearchesPerState = 2;
+    private const int SlowWrites = 4;
     private const double Rounding = 1e-12;
     private static readonly VectorIndexOptions Options = new()
     {
@@ -19,6 +20,7 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
         EfConstruction = 16,
     };
     private readonly Queue<ChangeNotice> _notices = [];
+    private readonly bool _isSlow = random.Next(4) == 0;
 
     public async Task RunAsync(string name, CancellationToken cancellation)
     {
@@ -34,9 +36,10 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
         VectorIndex index = await VectorIndex.BuildAsync(view, GraphWriter.VectorKey, Options, cancellation);
         machine.Check(index.Index == view.Index, "nearest-elsewhere", $"the index of state {view.Index} says that it has {index.Index}");
         Search(index, cancellation);
+        TimeSpan pauseMax = machine.Plan.WriteInterval * (_isSlow ? 4 * SlowWrites : 2);
         for (int i = random.Next(4); i > 0; i--)
         {
-            await machine.Platform.Clock.DelayAsync(QueryMachine.Below(random, 2 * machine.Plan.WriteInterval), cancellation);
+            await machine.Platform.Clock.DelayAsync(pauseMax * random.NextDouble(), cancellation);
             while (_notices.TryDequeue(out ChangeNotice? notice))
             {
                 if (!index.TryApply(notice))
@@ -52,10 +55,14 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
         }
     }
 
-    private Task TakeAsync(ChangeNotice notice, CancellationToken cancellation)
+    private async Task TakeAsync(ChangeNotice notice, CancellationToken cancellation)
     {
         _notices.Enqueue(notice);
-        return Task.CompletedTask;
+        if (_isSlow)
+        {
+            // Changes queue up meanwhile, and some are missed.
+            await machine.Platform.Clock.DelayAsync(SlowWrites * machine.Plan.WriteInterval, cancellation);
+        }
     }
 
     private void Search(VectorIndex index, CancellationToken cancellation)

@@ -67,6 +67,9 @@ public sealed record HttpOptions
     /// </summary>
     public int? ForcedStepSize { get; init; }
 
+    /// <summary>Bytes of an export that gather before they are sent. Simulated graphs would never fill the usual piece.</summary>
+    internal int ExportPieceBytes { get; init; } = 32 * 1024;
+
     /// <summary>Workers of parallel queries.</summary>
     public WorkerPoolOptions Workers { get; init; } = new();
 

@@ -12,6 +12,9 @@ namespace SimGraph.Properties.Cluster.Checkers;
 
 internal sealed class AcknowledgementChecker(World world, CommitChecker commits, DurableLogs logs, FollowedMemberships memberships)
 {
+    /// <summary>Told of every write that a node acknowledges by all.</summary>
+    public Action<LogPosition>? AcknowledgedByAll { get; set; }
+
     /// <summary>A node is about to tell a client that its write is done.</summary>
     public void Acknowledged(NodeId node, LogPosition position, WriteAcknowledgement acknowledgement)
     {
@@ -35,6 +38,7 @@ internal sealed class AcknowledgementChecker(World world, CommitChecker commits,
         else if (acknowledgement == WriteAcknowledgement.All)
         {
             CheckAll(node, position);
+            AcknowledgedByAll?.Invoke(position);
         }
     }
 

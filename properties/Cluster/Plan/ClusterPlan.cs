@@ -78,8 +78,18 @@ public sealed record ClusterPlan
     /// <summary>Entries between two flushes of the state.</summary>
     public int FlushEntries { get; init; } = 200;
 
+    /// <summary>Backups that a node serves at a time.</summary>
+    [ShrinksToLeast(1)]
+    public int BackupsMax { get; init; } = 2;
+
     /// <summary>Whether what a state reads from its tables is read from the disk each time, and never from memory.</summary>
     public bool ReadsFromDisk { get; init; }
+
+    /// <summary>Whether tables and blocks are so small that a state has many.</summary>
+    public bool HasSmallTables { get; init; }
+
+    /// <summary>Whether clients write through <see cref="Replication.Client.SharedConnections"/>.</summary>
+    public bool SharesConnections { get; init; }
 
     /// <summary>Longest pause of a client between two operations; zero for none.</summary>
     public TimeSpan ThinkTimeMax { get; init; } = TimeSpan.FromMilliseconds(200);

@@ -178,7 +178,8 @@ public sealed class ClusterPlanner
 
     private List<PlannedFault> DrawScript(ClusterPlan plan)
     {
-        var kinds = Enum.GetValues<FaultKind>().Except(SeparateDraws.Kinds).Where(kind => _faults.Enabled($"script.{kind}")).ToList();
+        var kinds = Enum.GetValues<FaultKind>().Except(SeparateDraws.Kinds).Except(RareEventFaults.Kinds)
+            .Where(kind => _faults.Enabled($"script.{kind}")).ToList();
         var script = new List<PlannedFault>();
         if (kinds.Count == 0)
         {

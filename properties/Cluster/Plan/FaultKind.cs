@@ -67,4 +67,13 @@ public enum FaultKind
     /// names.
     /// </summary>
     NamesFail,
+
+    /// <summary>Like <see cref="Crash"/>, after the node's next few flushes. The amount decides how many.</summary>
+    CrashAfterFlushes,
+
+    /// <summary>Like <see cref="PowerLoss"/>, after the node's next few flushes. The amount decides how many.</summary>
+    PowerLossAfterFlushes,
+
+    /// <summary>Reset all connections of a node, at once or after its next few sends. The amount decides how many.</summary>
+    ResetAfterSends,
 }

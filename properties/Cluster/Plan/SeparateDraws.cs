@@ -1,6 +1,7 @@
 // What is drawn after everything else, each thing by names of its own: whether a run has it changes nothing else in its plan, so a new
 // kind of fault leaves the seeds as they are.
 
+using System.Collections.Immutable;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
@@ -30,6 +31,8 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     // Long enough for the leader to cut its log after the last entry of an absent follower.
     private static readonly TimeSpan AbsenceTime = TimeSpan.FromSeconds(8);
 
+    private static readonly ImmutableArray<FaultKind> TriggeredKinds = [.. Enum.GetValues<FaultKind>().Except(RareEventFaults.Kinds)];
+
     /// <summary>The kinds of faults that are drawn here, and not with the rest of the script.</summary>
     public static IReadOnlyList<FaultKind> Kinds { get; } =
         [FaultKind.Suspend, FaultKind.StartTwice, FaultKind.FailingDevice, FaultKind.NamesFail];
@@ -37,18 +40,25 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     /// <summary>Adds them to some of the runs with faults.</summary>
     public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan
         : draw("state-stalls", 20) == 0 ? StallState(plan)
-        : AddChunks(AddMoves(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan)))))));
+        : AddOptions(AddMoves(AddRareEvents(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))))));
 
     /// <summary>A run whose maneuvers nothing disturbs stays so.</summary>
     private static bool IsCalm(ClusterPlan plan) => plan.Maneuvers.Count > 0 && plan.Faults.Count == 0;
 
     private ClusterPlan AddTriggers(ClusterPlan plan) => IsCalm(plan) ? plan : plan with
     {
-        Triggers = new FaultDraws(profile, draw).AtEvents(plan.SafetyTime, ClusterProbes.OfNodes, Enum.GetValues<FaultKind>()),
+        Triggers = new FaultDraws(profile, draw).AtEvents(plan.SafetyTime, ClusterProbes.OfNodes, TriggeredKinds),
     };
 
+    private ClusterPlan AddRareEvents(ClusterPlan plan) => IsCalm(plan) ? plan : RareEventFaults.AddTo(plan, draw);
+
     /// <summary>With one pair in each chunk, a snapshot has many places at which it can break off.</summary>
-    private ClusterPlan AddChunks(ClusterPlan plan) => draw("separate.chunks", 6) == 1 ? plan with { SnapshotChunkBytes = 1 } : plan;
+    private ClusterPlan AddOptions(ClusterPlan plan) => plan with
+    {
+        SnapshotChunkBytes = draw("separate.chunks", 6) == 1 ? 1 : plan.SnapshotChunkBytes,
+        HasSmallTables = draw("separate.small-tables", 4) == 1,
+        SharesConnections = draw("separate.shared-connections", 4) == 1,
+    };
 
     private ClusterPlan AddMoves(ClusterPlan plan) =>
         plan with { NodesMove = !IsCalm(plan) && plan is { Finding: null, Changes.Count: 0 } && draw("separate.moves", 3) == 1 };

@@ -1,22 +1,47 @@
+using SimGraph.Replication;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Cluster.Workload;
 
 /// <summary>
-/// Writes that a leader only accepted. They may be lost, so the history calls them unknown; but where the entry that the answer named is
-/// committed, it must be this very write.
+/// Compares the acknowledgements that clients receive with those they requested. Writes that a leader only accepted may be lost, so the
+/// history calls them unknown; but where the entry that the answer named is committed, it must be this very write.
 /// </summary>
 internal sealed class AcceptedWrites(World world)
 {
     private readonly List<(ulong Session, ulong Request, LogPosition Position)> _accepted = [];
     private readonly Dictionary<LogPosition, (ulong Session, ulong Request)> _committed = [];
+    private readonly HashSet<(ulong Session, ulong Request)> _acknowledgedByAll = [];
 
-    /// <summary>A client was told that the leader has its write.</summary>
-    public void Accepted(ulong session, ulong request, LogPosition position)
+    /// <summary>A node acknowledges a committed entry by all.</summary>
+    public void AcknowledgedByAll(LogPosition position)
     {
-        _accepted.Add((session, request, position));
-        world.Count("client.writes-accepted");
+        if (_committed.TryGetValue(position, out (ulong Session, ulong Request) write))
+        {
+            _acknowledgedByAll.Add(write);
+        }
+    }
+
+    /// <summary>A client has received the answer to a write.</summary>
+    /// <param name="write">Its name in the log.</param>
+    /// <param name="promised">What the request and the configuration of the nodes amount to.</param>
+    /// <param name="acceptedAt">Where the leader has it, if that is all that the answer says.</param>
+    public void Answered((ulong Session, ulong Request) write, WriteAcknowledgement promised, LogPosition? acceptedAt)
+    {
+        if (acceptedAt is { } position)
+        {
+            _accepted.Add((write.Session, write.Request, position));
+            world.Count("client.writes-accepted");
+        }
+
+        if (promised == WriteAcknowledgement.All ? !_acknowledgedByAll.Contains(write)
+            : promised == WriteAcknowledgement.Quorum && acceptedAt is not null)
+        {
+            world.Fail(
+                ViolationClass.Safety, "acknowledgement.weaker-than-requested",
+                $"request {write.Request} of session {write.Session} was answered before it was acknowledged by {promised}");
+        }
     }
 
     /// <summary>The log has a new committed write.</summary>

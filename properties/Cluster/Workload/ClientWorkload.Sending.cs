@@ -44,25 +44,32 @@ internal sealed partial class ClientWorkload
     }
 
     /// <summary>Null for the plain way. What the workload builds upon must be known to be there.</summary>
-    private WriteAcknowledgement? NextAcknowledgement(GraphAction? action) =>
-        options.Acknowledgements is not { } plan ? null : action is null ? WriteAcknowledgement.Quorum
-            : plan.Of(_acknowledgements!.Next(100));
+    private WriteAcknowledgement? NextAcknowledgement(GraphAction? action)
+    {
+        if (options.Acknowledgements is not { } plan || action is null)
+        {
+            return options.Acknowledgements is null ? null : WriteAcknowledgement.Quorum;
+        }
+
+        // Both the plain way and ClusterDefault leave it to the nodes.
+        int drawn = _acknowledgements!.Next(100);
+        return drawn < plan.DefaultPercent / 2 ? null : plan.Of(drawn);
+    }
 
     /// <summary>Null: it was only accepted.</summary>
     private async Task<GraphOutcome?> SendAsync(
         GraphCommand command, WriteAcknowledgement? acknowledgement, CancellationToken cancellationToken)
     {
+        WriteAcknowledgement byDefault = options.Acknowledgements?.Default ?? WriteAcknowledgement.Quorum;
         if (acknowledgement is not { } wanted)
         {
-            return await _client!.WriteAsync(command, cancellationToken);
+            GraphOutcome outcome = await _client!.WriteAsync(command, cancellationToken);
+            history.Accepted.Answered(_client.LastWrite, byDefault, acceptedAt: null);
+            return outcome;
         }
 
         WriteAnswer answer = await _client!.WriteAsync(command, wanted, cancellationToken);
-        if (answer.AcceptedAt is { } position)
-        {
-            history.Accepted.Accepted(_client.LastWrite.Session, _client.LastWrite.Request, position);
-        }
-
+        history.Accepted.Answered(_client.LastWrite, wanted == WriteAcknowledgement.ClusterDefault ? byDefault : wanted, answer.AcceptedAt);
         return answer.Outcome;
     }
 

@@ -20,6 +20,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
     private static readonly TimeSpan SetUpPollInterval = TimeSpan.FromMilliseconds(20);
     private readonly AsyncSignal _goOn = new();
     private GraphClient? _client;
+    private SharedConnections? _shared;
     private IPlatform? _platform;
     private Random? _random;
     private Random? _acknowledgements;
@@ -35,7 +36,8 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
         _random = platform.Random.Get("workload");
         _acknowledgements = platform.Random.Get("workload.acknowledgement");
         _sizes = options.Sizes is null ? null : platform.Random.Get("workload.size");
-        _client = new GraphClient(platform, options.Client);
+        _shared = options.SharesConnections ? new SharedConnections(platform, options.Client) : null;
+        _client = _shared?.CreateClient() ?? new GraphClient(platform, options.Client);
         try
         {
             await SetUpAsync(stop);
@@ -71,6 +73,8 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
         {
             await _client.StopAsync();
         }
+
+        await (_shared?.StopAsync() ?? Task.CompletedTask);
     }
 
     private async Task SetUpAsync(CancellationToken stop)

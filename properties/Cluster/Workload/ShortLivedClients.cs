@@ -9,20 +9,26 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Properties.Cluster.Workload;
 
 /// <summary>
-/// Clients that come and go. Each opens a session, which evicts that of another client from a full table, and is often stopped while one
-/// write is in progress and a second waits. Their commands fail, so the history of the other clients stays complete.
+/// Clients that come and go. Each opens a session, which evicts that of another client from a full table. Several callers share it, more
+/// than it admits, and it is often stopped while they wait. Their commands fail, so the history of the other clients stays complete.
 /// </summary>
 internal sealed class ShortLivedClients(World world, ClusterPlan plan, ClientOptions options)
 {
     private const int LifetimeHalvingsMax = 8;
+    private const int Callers = 3;
+    private const int CallsOfEach = 2;
+    private static readonly ElementId NeverAnEdge = new(1);
+    private int _operationsMax;
+    private int _inProgress;
 
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         Random random = platform.Random.Get("workload");
         while (!stop.IsCancellationRequested)
         {
-            var client = new GraphClient(platform, options);
-            Task writes = Join.AllAsync([WriteAsync(client, stop), WriteAsync(client, stop)]);
+            _operationsMax = 1 + random.Next(Callers);
+            var client = new GraphClient(platform, options with { OperationsMax = _operationsMax });
+            Task calls = Join.AllAsync([.. Enumerable.Range(0, Callers).Select(_ => CallAsync(client, random, stop))]);
             try
             {
                 await platform.Clock.DelayAsync(plan.ElectionTimeout / (1 << random.Next(LifetimeHalvingsMax)), stop);
@@ -33,25 +39,56 @@ internal sealed class ShortLivedClients(World world, ClusterPlan plan, ClientOpt
             }
 
             await client.StopAsync();
-            await writes;
+            await calls;
+        }
+    }
+
+    private async Task CallAsync(GraphClient client, Random random, CancellationToken stop)
+    {
+        for (int call = 0; call < CallsOfEach; call++)
+        {
+            int others = _inProgress++;
+            try
+            {
+                await (random.Next(2) == 0 ? WriteAsync(client, stop) : ReadAsync(client, random.Next(2) == 0, stop));
+                world.Count("client.short-lived-calls");
+            }
+            catch (RequestRefusedException exception)
+            {
+                Require(others >= _operationsMax, $"a call is refused beside {others} others: {exception.Message}");
+                return;
+            }
+            catch (Exception exception) when (
+                exception is OutcomeUnknownException or ObjectDisposedException or OperationCanceledException or TimeoutException)
+            {
+                world.Count("client.short-lived-calls-unanswered");
+                return;
+            }
+            finally
+            {
+                _inProgress--;
+            }
         }
     }
 
     private async Task WriteAsync(GraphClient client, CancellationToken stop)
     {
-        try
+        GraphOutcome outcome = await client.WriteAsync(new GraphCommand(new DeleteEdge(NeverAnEdge)), stop);
+        Require(outcome.Error == GraphError.NoSuchEdge, $"deleting an edge that never existed ended with {outcome}");
+    }
+
+    private async Task ReadAsync(GraphClient client, bool asEdge, CancellationToken stop)
+    {
+        GraphQuery query = asEdge ? new GetEdge(NeverAnEdge) : new GetNode(NeverAnEdge);
+        GraphAnswer answer = await client.ReadAsync(query, stop);
+        Require(asEdge ? answer is EdgeAnswer { Edge: null } : answer is NodeAnswer, $"'{query}' was answered with {answer}");
+    }
+
+    private void Require(bool condition, string problem)
+    {
+        if (!condition)
         {
-            GraphOutcome outcome = await client.WriteAsync(new GraphCommand(new DeleteEdge(new ElementId(1))), stop);
-            world.Count("client.short-lived-writes");
-            if (outcome.Error != GraphError.NoSuchEdge)
-            {
-                world.Fail(ViolationClass.Safety, "history.unexpected-error", $"deleting an edge that never existed ended with {outcome}");
-            }
-        }
-        catch (Exception exception) when (
-            exception is OutcomeUnknownException or ObjectDisposedException or OperationCanceledException or TimeoutException)
-        {
-            world.Count("client.short-lived-writes-unanswered");
+            world.Fail(ViolationClass.Safety, "history.unexpected-error", problem);
         }
     }
 }

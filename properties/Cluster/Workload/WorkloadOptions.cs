@@ -12,7 +12,9 @@ namespace SimGraph.Properties.Cluster.Workload;
 /// <param name="OperationsMax">Operations until it is told to go on.</param>
 /// <param name="Acknowledgements">How it wants its writes acknowledged; null for the plain way.</param>
 /// <param name="Sizes">How large its commands are; null for small ones.</param>
+/// <param name="SharesConnections">Whether it writes through a pool of connections.</param>
 internal sealed record WorkloadOptions(
     ClientOptions Client, TimeSpan OperationLimit, TimeSpan ThinkTimeMax, int ReadPercent, int LeaseReadPercent, int OperationsMax,
     AcknowledgementPlan? Acknowledgements,
-    SizePlan? Sizes = null);
+    SizePlan? Sizes = null,
+    bool SharesConnections = false);

@@ -106,7 +106,7 @@ internal sealed class SearchMaker(Func<int, int> next, IReadOnlyList<GraphNode> 
 
     private ElementFilter Filter(ElementKind kind) => next(5) == 0
         ? Ids(kind, 1 + next(6))
-        : new ElementFilter(kind) { Name = next(3) == 0 ? null : Name(), Properties = Properties(next(4) / 2) };
+        : new ElementFilter(kind) { Name = next(3) == 0 ? null : Name(), Properties = Properties(next(6) / 2) };
 
     private ElementFilter Ids(ElementKind kind, int count) => new(kind) { Ids = [.. Enumerable.Range(0, count).Select(_ => Id(kind))] };
 

@@ -84,6 +84,7 @@ internal static class RetentionCheck
         }
 
         ulong first = (await AuditContent.ReadAsync(log, stop)).First;
+        await FailReadingAsync(log, stop);
         platform.SetClock.Jump(age * 3);
         DateTimeOffset jumped = platform.Clock.GetUtcNow();
         for (int i = 0; i < 2; i++)
@@ -108,6 +109,19 @@ internal static class RetentionCheck
                 "audit.kept-too-little",
                 $"the clock was set {age * 3} ahead, and events {first} to {after.First - 1} were removed at once, where clocks settle "
                     + $"for {options.ClockSettleTime}");
+        }
+    }
+
+    /// <summary>Retention waits for readers, but not for one that has failed.</summary>
+    private static async Task FailReadingAsync(AuditLog log, CancellationToken stop)
+    {
+        try
+        {
+            await log.ReadAsync(AuditFilter.All, static _ => throw new IOException("the reader is gone"), stop);
+        }
+        catch (IOException)
+        {
+            // As it was told.
         }
     }
 }

@@ -22,6 +22,16 @@ internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes
         PropertyValue.FromArray([true, false, true]),
     ];
 
+    // So few that the operations of one command mostly meet. One value is too long for an index, and two are the same number.
+    private static readonly string[] FewNames = ["a", "name"];
+
+    private static readonly PropertyValue[] FewValues =
+    [
+        PropertyValue.From(1L), PropertyValue.From(1L), PropertyValue.From(1.0), PropertyValue.From("te"), PropertyValue.From("te"),
+        PropertyValue.From("text"), PropertyValue.From(2L), PropertyValue.From(new string('v', GraphLimits.IndexedValueBytesMax + 1)),
+    ];
+
+    private bool _isDense;
     private int _at;
 
     /// <summary>A command that creates elements of the largest values.</summary>
@@ -52,6 +62,36 @@ internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes
             ? new GraphCommand(new BuildIndex(define.Target, define.Key, 1 + Next(3)))
             : new GraphCommand(operations);
     }
+
+    /// <summary>A command of which half is about indexes and upserts, with fewer names and values still.</summary>
+    public GraphCommand MakeDense()
+    {
+        _isDense = true;
+        if (Next(5) == 0)
+        {
+            return new GraphCommand(new BuildIndex(Target(), Name(), 1 + Next(20)));
+        }
+
+        var operations = new GraphOperation[1 + Next(4)];
+        var created = new OperationKind[operations.Length];
+        for (int i = 0; i < operations.Length; i++)
+        {
+            operations[i] = Next(10) switch
+            {
+                < 3 => new UpsertNode(
+                    Next(2) == 0 ? null : Name(), "a", FewValues[Next(FewValues.Length - 1)], PropertyMap.Of(("name", Value()))),
+                3 => new DefineIndex(Target(), Name()),
+                4 => new DropIndex(Target(), Name()),
+                5 => new CreateNode(LabelSet.Of(Name()), Properties()),
+                _ => Operation(created.AsSpan(0, i)),
+            };
+            created[i] = operations[i].Kind;
+        }
+
+        return new GraphCommand(operations);
+    }
+
+    private ElementKind Target() => Next(4) == 0 ? ElementKind.Edge : ElementKind.Node;
 
     private GraphOperation Operation(ReadOnlySpan<OperationKind> before)
     {
@@ -95,9 +135,9 @@ internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes
         _ => PropertyMap.Of(("a", Value()), ("name", Value())),
     };
 
-    private string Name() => Names[Next(Names.Length)];
+    private string Name() => _isDense ? FewNames[Next(FewNames.Length)] : Names[Next(Names.Length)];
 
-    private PropertyValue Value() => Values[Next(Values.Length)];
+    private PropertyValue Value() => _isDense ? FewValues[Next(FewValues.Length)] : Values[Next(Values.Length)];
 
     private int Next(int bound) => _at < numbers.Length ? numbers[_at++] % bound : 0;
 }

@@ -16,6 +16,11 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
 {
     private const int CommandsAfterCheck = 2;
 
+    // One of so many checks applies so many more commands.
+    private const int DenseInterval = 16;
+    private const int DenseCommands = 60;
+    private const int ChoicesOfDense = 32;
+
     // One of so many checks ends with damage.
     private const uint DamageInterval = 4;
     private static readonly TimeSpan FlushLimit = TimeSpan.FromSeconds(20);
@@ -97,6 +102,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
                 await ApplyAsync(graph, model, command, stop);
             }
 
+            await ApplyDenseAsync(graph, model, platform.Random.Get("graph.dense"), stop);
             applied = graph.Applied;
             digest = graph.Store.Digest;
             await graph.StopAsync();
@@ -125,8 +131,24 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         await again.StopAsync();
     }
 
-    private static GraphCommand Make(int[] numbers, GraphState model) => new CommandMaker(
-        numbers, [.. model.ListNodes().Select(static node => node.Id)], [.. model.ListEdges().Select(static edge => edge.Id)]).Make();
+    /// <summary>
+    /// The commands of a plan are few, because each costs many crashes. Sequences that only many commands give are tried here.
+    /// </summary>
+    private static async Task ApplyDenseAsync(LoggedGraph graph, GraphState model, Random random, CancellationToken stop)
+    {
+        int commands = random.Next(DenseInterval) == 0 ? DenseCommands : 0;
+        for (int i = 1; i <= commands; i++)
+        {
+            GraphCommand command = MakerOf([.. Enumerable.Range(0, ChoicesOfDense).Select(_ => random.Next())], model).MakeDense();
+            await graph.LogAsync(command);
+            await ApplyAsync(graph, model, command, stop);
+        }
+    }
+
+    private static GraphCommand Make(int[] numbers, GraphState model) => MakerOf(numbers, model).Make();
+
+    private static CommandMaker MakerOf(int[] numbers, GraphState model) =>
+        new(numbers, [.. model.ListNodes().Select(static node => node.Id)], [.. model.ListEdges().Select(static edge => edge.Id)]);
 
     private static async Task ApplyAsync(LoggedGraph graph, GraphState model, GraphCommand command, CancellationToken stop)
     {

@@ -86,6 +86,9 @@ internal sealed class LsmReaders(LsmTree tree)
         if (_snapshots.Count < OpenMax)
         {
             _snapshots.Enqueue((tree.TakeSnapshot(), content));
+
+            // The end of a second reader of the same moment must not release the first one's.
+            tree.TakeSnapshot().Dispose();
         }
     }
 

@@ -47,6 +47,15 @@ internal sealed partial class LsmWorkload
         throw new StorageViolationException("lsm.accepts-after-failure", "the tree failed, and then took a batch");
     }
 
+    private static void CheckReleased(LsmTree tree)
+    {
+        if (tree.Unreleased is not (0, 0) and (int snapshots, int tables))
+        {
+            throw new StorageViolationException(
+                "lsm.not-released", $"all readers have ended, and {snapshots} snapshots and {tables} tables are still held");
+        }
+    }
+
     private async Task CheckStoppedAsync(LsmTree tree)
     {
         try

@@ -85,6 +85,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         await OrderlyEnd.StopAsync("lsm", tree.StopAsync, scope);
         await CheckStoppedAsync(tree);
         await _readers.ReleaseAsync();
+        CheckReleased(tree);
     }
 
     /// <inheritdoc/>

@@ -9,6 +9,7 @@ namespace SimGraph.Properties.Storage.Trees;
 internal static class TreeInspector
 {
     private const int SeekStride = 7;
+    private const int MixedMoves = 6;
 
     /// <summary>Reads it in every way.</summary>
     /// <exception cref="StorageViolationException">It differs.</exception>
@@ -62,6 +63,32 @@ internal static class TreeInspector
             CheckSought(cursor, [.. pairs.Where(pair => string.CompareOrdinal(sought, pair.Key) <= 0).Take(1)]);
             await cursor.SeekBackwardAsync(TreeKeys.BytesOf(sought), stop);
             CheckSought(cursor, [.. pairs.Where(pair => string.CompareOrdinal(pair.Key, sought) <= 0).TakeLast(1)]);
+            await CheckMixedMovesAsync(cursor, pairs, new SeededRandom((pairs.Length * TreeKeys.Count) + number), stop);
+        }
+    }
+
+    /// <summary>A cursor that turns round, and seeks the key that it shows, must not remember where it came from.</summary>
+    private static async Task CheckMixedMovesAsync(
+        LsmCursor cursor, KeyValuePair<string, TreeValue>[] pairs, Random random, CancellationToken stop)
+    {
+        int at = -1;
+        for (int move = 0; move < MixedMoves && pairs.Length > 0; move++)
+        {
+            bool backward = random.Next(2) == 0;
+            bool isShown = (uint)at < (uint)pairs.Length;
+            if (isShown && random.Next(2) == 0)
+            {
+                at += backward ? -1 : 1;
+                await MoveAsync(cursor, backward, stop);
+            }
+            else
+            {
+                at = isShown && random.Next(2) == 0 ? at : random.Next(pairs.Length);
+                byte[] key = TreeKeys.BytesOf(pairs[at].Key);
+                await (backward ? cursor.SeekBackwardAsync(key, stop) : cursor.SeekAsync(key, stop));
+            }
+
+            CheckSought(cursor, (uint)at < (uint)pairs.Length ? [pairs[at]] : []);
         }
     }
 

@@ -12,8 +12,6 @@ namespace SimGraph.Http.Endpoints;
 /// <summary>Streams one state of this node as a file. An export that fails midway breaks the connection off.</summary>
 internal sealed class ExportEndpoints(LocalGraph graph, TimeProvider clock, HttpOptions options)
 {
-    private const int SendBytes = 32 * 1024;
-
     public IEnumerable<Route> Routes =>
         [new("GET", "/export", ExportAsync) { Parameters = ["format", "of", LocalGraph.AtLeast], IsStream = true }];
 
@@ -58,7 +56,7 @@ internal sealed class ExportEndpoints(LocalGraph graph, TimeProvider clock, Http
 
         try
         {
-            var scan = new GraphScan(store, snapshot, () => SendAsync(SendBytes));
+            var scan = new GraphScan(store, snapshot, () => SendAsync(options.ExportPieceBytes));
             await scan.WriteAsync(GraphFileWriter.Of(format, targets), call.Cancellation);
         }
         catch (ArgumentException exception) when (format == FileFormat.GraphMl)

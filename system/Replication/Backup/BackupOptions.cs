@@ -47,6 +47,9 @@ public sealed record BackupOptions
     /// <summary>Largest answer accepted. 4 MiB.</summary>
     public int FramePayloadMax { get; init; } = FrameFormat.DefaultPayloadMax;
 
+    /// <summary>Simulated backups are small, and would never fill the usual buffer.</summary>
+    internal int BufferBytes { get; init; } = Files.BackupFileWriter.DefaultBufferBytes;
+
     /// <summary>Throws if the options make no sense.</summary>
     /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
     public void Validate()

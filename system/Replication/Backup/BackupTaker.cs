@@ -40,7 +40,7 @@ public sealed class BackupTaker
         options.Validate();
         _platform = platform;
         _options = options;
-        _folder = new BackupFolder(platform.Disk, options.Folder);
+        _folder = new BackupFolder(platform.Disk, options.Folder) { BufferBytes = options.BufferBytes };
         _logger = platform.Logging.CreateLogger("SimGraph.Replication.Backup");
     }
 
@@ -178,7 +178,7 @@ public sealed class BackupTaker
         ulong id = (ulong)_platform.Random.Get("backup.id").NextInt64(1, long.MaxValue);
         var header = new BackupFileHeader(BackupFileKind.Base, id, frozen.Position);
         await using BackupFileWriter state = await BackupFileWriter.CreateAsync(
-            _folder.Disk, _folder.BasePath(frozen.Position.Index), header, cancellationToken);
+            _folder, _folder.BasePath(frozen.Position.Index), header, cancellationToken);
         var manifest = new BackupManifest(id, _options.ClusterId, frozen.Position, frozen.Digest, default, frozen.Digest, []);
         await using var archive = new EntryArchive(_folder, manifest, _options.FileBytesMax);
         await CopyStateAsync(source, state, archive, cancellationToken);

@@ -11,6 +11,7 @@
 
 using System.Runtime.ExceptionServices;
 using SimGraph.Replication.StateMachine;
+using SimGraph.Runtime.Time;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
@@ -19,6 +20,7 @@ namespace SimGraph.Replication.Node;
 internal sealed class StateWorker
 {
     private readonly object _gate = new();
+    private readonly ReplicaParts _parts;
     private readonly ReplicatedStateMachine _machine;
     private readonly ReplicaInbox _inbox;
     private readonly IReplicaObserver? _observer;
@@ -33,6 +35,7 @@ internal sealed class StateWorker
 
     public StateWorker(ReplicaParts parts, PendingWrites writes)
     {
+        _parts = parts;
         _machine = parts.Machine;
         _inbox = parts.Inbox;
         _observer = parts.Observer;
@@ -177,6 +180,12 @@ internal sealed class StateWorker
     {
         try
         {
+            // Simulated states are in memory, and would hardly ever be behind the commit index.
+            if (_parts.Probes.Buggify("repl.slow-state"))
+            {
+                await _parts.Clock.DelayAsync(_parts.Options.HeartbeatInterval, cancellationToken);
+            }
+
             while (TryTake(out StateWork work))
             {
                 if (work.Entry is { } entry)

@@ -73,6 +73,9 @@ public sealed class ReplicatedStateMachine
     /// </summary>
     public GraphChange? LastChange { get; private set; }
 
+    /// <inheritdoc cref="LsmTree.Unreleased"/>
+    internal (int Snapshots, int Tables) Unreleased => _tree.Unreleased;
+
     /// <summary>Open sessions.</summary>
     public int SessionCount => _sessions.Count;
 
@@ -194,8 +197,11 @@ public sealed class ReplicatedStateMachine
     }
 
     /// <summary>Makes room for a state that a leader sends. May be called by any task.</summary>
-    internal StagedState BeginReceive(LogPosition position, long bytesMax) =>
-        new(position, _tree.BeginReplacement(position.Index), bytesMax);
+    internal StagedState BeginReceive(LogPosition position, long bytesMax)
+    {
+        _probes.Reachable("repl.snapshot-begun");
+        return new StagedState(position, _tree.BeginReplacement(position.Index), bytesMax);
+    }
 
     /// <summary>Replaces the whole state by a received one; durable when it returns.</summary>
     /// <exception cref="LsmException">The tree failed: which state a restart finds is unknown.</exception>

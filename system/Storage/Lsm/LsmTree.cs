@@ -131,6 +131,9 @@ public sealed partial class LsmTree
         return new LsmCursor(_core, _openTables, _operations, state, at?.Sequence ?? sequence, range);
     }
 
+    /// <summary>After a stop: the snapshots and tables that readers have not released.</summary>
+    internal (int Snapshots, int Tables) Unreleased => (_core.SnapshotCount(), _openTables.LeasedAfterClose);
+
     /// <summary>The tree's shape now and what it has done.</summary>
     public LsmStatistics Statistics
     {

@@ -49,7 +49,7 @@ public sealed class ConsensusProtocolTests
             }
             catch (ProtocolViolationException violation)
             {
-                Assert.Contains("a stale lease read", violation.Message, StringComparison.Ordinal);
+                Assert.Matches("^a stale lease read|^a lease outlives the election of another leader", violation.Message);
                 stale++;
             }
 

@@ -61,7 +61,7 @@ public sealed class AcknowledgementTests
 
             await client.WriteAsync(Command, CancellationToken.None);
             Assert.Equal(21, await CountAsync(client));
-        }));
+        }), chancePoints: false);
     }
 
     [Fact]

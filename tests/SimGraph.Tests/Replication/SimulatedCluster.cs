@@ -51,9 +51,10 @@ internal sealed class SimulatedCluster
     /// <param name="configure">Changes the options of the nodes.</param>
     /// <param name="founders">How many of them the cluster begins with; zero for all.</param>
     /// <param name="seed">Of the run.</param>
+    /// <param name="chancePoints">Whether chance points may fire, of which one makes the state slow.</param>
     public static RunResult Run(
         int size, Func<SimulatedCluster, Task> story, Func<ReplicaOptions, ReplicaOptions>? configure = null, int founders = 0,
-        ulong seed = 1)
+        ulong seed = 1, bool chancePoints = true)
     {
         RunResult result = Worlds.Run(seed, async (world, harness) =>
         {
@@ -72,7 +73,7 @@ internal sealed class SimulatedCluster
                     await machine.StopAsync(Worlds.StopLimit);
                 }
             }
-        });
+        }, options => options with { ChancePoints = chancePoints });
         Xunit.Assert.Null(result.Violation);
         return result;
     }

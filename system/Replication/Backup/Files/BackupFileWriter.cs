@@ -15,17 +15,21 @@ internal sealed class BackupFileWriter : IAsyncDisposable
     /// <summary>Bytes of a record in front of its body.</summary>
     public const int RecordHeadBytes = 2 * sizeof(uint);
 
-    private const int BufferBytes = 256 * 1024;
+    /// <summary>Bytes that gather before they are written.</summary>
+    public const int DefaultBufferBytes = 256 * 1024;
 
     private readonly IFile _file;
     private readonly XxHash3 _hash = new();
-    private byte[] _buffer = new byte[BufferBytes];
+    private readonly int _bufferBytes;
+    private byte[] _buffer;
     private int _buffered;
     private long _written;
 
-    private BackupFileWriter(IFile file)
+    private BackupFileWriter(IFile file, int bufferBytes)
     {
         _file = file;
+        _bufferBytes = bufferBytes;
+        _buffer = new byte[bufferBytes];
     }
 
     /// <summary>Bytes so far, flushed or not.</summary>
@@ -37,11 +41,11 @@ internal sealed class BackupFileWriter : IAsyncDisposable
     /// <summary>Creates the file; what an attempt that broke off has left under its name is deleted.</summary>
     /// <exception cref="DiskException">The disk failed.</exception>
     public static async Task<BackupFileWriter> CreateAsync(
-        IDisk disk, string path, BackupFileHeader header, CancellationToken cancellationToken)
+        BackupFolder folder, string path, BackupFileHeader header, CancellationToken cancellationToken)
     {
-        await disk.DeleteAsync(path, cancellationToken);
-        IFile file = await disk.OpenAsync(path, FileOpenMode.CreateNew, cancellationToken);
-        var writer = new BackupFileWriter(file);
+        await folder.Disk.DeleteAsync(path, cancellationToken);
+        IFile file = await folder.Disk.OpenAsync(path, FileOpenMode.CreateNew, cancellationToken);
+        var writer = new BackupFileWriter(file, folder.BufferBytes);
         header.Encode().CopyTo(writer.Reserve(BackupFileHeader.Bytes));
         writer.Commit(BackupFileHeader.Bytes);
         return writer;
@@ -55,7 +59,7 @@ internal sealed class BackupFileWriter : IAsyncDisposable
     public async ValueTask AppendAsync(ReadOnlyMemory<byte> head, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
     {
         Add(head.Span, body.Span);
-        if (_buffered >= BufferBytes)
+        if (_buffered >= _bufferBytes)
         {
             await _file.WriteAsync(_written, _buffer.AsMemory(0, _buffered), cancellationToken);
             Drain();
@@ -88,7 +92,7 @@ internal sealed class BackupFileWriter : IAsyncDisposable
     {
         if (_buffer.Length - _buffered < count)
         {
-            Array.Resize(ref _buffer, checked(_buffered + count + BufferBytes));
+            Array.Resize(ref _buffer, checked(_buffered + count + _bufferBytes));
         }
 
         return _buffer.AsSpan(_buffered, count);

@@ -20,6 +20,9 @@ internal sealed class BackupFolder(IDisk disk, string folder)
     /// <summary>The disk.</summary>
     public IDisk Disk => disk;
 
+    /// <summary>Bytes that gather before they are written to a file.</summary>
+    public int BufferBytes { get; init; } = BackupFileWriter.DefaultBufferBytes;
+
     /// <summary>The folder's path, for people.</summary>
     public string Shown => folder.Length == 0 ? "." : folder;
 

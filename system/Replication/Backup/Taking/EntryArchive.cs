@@ -93,7 +93,7 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
 
         _previous = End;
         var header = new BackupFileHeader(BackupFileKind.Entries, before.Id, End);
-        return await BackupFileWriter.CreateAsync(folder.Disk, folder.EntriesPath(End.Index + 1), header, cancellationToken);
+        return await BackupFileWriter.CreateAsync(folder, folder.EntriesPath(End.Index + 1), header, cancellationToken);
     }
 
     private async Task EndFileAsync(BackupFileWriter full, CancellationToken cancellationToken)

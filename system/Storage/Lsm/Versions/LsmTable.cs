@@ -14,6 +14,7 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
     private const int NotOpen = -1;
     private const int Gone = int.MinValue / 2;
     private int _leases = NotOpen;
+    private int _leasesAtEnd;
     private TableReader? _reader;
     private RangeTombstoneSet _tombstones = RangeTombstoneSet.Empty;
     private bool _used;
@@ -29,6 +30,9 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
 
     /// <summary>Its range tombstones; known once it was open.</summary>
     public RangeTombstoneSet Tombstones => Volatile.Read(ref _tombstones);
+
+    /// <summary>True if <see cref="End"/> met leases that have not all been given back since.</summary>
+    public bool IsLeasedAfterEnd => _leasesAtEnd > Gone - Volatile.Read(ref _leases);
 
     /// <summary>True if it will never be read again.</summary>
     public bool IsGone => Volatile.Read(ref _leases) < NotOpen;
@@ -109,5 +113,5 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
     }
 
     /// <summary>Ends the table whoever has leases; nobody may be reading. The caller disposes the reader, if there is one.</summary>
-    public TableReader? End() => Interlocked.Exchange(ref _leases, Gone) >= 0 ? _reader : null;
+    public TableReader? End() => (_leasesAtEnd = Interlocked.Exchange(ref _leases, Gone)) >= 0 ? _reader : null;
 }

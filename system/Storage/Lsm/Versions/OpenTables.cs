@@ -16,10 +16,14 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
 {
     private readonly AsyncLock _turn = new();
     private readonly List<LsmTable> _open = [];
+    private readonly List<LsmTable> _closedTables = [];
     private int _hand;
     private bool _closed;
 
     public BlockCache Cache { get; } = new(options.BlockCacheBytes);
+
+    /// <summary>Tables that were closed under a lease which is still not given back.</summary>
+    public int LeasedAfterClose => _closedTables.Count(static table => table.IsLeasedAfterEnd);
 
     public string PathOf(ulong number) => DiskPath.Join(options.Folder, TreeFiles.TableOf(number));
 
@@ -65,6 +69,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
             }
         }
 
+        _closedTables.AddRange(_open.Where(static table => table.IsLeasedAfterEnd));
         _open.Clear();
     }
 

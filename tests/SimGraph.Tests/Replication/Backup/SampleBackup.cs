@@ -47,7 +47,7 @@ internal sealed class SampleBackup : IDisposable
             Id, ClusterId, state.Position, sample._machine.Machine.Digest, default, sample._machine.Machine.Digest, []);
         var header = new BackupFileHeader(BackupFileKind.Base, Id, state.Position);
         await using BackupFileWriter writer = await BackupFileWriter.CreateAsync(
-            sample.Disk, sample.Files.BasePath(state.Position.Index), header, default);
+            sample.Files, sample.Files.BasePath(state.Position.Index), header, default);
         await using var archive = new EntryArchive(sample.Files, manifest, fileBytesMax);
         var reader = new FrozenReader(state);
         while (await reader.ReadAsync(chunkBytes, default) is { } chunk)

@@ -1,9 +1,9 @@
 using SimGraph.Simulation.Choices;
 
-namespace SimGraph.Properties.Consensus;
+namespace SimGraph.Properties;
 
-/// <summary>The random numbers of one schedule. As choices of the world, each would cost as much as the step that it decides.</summary>
-internal sealed class ScheduleRandom(int seed) : ChoiceRandom
+/// <summary>Random numbers that follow from a seed. As choices of the world, each would cost as much as the step that it decides.</summary>
+internal sealed class SeededRandom(int seed) : ChoiceRandom
 {
     private ulong _state = StableHash.Mix((ulong)seed);
 
