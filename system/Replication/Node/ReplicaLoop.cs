@@ -31,6 +31,7 @@ internal sealed class ReplicaLoop
     private readonly QueryRunner _queries;
     private readonly StateWorker _state;
     private readonly int _flushEntries;
+    private ConsensusState? _restored;
     private LogPosition _durable;
     private Task _truncating = Task.CompletedTask;
     private StagedState? _received;
@@ -39,7 +40,7 @@ internal sealed class ReplicaLoop
     private NodeId? _shownLeader;
     private Membership? _shownMembership;
 
-    public ReplicaLoop(ReplicaParts parts)
+    public ReplicaLoop(ConsensusState restored, ReplicaParts parts)
     {
         _parts = parts;
         _core = parts.Core;
@@ -51,7 +52,8 @@ internal sealed class ReplicaLoop
         _state = new StateWorker(parts, writes);
         _queries = new QueryRunner(parts.Machine, parts.Inbox);
         _requests = new ClientRequestHandler(parts.Core, parts.Peers, _acknowledgements, writes, _state, _queries);
-        _durable = parts.Restored.Applied;
+        _restored = restored;
+        _durable = restored.Applied;
         _flushEntries = parts.Probes.Buggify("repl.early-snapshot") ? Math.Min(parts.Options.FlushEntries, 32)
             : parts.Options.FlushEntries;
         _shownTerm = parts.Core.Term;
@@ -60,8 +62,11 @@ internal sealed class ReplicaLoop
     /// <summary>Runs until the inbox is closed, then answers those who wait. <see cref="EndAsync"/> must follow.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        _observer?.Started(_parts.Restored.Hard, _core.Last, _machine);
-        _observer?.LogPersisted(_parts.Restored.Start, _parts.Restored.Entries);
+        _observer?.Started(_restored!.Hard, _core.Last, _machine);
+        _observer?.LogPersisted(_restored!.Start, _restored.Entries);
+
+        // Otherwise the recovered entries stay in memory after the log is cut.
+        _restored = null;
         FollowMembership();
         do
         {

@@ -49,7 +49,4 @@ internal sealed record ReplicaParts
 
     /// <summary>Where the loop publishes what it looks like.</summary>
     public required PublishedStatus Status { get; init; }
-
-    /// <summary>What was recovered, for the observer.</summary>
-    public required ConsensusState Restored { get; init; }
 }

@@ -208,7 +208,7 @@ internal sealed class RunningReplica
             UncommittedBytesMax = _options.UncommittedBytesMax,
         };
         var core = new ConsensusCore(options, restored, _platform.Random.Get("election.timeout"), _platform.Probes);
-        return new ReplicaLoop(new ReplicaParts
+        return new ReplicaLoop(restored, new ReplicaParts
         {
             Options = _options,
             Probes = _platform.Probes,
@@ -227,7 +227,6 @@ internal sealed class RunningReplica
             Discovery = _discovery,
             Clock = _platform.Clock,
             Status = _status,
-            Restored = restored,
         });
     }
 
