@@ -12,6 +12,8 @@ namespace SimGraph.Soak.Mutants;
 /// <summary>Explores a program with a defect in it.</summary>
 internal sealed class DefectExploration(Workspace workspace, MutantsOptions options)
 {
+    private const int SeedsPerCampaign = 1_000_000;
+
     /// <summary>A run that is under way when the time is over may end; this long.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromMinutes(10);
 
@@ -23,41 +25,22 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
     /// <param name="program">Its folder.</param>
     /// <param name="onStage">Is told what goes on.</param>
     /// <param name="cancellation">Interrupts it.</param>
-    public async Task<DefectOutcome> ExploreAsync(
+    public Task<DefectOutcome> ExploreAsync(PlantedDefect defect, string program, Action<string> onStage, CancellationToken cancellation) =>
+        ExploreAsync(defect, program, firstSeed: 1, onStage, cancellation);
+
+    /// <summary>Explores it as often as the options say.</summary>
+    public async Task<CampaignTally> RepeatAsync(
         PlantedDefect defect, string program, Action<string> onStage, CancellationToken cancellation)
     {
-        var outcome = new DefectOutcome { Defect = defect, Verdict = DefectVerdict.Survived };
-        TimeSpan time = options.Time / defect.Scenarios.Count;
-        foreach (string scenario in defect.Scenarios)
+        var outcomes = new List<DefectOutcome>();
+        for (long campaign = 0; campaign < options.Campaigns; campaign++)
         {
-            onStage($"explores {scenario}");
-            string[] limits = ["--from", "1", "--cpu-time", Text($"{time.TotalMilliseconds:0}ms"), "--jobs", "1"];
-            (RunSummary? summary, ChildResult child) = await RunAsync(program, defect, scenario, limits, time + Grace, cancellation);
-            outcome = outcome with { Scenario = scenario };
-            if (child.TookTooLong)
-            {
-                // Also a run without end hides the defect: nobody learns of it.
-                return outcome with { WallTime = outcome.WallTime + time + Grace };
-            }
-
-            if (summary is null || summary.Interrupted)
-            {
-                return DefectOutcome.NotTried(defect, $"the exploration ended with exit code {child.ExitCode}: {child.Explanation}");
-            }
-
-            outcome = outcome with
-            {
-                Runs = outcome.Runs + summary.Runs,
-                WallTime = outcome.WallTime + TimeSpan.FromSeconds(summary.WallSeconds),
-                CpuTime = outcome.CpuTime + TimeSpan.FromSeconds(summary.CpuSeconds),
-            };
-            if (summary.Violations is [RunSummaryViolation first, ..])
-            {
-                return await JudgeAsync(outcome, first, onStage, cancellation);
-            }
+            string place = Text($"campaign {campaign + 1}");
+            outcomes.Add(
+                await ExploreAsync(defect, program, 1 + (campaign * SeedsPerCampaign), stage => onStage($"{place} {stage}"), cancellation));
         }
 
-        return outcome;
+        return new CampaignTally(outcomes);
     }
 
     /// <summary>Whether a program shows the same in the run of the same seed.</summary>
@@ -84,6 +67,43 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
         ];
         ChildResult child = await workspace.RunProgramAsync(program, arguments, time + Grace, cancellation);
         return child.Succeeded ? ShrinkSummary.TryRead(path) : null;
+    }
+
+    private async Task<DefectOutcome> ExploreAsync(
+        PlantedDefect defect, string program, long firstSeed, Action<string> onStage, CancellationToken cancellation)
+    {
+        var outcome = new DefectOutcome { Defect = defect, Verdict = DefectVerdict.Survived };
+        TimeSpan time = options.Time / defect.Scenarios.Count;
+        foreach (string scenario in defect.Scenarios)
+        {
+            onStage($"explores {scenario}");
+            string[] limits = ["--from", Text($"{firstSeed}"), "--cpu-time", Text($"{time.TotalMilliseconds:0}ms"), "--jobs", "1"];
+            (RunSummary? summary, ChildResult child) = await RunAsync(program, defect, scenario, limits, time + Grace, cancellation);
+            outcome = outcome with { Scenario = scenario };
+            if (child.TookTooLong)
+            {
+                // Also a run without end hides the defect: nobody learns of it.
+                return outcome with { WallTime = outcome.WallTime + time + Grace };
+            }
+
+            if (summary is null || summary.Interrupted)
+            {
+                return DefectOutcome.NotTried(defect, $"the exploration ended with exit code {child.ExitCode}: {child.Explanation}");
+            }
+
+            outcome = outcome with
+            {
+                Runs = outcome.Runs + summary.Runs,
+                WallTime = outcome.WallTime + TimeSpan.FromSeconds(summary.WallSeconds),
+                CpuTime = outcome.CpuTime + TimeSpan.FromSeconds(summary.CpuSeconds),
+            };
+            if (summary.Violations is [RunSummaryViolation first, ..])
+            {
+                return await JudgeAsync(outcome, first, onStage, cancellation);
+            }
+        }
+
+        return outcome;
     }
 
     private string ArtifactsOf(PlantedDefect defect) => Path.Combine(workspace.Folder, "artifacts", defect.Patch);
@@ -124,6 +144,9 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
     {
         string path = Path.Combine(
             workspace.Folder, $"{defect.Patch}-{scenario}{(program == workspace.Unchanged ? "-unchanged" : string.Empty)}.json");
+
+        // A child that ends without a summary must not pass for the one before it.
+        File.Delete(path);
         string[] arguments =
             ["run", "--scenario", scenario, "--profile", Profiles.Swarm, .. limits, "--artifacts", ArtifactsOf(defect), "--summary", path];
         ChildResult child = await workspace.RunProgramAsync(program, arguments, limit, cancellation);

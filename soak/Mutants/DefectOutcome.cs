@@ -24,6 +24,12 @@ internal sealed record DefectOutcome
     /// <summary>Whether its seed still shows it after an edit that has nothing to do with it; null when that was not tried.</summary>
     public bool? SeedSurvivedEdit { get; init; }
 
+    /// <summary>All its campaigns; null if there was only one.</summary>
+    public CampaignTally? Campaigns { get; init; }
+
+    /// <summary>The same with the edit; null without one.</summary>
+    public CampaignTally? EditedCampaigns { get; init; }
+
     /// <summary>What shrinking its first run came to; null when that was not tried, or the run has no plan.</summary>
     public ShrinkSummary? Shrunk { get; init; }
 

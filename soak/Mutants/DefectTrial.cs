@@ -51,6 +51,11 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
         }
 
         string program = PatchBuild.ProgramIn(folder);
+        if (options.Campaigns > 1)
+        {
+            return await CompareAsync(defect, folder, onStage, cancellation);
+        }
+
         DefectOutcome outcome = await _exploration.ExploreAsync(defect, program, onStage, cancellation);
         if (outcome.Verdict == DefectVerdict.Found && options.ShrinkTime is { } time)
         {
@@ -61,6 +66,32 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
         return outcome.Verdict == DefectVerdict.Found && options.Edit is { } edit
             ? outcome with { SeedSurvivedEdit = await SurvivesAsync(outcome, edit, Path.Combine(folder, "edited"), onStage, cancellation) }
             : outcome;
+    }
+
+    /// <summary>Many campaigns, and as many with the edit. The first that finds the defect stands for them in the table.</summary>
+    private async Task<DefectOutcome> CompareAsync(
+        PlantedDefect defect, string folder, Action<string> onStage, CancellationToken cancellation)
+    {
+        CampaignTally? edited = null;
+        if (options.Edit is { } edit)
+        {
+            onStage("builds with the edit");
+            string other = Path.Combine(folder, "edited");
+            if (await _build.BuildAsync([workspace.PatchOf(defect), edit], workspace.Unchanged, other, cancellation) is { } problem)
+            {
+                return DefectOutcome.NotTried(defect, $"with the edit, {problem}");
+            }
+
+            edited = await _exploration.RepeatAsync(defect, PatchBuild.ProgramIn(other), onStage, cancellation);
+        }
+
+        CampaignTally tally = await _exploration.RepeatAsync(defect, PatchBuild.ProgramIn(folder), onStage, cancellation);
+        return tally.Outcomes.Concat(edited?.Outcomes ?? []).FirstOrDefault(static outcome => outcome.Verdict == DefectVerdict.NotTried)
+            ?? tally.Outcomes.OrderBy(static outcome => outcome.Verdict != DefectVerdict.Found).First() with
+            {
+                Campaigns = tally,
+                EditedCampaigns = edited,
+            };
     }
 
     /// <summary>Whether the seed still shows the defect when something else is edited; null when the edit does not go with it.</summary>

@@ -6,4 +6,8 @@ namespace SimGraph.Soak.Mutants;
 /// <param name="Edit">A patch that has nothing to do with any defect: does the seed that showed one still show it with the patch on top?
 /// Null for no such question.</param>
 /// <param name="ShrinkTime">For how long what was found is shrunk; null for not at all.</param>
-internal sealed record MutantsOptions(TimeSpan Time, int Jobs, string? KeepFolder, string? Edit = null, TimeSpan? ShrinkTime = null);
+internal sealed record MutantsOptions(TimeSpan Time, int Jobs, string? KeepFolder, string? Edit = null, TimeSpan? ShrinkTime = null)
+{
+    /// <summary>How often each defect is explored. With more than one, <see cref="Edit"/> is compared in as many campaigns.</summary>
+    public int Campaigns { get; init; } = 1;
+}

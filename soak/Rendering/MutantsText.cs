@@ -59,6 +59,12 @@ internal static class MutantsText
                 + (survived == edited ? string.Empty : $"; not those of {string.Join(", ", result.Outcomes.Where(static outcome => outcome.SeedSurvivedEdit == false).Select(static outcome => outcome.Defect.Patch))}");
         }
 
+        foreach (DefectOutcome outcome in result.Outcomes.Where(static outcome => outcome.Campaigns is not null))
+        {
+            yield return $"{outcome.Defect.Patch}: {Tally(outcome.Campaigns!)}"
+                + (outcome.EditedCampaigns is { } other ? $"; with the edit: {Tally(other)}" : string.Empty);
+        }
+
         if (ShrunkOnes(result) is { Length: > 0 } shrunk)
         {
             int small = shrunk.Count(
@@ -131,6 +137,9 @@ internal static class MutantsText
             yield return ShrinkTarget([.. shrunk.Select(static outcome => outcome.Shrunk!)]);
         }
     }
+
+    private static string Tally(CampaignTally tally) => $"found in {tally.Found} of {tally.Outcomes.Count} campaigns"
+        + (tally.CpuTimePerFind is { } time ? $", {Seconds(time)} s of CPU time for each find" : string.Empty);
 
     private static (string Text, bool Met) ShrinkTarget(ShrinkSummary[] shrunk)
     {

@@ -230,6 +230,18 @@ public sealed class MutantsTests
     }
 
     [Fact]
+    public async Task Campaigns_that_run_out_count_towards_the_time_for_each_find()
+    {
+        DefectOutcome found = Found("X01-a", ViolationClass.Safety, "test.first", seed: 7, cpuSeconds: 2);
+        DefectOutcome missed = found with { Verdict = DefectVerdict.Survived, CpuTime = TimeSpan.FromSeconds(10) };
+        (_, string output) = await RunAsync(
+            new FakeTrial(found with { Campaigns = new([found, missed, found]), EditedCampaigns = new([missed, missed, missed]) }));
+        Assert.Contains(
+            "X01-a: found in 2 of 3 campaigns, 7.0 s of CPU time for each find; with the edit: found in 0 of 3 campaigns\n", output,
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_list_says_what_explores_each()
     {
         using var output = new StringWriter();

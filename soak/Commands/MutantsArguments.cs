@@ -1,0 +1,109 @@
+using System.CommandLine;
+using SimGraph.Soak.Mutants;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary>The options of <c>simgraph mutants</c>.</summary>
+internal sealed class MutantsArguments
+{
+    private readonly Option<string[]> _only = new("--only")
+    {
+        Description =
+            "Only these: ids such as C10 (all its patches) or names of patches, with commas between. May be given more than once.",
+        HelpName = "ID[,ID]",
+    };
+
+    private readonly Option<TimeSpan> _time = Parsing.TimeOption(
+        TimeSpan.FromSeconds(60), "Processor time for the exploration of each, such as 30s or 5m; its scenarios share the time.");
+
+    private readonly Option<int?> _jobs = new("--jobs")
+    {
+        Description = "How many defects are tried at a time. Default: one for each core.",
+        HelpName = "N",
+        CustomParser = static result => Parsing.Number<int>(result, "--jobs", 1, 1024),
+    };
+
+    private readonly Option<string?> _keep = new("--keep")
+    {
+        Description = "Make the copy here, in a new folder, and leave it, with summaries and artifacts of the runs.",
+        HelpName = "DIR",
+    };
+
+    private readonly Option<int?> _generic = new("--generic")
+    {
+        Description = "Instead of the patches, make this many small mistakes in the compiled system, such as negated conditions, "
+            + "missing awaits and skipped flushes. Needs no checkout.",
+        HelpName = "N",
+        CustomParser = static result => Parsing.Number<int>(result, "--generic", 1, 100_000),
+    };
+
+    private readonly Option<int> _sample =
+        Parsing.Bound("--sample", "With --generic: another number draws other mistakes.", 0, 0, int.MaxValue);
+
+    private readonly Option<bool> _tests = new("--tests")
+    {
+        Description = "With --generic: let unit tests try what no run finds, and include the code that only real processes run. "
+            + "Needs a checkout and the .NET SDK.",
+    };
+
+    private readonly Option<string?> _edit = new("--edit")
+    {
+        Description = "Also report whether the seed that shows a defect still does when this unrelated patch is applied too. "
+            + "With --campaigns: repeat the campaigns with this patch.",
+        HelpName = "PATCH",
+    };
+
+    private readonly Option<TimeSpan?> _shrink = new("--shrink")
+    {
+        Description = "Also shrink each failure for at most this long, and report its size.",
+        HelpName = "TIME",
+        CustomParser = static result => Parsing.Duration(result, "--shrink"),
+    };
+
+    private readonly Option<int> _campaigns =
+        Parsing.Bound("--campaigns", "Explore each patch this often, from other seeds, and report how often it is found.", 1, 1, 1000);
+
+    public Option<string?> Markdown { get; } = new("--markdown") { Description = "Write the table to this file too.", HelpName = "FILE" };
+
+    public Option<bool> List { get; } = new("--list") { Description = "List the defects and the scenarios that explore them, and end." };
+
+    public void AddTo(Command command)
+    {
+        foreach (Option option in (Option[])[_only, _time, _jobs, _keep, Markdown, List, _generic, _sample, _tests, _edit, _shrink])
+        {
+            command.Add(option);
+        }
+
+        command.Add(_campaigns);
+    }
+
+    /// <exception cref="UsageException">Options do not go together.</exception>
+    public DefectChoice ChoiceOf(ParseResult parsed)
+    {
+        if (parsed.GetValue(_tests) && parsed.GetValue(_generic) is null)
+        {
+            throw new UsageException("--tests: it goes with --generic; a planted defect names its test");
+        }
+
+        IEnumerable<string> names = (parsed.GetValue(_only) ?? [])
+            .SelectMany(static text => text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
+        return new DefectChoice([.. names], parsed.GetValue(_generic), parsed.GetValue(_sample), parsed.GetValue(_tests));
+    }
+
+    /// <exception cref="UsageException">Options do not go together, or the edit is missing.</exception>
+    public MutantsOptions OptionsOf(ParseResult parsed)
+    {
+        if (parsed.GetValue(_campaigns) > 1 && (parsed.GetValue(_generic) is not null || parsed.GetValue(_shrink) is not null))
+        {
+            throw new UsageException("--campaigns: it does not go with --generic or --shrink");
+        }
+
+        return new MutantsOptions(
+            parsed.GetValue(_time), parsed.GetValue(_jobs) ?? Environment.ProcessorCount, parsed.GetValue(_keep),
+            FullPath(parsed.GetValue(_edit)), parsed.GetValue(_shrink)) { Campaigns = parsed.GetValue(_campaigns) };
+    }
+
+    private static string? FullPath(string? patch) => patch is null ? null
+        : File.Exists(patch) ? Path.GetFullPath(patch)
+        : throw new UsageException($"--edit: there is no file {patch}");
+}
