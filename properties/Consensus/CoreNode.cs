@@ -218,7 +218,7 @@ internal sealed class CoreNode(NodeId id)
         Snapshot = new LogPosition(AppliedIndex, appliedTerm);
         _snapshotMembership = AppliedMembership;
         ulong target = AppliedIndex > tail ? AppliedIndex - tail : 0;
-        LogEntry? entry = _disk.Find(e => e.Index == target);
+        LogEntry? entry = EntryAt(_disk, target);
         if (entry is not null)
         {
             CompactedTo = target;
@@ -229,10 +229,12 @@ internal sealed class CoreNode(NodeId id)
     }
 
     public bool IsDurable(ulong index, ulong term) =>
-        index <= CompactedTo || index <= Snapshot.Index || _disk.Exists(e => e.Index == index && e.Term == term);
+        index <= CompactedTo || index <= Snapshot.Index || EntryAt(_disk, index)?.Term == term;
 
-    public LogEntry? HandedAt(ulong index) =>
-        Handed.Count > 0 && index >= Handed[0].Index && index <= Handed[^1].Index ? Handed[(int)(index - Handed[0].Index)] : null;
+    public LogEntry? HandedAt(ulong index) => EntryAt(Handed, index);
+
+    private static LogEntry? EntryAt(List<LogEntry> log, ulong index) =>
+        log.Count > 0 && index >= log[0].Index && index <= log[^1].Index ? log[(int)(index - log[0].Index)] : null;
 
     private static void Overwrite(List<LogEntry> log, LogEntry entry)
     {
