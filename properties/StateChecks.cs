@@ -18,6 +18,17 @@ internal static class StateChecks
         }
     }
 
+    /// <summary>After a stop that timed out, only late tasks are left: one of them must not keep the others from being stopped.</summary>
+    public static void RequireAllToldToStop(Machine machine)
+    {
+        if (machine.Process?.Ledger.Snapshot().FirstOrDefault(IsRunningOn) is { } task)
+        {
+            machine.World.Fail(ViolationClass.Leak, "leak.not-told-to-stop", $"the stop of {machine.Name} timed out, and left out {task}");
+        }
+
+        static bool IsRunningOn(LedgerEntry entry) => entry.Stopping is { CanBeCanceled: true, IsCancellationRequested: false };
+    }
+
     /// <summary>After a stop, every reader has ended. What it has not released has kept old versions and tables all along.</summary>
     public static void RequireReleased(Machine machine, ReplicatedStateMachine? state)
     {

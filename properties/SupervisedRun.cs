@@ -2,8 +2,10 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties;
 
@@ -12,10 +14,22 @@ internal abstract class SupervisedRun(World world, IPlatform harness, IScriptedP
     : ScriptedRun(world, harness, plan)
 {
     private static readonly TimeSpan RestartInterval = TimeSpan.FromMilliseconds(500);
-    private readonly bool _disksFail =
-        disk with { StallPartsPerMillion = 0, StallTimeMax = DiskFaultOptions.None.StallTimeMax } != DiskFaultOptions.None;
-
     private readonly Queue<Machine> _failed = new();
+
+    protected bool DisksFail { get; } =
+        disk with { StallPartsPerMillion = 0, StallTimeMax = DiskFaultOptions.None.StallTimeMax } != DiskFaultOptions.None
+        || plan.Triggers.Any(static fault => fault.Kind == FailedDiskCall);
+
+    /// <summary>Faults at events and at rare sites, of all kinds that such a run survives.</summary>
+    public static IReadOnlyList<TriggeredFault<MachineFaultKind>> DrawTriggers(
+        FaultDraws faults, TimeSpan during, IReadOnlyList<string> probes) =>
+    [
+        .. faults.AtEvents(during, probes, FaultDraws.ScriptKinds),
+        .. faults.AtRareSites(
+            during,
+            [FailedDiskCall, FailedDiskCall, SlowDiskCall, Crash, PowerLoss, Stop],
+            [ResetConnections, Crash, Stop, Pause, CutOff]),
+    ];
 
     /// <summary>The script and the supervisor may both restart a server that failed during a stop.</summary>
     public override void Boot(Machine machine)
@@ -31,7 +45,7 @@ internal abstract class SupervisedRun(World world, IPlatform harness, IScriptedP
         Machine machine = World.AddMachine(name, StrictMachines.Options with { Disk = disk with { Flush = flush ?? disk.Flush } });
         machine.ExpectsFailure = exception =>
         {
-            if (!_disksFail || !DiskFailures.Explain(exception))
+            if (!DisksFail || !DiskFailures.Explain(exception))
             {
                 return false;
             }
@@ -46,7 +60,7 @@ internal abstract class SupervisedRun(World world, IPlatform harness, IScriptedP
     protected override void Start(TaskScope faults)
     {
         base.Start(faults);
-        if (_disksFail)
+        if (DisksFail)
         {
             faults.Run("supervise", SuperviseAsync);
         }

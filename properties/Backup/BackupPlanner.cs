@@ -18,7 +18,10 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
     public BackupPlan Draw()
     {
         ClusterPlan cluster = new ClusterPlanner(choices, profile)
-            .Draw(static shape => shape with { Nodes = Math.Min(shape.Nodes, 3) }) with { Changes = [], Spares = 0, BackupsMax = 1 };
+            .Draw(static shape => shape with { Nodes = Math.Min(shape.Nodes, 3) }) with { Changes = [], Spares = 0 };
+
+        // With one backup at a time, a slot that is not given back shows at once.
+        cluster = Draw("several-at-once", 4) == 1 ? cluster : cluster with { BackupsMax = 1 };
         var plan = new BackupPlan
         {
             Cluster = cluster,
@@ -31,6 +34,7 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
         };
         return profile == Profiles.Performance ? plan : plan with
         {
+            Cluster = cluster with { Triggers = SiteFaults.Draw(_faults, cluster.SafetyTime) },
             CrashPauseMax = TimeSpan.FromMilliseconds(_faults.Enabled("crashes") ? 300 + Draw("crash-pause", 6_000) : 0),
             Disk = DiskFaultOptions.None with
             {

@@ -51,6 +51,7 @@ internal sealed class BackupRun : ClusterPhases
         _keeper.Machine.Boot(_keeper.TakeFromEachAsync);
         await UntilAsync(
             () => !_keeper.Machine.IsOn, "backup.not-served", () => $"a member serves no new backup: {_keeper.LastRefusal}");
+        await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
 
         Enter("restore");
         var restorer = new BackupRestorer(World, _keeper, _plan, Cluster.Commits);

@@ -217,6 +217,7 @@ internal sealed class ClusterNode
             catch (StopTimeoutException) when (_diskHangsUntil > from)
             {
                 platform.Probes.Reachable(ClusterProbes.LateStop);
+                StateChecks.RequireAllToldToStop(Machine);
             }
         }
     }
@@ -273,7 +274,7 @@ internal sealed class ClusterNode
         {
             Check();
             node._cluster.Elections.RoleChanged(node.Id, role, term, leader);
-            node._cluster.Triggers.Observe();
+            node._world.Trace.Triggers.Report(node.Machine, LogManeuvers.NodeChanged);
         }
 
         public void MembershipChanged(Membership membership, ulong index)
@@ -290,7 +291,7 @@ internal sealed class ClusterNode
         {
             Check();
             node._cluster.Logs.Persisted(node.Id, start, entries);
-            node._cluster.Triggers.Observe();
+            node._world.Trace.Triggers.Report(node.Machine, LogManeuvers.NodeChanged);
         }
 
         public void Acknowledged(LogPosition position, WriteAcknowledgement acknowledgement)
@@ -303,7 +304,7 @@ internal sealed class ClusterNode
         {
             Check();
             node._cluster.Commits.Committed(node.Id, entry);
-            node._cluster.Triggers.Observe();
+            node._world.Trace.Triggers.Report(node.Machine, LogManeuvers.NodeChanged);
         }
 
         public void Applied(LogEntry entry, ReplicatedStateMachine state)

@@ -54,6 +54,7 @@ internal sealed class ClusterRun : ClusterPhases
         await InspectAsync();
         await FlushStatesAsync();
         await RenewConnectionsAsync();
+        await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
         ClientHistoryJudge.Judge(World, Work.Clients);
         Work.Accepted.Audit(Cluster.Commits.Newest);
     }

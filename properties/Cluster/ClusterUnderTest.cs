@@ -30,7 +30,6 @@ internal sealed class ClusterUnderTest
         Elections = new ElectionChecker(world, Memberships);
         Commits = new CommitChecker(world, Logs, Memberships);
         Acknowledgements = new AcknowledgementChecker(world, Commits, Logs, Memberships);
-        Triggers = new ScriptTriggers(harness.Clock);
         ImmutableSortedDictionary<NodeId, NetworkAddress> members = Enumerable.Range(1, plan.Nodes)
             .ToImmutableSortedDictionary(number => new NodeId(number), AddressOf);
         ChoiceSite clocks = world.Site("plan.machine-clock");
@@ -65,8 +64,6 @@ internal sealed class ClusterUnderTest
     public DurableLogs Logs { get; } = new();
 
     public FollowedMemberships Memberships { get; } = new();
-
-    public ScriptTriggers Triggers { get; }
 
     /// <summary>Those that the cluster begins with.</summary>
     public IReadOnlyList<ClusterNode> Founders { get; }

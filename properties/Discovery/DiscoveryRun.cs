@@ -93,6 +93,7 @@ internal sealed class DiscoveryRun : PhasedRun
             DiscoveryNode stuck = _nodes.First(node => WhatIsMissing(node) is not null);
             return $"{stuck.Machine.Name} {WhatIsMissing(stuck)}";
         });
+        await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
     }
 
     protected override Task StopAsync(Machine machine) => NodeOf(machine).StopAsync();

@@ -76,7 +76,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
         FirstHostRefuses = Draw("names.first-refuses", 3) == 1,
         Disk = Draw("disk-errors", 3) == 1 ? DiskFailures.Draw(_faults) : plan.Disk,
         Faults = _faults.OfMachines(plan.SafetyTime, plan.Members + plan.Replicas + plan.Forwarders + plan.Writers),
-        Triggers = _faults.AtEvents(plan.SafetyTime, FanoutProbes.Required, Enum.GetValues<MachineFaultKind>()),
+        Triggers = SupervisedRun.DrawTriggers(_faults, plan.SafetyTime, FanoutProbes.Required),
     };
 
     /// <summary>

@@ -104,6 +104,7 @@ internal sealed class FanoutRun : SupervisedRun
         }
 
         await ConvergeAsync();
+        await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
     }
 
     protected override async Task CheckAsync()

@@ -50,6 +50,9 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>True when clients also use the routes for single edges, labels and properties, and send malformed bodies.</summary>
     public bool AllRoutes { get; init; }
 
+    /// <summary>Whether the clients stop first, so that the servers can be checked for memory leaks.</summary>
+    public bool EndsIdle { get; init; }
+
     /// <summary>Elements in a step of deleting a node or building an index; 0 for no steps.</summary>
     public int StepSize { get; init; }
 

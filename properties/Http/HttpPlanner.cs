@@ -10,6 +10,8 @@ namespace SimGraph.Properties.Http;
 /// </summary>
 internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnlyList<string> probes)
 {
+    public const int ClusterClientsMax = 4;
+
     private static readonly int[] Requests = [256, 1, 2, 4];
     private static readonly int[] Flushes = [200, 8, 20, 5000];
     private static readonly int[] Windows = [65536, 1024, 4096];
@@ -36,7 +38,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
                 Network = shape.Network with { Faults = _faults.OfNetwork() },
                 Disk = Draw("disk-errors", 4) == 1 ? DiskFailures.Draw(_faults) : shape.Disk,
                 Faults = _faults.OfMachines(shape.SafetyTime, shape.Members + shape.Clients + (shape.ReadReplica ? 1 : 0)),
-                Triggers = _faults.AtEvents(shape.SafetyTime, probes, Enum.GetValues<MachineFaultKind>()),
+                Triggers = SupervisedRun.DrawTriggers(_faults, shape.SafetyTime, probes),
             };
     }
 
@@ -53,13 +55,14 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         ImportsPairs = Draw("imports.pairs", 2) == 1,
         Files = Draw("files", 5) == 1,
         Deletes = Draw("deletes", 3) == 1,
+        EndsIdle = Draw("ends-idle", 2) == 1,
         AllRoutes = Draw("all-routes", 6) == 1,
         StepSize = 2 * Draw("step-size", 4),
         ExportPieceBytes = 1 << (5 * Draw("export-piece", 4)),
         ReadsFromDisk = Draw("reads-from-disk", 2) == 1,
         ReadReplica = Draw("read-replica", 8) == 1,
         RequestsMax = Requests[Draw("requests", Requests.Length)],
-        ClusterClients = 1 + Draw("cluster-clients", 4),
+        ClusterClients = 1 + Draw("cluster-clients", ClusterClientsMax),
         AuditFileBytes = 1 << (12 + Draw("audit-file", 10)),
         ChangesMax = Requests[Draw("changes", Requests.Length)],
         RequestLimit = TimeSpan.FromMilliseconds(400 << Draw("request-limit", 6)),

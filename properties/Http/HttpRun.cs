@@ -1,5 +1,5 @@
 // One run of the HTTP scenario: clients send requests while the script plays, and every client must get through when everything has
-// healed. The members stop in the middle of requests.
+// healed. The members stop in the middle of requests, or after a check for memory leaks.
 
 using System.Collections.Immutable;
 using SimGraph.Http;
@@ -15,6 +15,8 @@ internal sealed class HttpRun : SupervisedRun
 {
     private readonly HttpAuditCheck _audit;
     private readonly List<HttpMember> _members = [];
+    private readonly Machine[] _clients;
+    private readonly bool _endsIdle;
     private readonly List<HttpCounter> _counters = [];
     private readonly List<HttpReplicaClient> _replicaClients = [];
 
@@ -32,7 +34,7 @@ internal sealed class HttpRun : SupervisedRun
         HttpOptions http = ServiceOptions(plan);
         DiskLatency flush = DiskLatency.Around(plan.FlushTime);
         Machine AddMachine(string name) => world.AddMachine(name, StrictMachines.Options);
-        if (plan.Disk != DiskFaultOptions.None)
+        if (DisksFail)
         {
             // First, so that it has stopped when the members do.
             Add(new HttpMonitor(AddMachine("monitor"), plan, _members));
@@ -58,12 +60,24 @@ internal sealed class HttpRun : SupervisedRun
                 _replicaClients.Add(Add(new HttpReplicaClient(AddMachine(client), plan, services, replica)));
             }
         }
+
+        _clients = [.. Machines.TakeLast(clients.Length)];
+        _endsIdle = plan.EndsIdle;
     }
 
     protected override async Task RecoverAsync()
     {
         await ProgressAsync(() => _counters.Select(static counter => counter.Acknowledged), "http.no-progress");
         await ProgressAsync(() => _replicaClients.Select(static client => client.WritesSeen), "http.replica-no-progress");
+        if (_endsIdle)
+        {
+            foreach (Machine client in _clients)
+            {
+                await StopAsync(client);
+            }
+
+            await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
+        }
     }
 
     protected override async Task CheckAsync()

@@ -13,6 +13,18 @@ internal static class StableHash
 
     public static ulong Of(string text) => XxHash3.HashToUInt64(MemoryMarshal.AsBytes(text.AsSpan()));
 
+    /// <summary>Equal for texts that differ only in their digits.</summary>
+    public static ulong OfLetters(string text)
+    {
+        ulong hash = 0;
+        foreach (char character in text)
+        {
+            hash = char.IsAsciiDigit(character) ? hash : (hash + character) * First;
+        }
+
+        return Mix(hash);
+    }
+
     /// <summary>The finalizer of SplitMix64 (Steele, Lea and Flood, 2014): every input bit reaches every output bit.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Mix(ulong value)

@@ -32,6 +32,12 @@ internal abstract class DiskOperation(SimulatedDisk disk, string path) : Schedul
     /// <summary>Whether it changes bytes or length of <see cref="File"/>.</summary>
     internal virtual bool ChangesFile => false;
 
+    /// <summary>The fault that makes it fail.</summary>
+    internal abstract DiskFaultKind Error { get; }
+
+    /// <summary>Whether the scenario has asked that it fails.</summary>
+    internal bool MustFail { get; set; }
+
     /// <summary>For messages.</summary>
     internal string Path { get; } = path;
 

@@ -8,11 +8,13 @@ internal sealed class FlushDirectoryOperation(SimulatedDisk disk, string path) :
 {
     private readonly long _mark = disk.Image.NamesMark;
 
+    internal override DiskFaultKind Error => DiskFaultKind.FailedDirectoryFlush;
+
     protected override bool Apply()
     {
         DiskDirectory directory = Disk.Image.FindDirectory(Path)
             ?? throw new DiskException(DiskError.NotFound, Path, "there is no such folder to flush");
-        if (Disk.Strikes(DiskFaultKind.FailedDirectoryFlush, Path))
+        if (Disk.Fails(this))
         {
             Disk.Image.HasForgotten = true;
             directory.FailFlush(_mark, Disk.Choose);

@@ -8,12 +8,14 @@ internal sealed class FlushOperation(SimulatedDisk disk, DiskInode inode, string
 {
     private readonly long _mark = inode.Mark;
 
+    internal override DiskFaultKind Error => DiskFaultKind.FailedFlush;
+
     internal override DiskInode? File => inode;
 
     protected override bool Apply()
     {
         Disk.Image.Close(inode);
-        if (Disk.Strikes(DiskFaultKind.FailedFlush, Path))
+        if (Disk.Fails(this))
         {
             Disk.Image.HasForgotten = true;
             inode.FailFlush(_mark, Disk.Choose);

@@ -10,13 +10,15 @@ namespace SimGraph.Simulation.Disk;
 internal sealed class NameOperation<T>(
     SimulatedDisk disk, string path, bool changes, Func<DiskImage, T> apply) : DiskOperationWithAnswer<T>(disk, path)
 {
+    internal override DiskFaultKind Error => DiskFaultKind.MetadataError;
+
     internal override bool OnlyReads => !changes;
 
     internal override InFlightChange? Change(DiskCopies? copies) => changes ? new InFlightNames(image => apply(image)) : null;
 
     protected override T Apply()
     {
-        if (Disk.Strikes(DiskFaultKind.MetadataError, Path))
+        if (Disk.Fails(this))
         {
             throw new DiskException(DiskError.InputOutput, Path, "the device failed to read or change names (simulated)");
         }

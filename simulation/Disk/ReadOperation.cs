@@ -6,6 +6,8 @@ namespace SimGraph.Simulation.Disk;
 internal sealed class ReadOperation(SimulatedDisk disk, DiskInode inode, string path, long offset, Memory<byte> buffer)
     : DiskOperationWithAnswer<int>(disk, path)
 {
+    internal override DiskFaultKind Error => DiskFaultKind.ReadError;
+
     internal override bool OnlyReads => true;
 
     internal override DiskInode? HeldFile => inode;
@@ -13,7 +15,7 @@ internal sealed class ReadOperation(SimulatedDisk disk, DiskInode inode, string 
     protected override int Apply()
     {
         Disk.Image.Close(inode);
-        if (Disk.Strikes(DiskFaultKind.ReadError, Path))
+        if (Disk.Fails(this))
         {
             throw new DiskException(DiskError.InputOutput, Path, $"{buffer.Length} bytes at {offset} could not be read (simulated)");
         }

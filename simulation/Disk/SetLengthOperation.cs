@@ -6,6 +6,8 @@ namespace SimGraph.Simulation.Disk;
 internal sealed class SetLengthOperation(SimulatedDisk disk, DiskInode inode, string path, long length) : DiskOperationWithAnswer<bool>(
     disk, path)
 {
+    internal override DiskFaultKind Error => DiskFaultKind.WriteError;
+
     internal override DiskInode? File => inode;
 
     internal override bool ChangesFile => true;
@@ -17,7 +19,7 @@ internal sealed class SetLengthOperation(SimulatedDisk disk, DiskInode inode, st
     {
         try
         {
-            if (Disk.Strikes(DiskFaultKind.WriteError, Path))
+            if (Disk.Fails(this))
             {
                 throw new DiskException(DiskError.InputOutput, Path, $"the length could not be set to {length} (simulated)");
             }

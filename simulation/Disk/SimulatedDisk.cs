@@ -31,9 +31,8 @@ public sealed class SimulatedDisk : MachineDevice
     private readonly ChoiceSite _latencySite;
     private readonly ChoiceSite _slowSite;
     private readonly DiskFaultRequests _requests = new(FaultNames.Length);
-    private readonly List<DiskOperation> _inFlight = [];
+    private readonly CallsInFlight _inFlight = new();
     private int _processes;
-    private long _operations;
     private long _fullUntilTicks;
     private readonly DiskStalls _stalls = new();
 
@@ -97,19 +96,31 @@ public sealed class SimulatedDisk : MachineDevice
     /// <summary>Lets every later operation that can suffer this fault suffer it, until <see cref="Heal"/>.</summary>
     public void FailFromNowOn(DiskFaultKind kind) => _requests.SetAlways(kind);
 
+    /// <summary>Lets the call that began last fail with an I/O error. Does nothing if no call is in flight.</summary>
+    public void FailLatestCall() => _inFlight.Latest?.MustFail = true;
+
+    /// <summary>Lets the call that began last take so much longer, while others go on. Does nothing if no call is in flight.</summary>
+    public void DelayLatestCall(TimeSpan time)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(time.Ticks, nameof(time));
+        if (_inFlight.Latest is { } call)
+        {
+            _world.Scheduler.Schedule(call, _world.Scheduler.TakeBack(call) + time.Ticks);
+            Report(DiskFaultKind.Stall, call.Path);
+        }
+    }
+
     /// <summary>How many operations so far could have suffered this fault.</summary>
     public long OpportunitiesOf(DiskFaultKind kind) => _requests.OpportunitiesOf(kind);
 
     /// <summary>The disk as it is now, with the calls in flight. Later changes do not touch it.</summary>
     public DiskSnapshot TakeSnapshot()
     {
-        _inFlight.Sort(ByNumber);
         var changes = new List<InFlightChange>();
         DiskImage image = Image.Fork(out DiskCopies copies);
-        for (int place = 0; place < _inFlight.Count; place++)
+        foreach (DiskOperation operation in _inFlight.InOrder())
         {
-            _inFlight[place].Place = place;
-            if (_inFlight[place].Change(copies) is { } change)
+            if (operation.Change(copies) is { } change)
             {
                 changes.Add(change);
             }
@@ -122,7 +133,7 @@ public sealed class SimulatedDisk : MachineDevice
     public void Load(DiskSnapshot snapshot)
     {
         ArgumentNullException.ThrowIfNull(snapshot);
-        Invariant.Check(!HasProcesses && _inFlight.Count == 0, "a disk is exchanged while its machine is off");
+        Invariant.Check(!HasProcesses && _inFlight.All.Count == 0, "a disk is exchanged while its machine is off");
         Image = snapshot.Image.Fork(out _);
         Image.CapacityBytes = Faults.CapacityBytes;
         Image.IsFull = IsFull;
@@ -163,6 +174,7 @@ public sealed class SimulatedDisk : MachineDevice
     public void Heal()
     {
         _requests.Clear();
+        _inFlight.All.ForEach(static call => call.MustFail = false);
         _fullUntilTicks = 0;
         _stalls.Clear();
         Image.IsFull = false;
@@ -212,11 +224,11 @@ public sealed class SimulatedDisk : MachineDevice
         operation.Owner = _world.Scheduler.Current;
         operation.OwnerContinuations = operation.Owner?.ContinuationCount ?? 0;
         CheckChangesAreAwaited(operation);
-        operation.Place = _inFlight.Count;
-        operation.Number = ++_operations;
         _inFlight.Add(operation);
         Changes += operation.OnlyReads ? 0 : 1;
         _world.Scheduler.Schedule(operation, Duration(latency, operation.Path));
+        ulong action = ((ulong)operation.Error * 2) + (operation.OnlyReads ? 0UL : 1);
+        _world.Trace.Triggers.ObserveSite(_machine, onDisk: true, action, operation.Path);
         return operation;
     }
 
@@ -229,17 +241,14 @@ public sealed class SimulatedDisk : MachineDevice
             _world.ReportChangeNotAwaited(_machine, operation.Path, $"something else wakes {owner.Path}, which began it");
         }
 
-        DiskOperation last = _inFlight[^1];
-        _inFlight[operation.Place] = last;
-        last.Place = operation.Place;
-        _inFlight.RemoveAt(_inFlight.Count - 1);
+        _inFlight.Remove(operation);
         Image.IsFull = IsFull;
     }
 
     /// <summary>True when the fault strikes now, by chance or because it was asked for. It is counted and traced here.</summary>
-    internal bool Strikes(DiskFaultKind kind, string path)
+    internal bool Strikes(DiskFaultKind kind, string path, bool isForced = false)
     {
-        if (!_requests.Take(kind) && !Chance(_faultSites[(int)kind], Faults.PartsPerMillion(kind)))
+        if (!_requests.Take(kind) && !isForced && !Chance(_faultSites[(int)kind], Faults.PartsPerMillion(kind)))
         {
             return false;
         }
@@ -247,6 +256,8 @@ public sealed class SimulatedDisk : MachineDevice
         Report(kind, path);
         return true;
     }
+
+    internal bool Fails(DiskOperation operation) => Strikes(operation.Error, operation.Path, operation.MustFail);
 
     internal void FillIfStruck(string path)
     {
@@ -279,8 +290,7 @@ public sealed class SimulatedDisk : MachineDevice
     {
         ArgumentNullException.ThrowIfNull(exit);
         DiskChooser choose = ChooserOfLoss();
-        _inFlight.Sort(ByNumber);
-        foreach (DiskOperation operation in _inFlight)
+        foreach (DiskOperation operation in _inFlight.InOrder())
         {
             if (operation.Process == process)
             {
@@ -289,12 +299,7 @@ public sealed class SimulatedDisk : MachineDevice
             }
         }
 
-        _inFlight.RemoveAll(operation => operation.Process == process);
-        for (int place = 0; place < _inFlight.Count; place++)
-        {
-            _inFlight[place].Place = place;
-        }
-
+        _inFlight.RemoveAllOf(process);
         Handles.RemoveWhere(handle => handle.Process == process);
 
         // Machines that share a disk lose their power together, and the last of their processes takes the page cache with it.
@@ -304,7 +309,7 @@ public sealed class SimulatedDisk : MachineDevice
         }
         else
         {
-            Image.EndProcess(Handles, _inFlight);
+            Image.EndProcess(Handles, _inFlight.All);
         }
     }
 
@@ -317,8 +322,6 @@ public sealed class SimulatedDisk : MachineDevice
         Image = new DiskImage { CapacityBytes = Faults.CapacityBytes, IsFull = IsFull };
     }
 
-    private static int ByNumber(DiskOperation left, DiskOperation right) => left.Number.CompareTo(right.Number);
-
     internal static uint LoseAll(string what, uint bound) => what switch
     {
         "disk.loss.file" or "disk.loss.length" => 1,
@@ -328,14 +331,9 @@ public sealed class SimulatedDisk : MachineDevice
 
     private static uint LoseNothing(string what, uint bound) => 0;
 
-    private static bool MustEndBefore(DiskOperation earlier, DiskOperation later) =>
-        earlier.Process == later.Process
-        && ((earlier.ChangesFile && earlier.File == later.File)
-        || (!earlier.OnlyReads && earlier.Owner is { } owner && owner == later.Owner));
-
     private void CheckChangesAreAwaited(DiskOperation operation)
     {
-        if (_machine.ChangesAreAwaited && _inFlight.Find(earlier => MustEndBefore(earlier, operation)) is { } earlier)
+        if (_machine.ChangesAreAwaited && _inFlight.FindUnfinishedBefore(operation) is { } earlier)
         {
             _world.ReportChangeNotAwaited(_machine, earlier.Path, $"a call for {operation.Path} begins that must come after it");
         }

@@ -8,6 +8,8 @@ internal sealed class WriteOperation(SimulatedDisk disk, DiskInode inode, string
 {
     private const int SectorBytes = SurvivingChanges.SectorBytes;
 
+    internal override DiskFaultKind Error => DiskFaultKind.WriteError;
+
     internal override DiskInode? File => inode;
 
     internal override bool ChangesFile => true;
@@ -21,7 +23,7 @@ internal sealed class WriteOperation(SimulatedDisk disk, DiskInode inode, string
     {
         try
         {
-            if (Disk.Strikes(DiskFaultKind.WriteError, Path))
+            if (Disk.Fails(this))
             {
                 int written = (int)Disk.Choose("disk.write-error.written", (uint)buffer.Length + 1);
                 Disk.Image.Write(inode, Path, offset, buffer.Span[..written]);

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Faults;
 
@@ -13,8 +14,15 @@ namespace SimGraph.Simulation.Faults;
 /// <param name="draw">Answers a named draw with a number from 0 to below the bound.</param>
 public sealed class FaultDraws(string profile, Func<string, int, int> draw)
 {
+    private const int SiteFaultsMin = 8;
+    private const int SiteMillisecondsMax = 1_000;
+
     private static readonly ImmutableArray<string> Events =
         ["boot", "stop", "listen", "connect", "connected", "send", "deliver", "close", "reset", "file", "write", "read", "flush"];
+
+    /// <summary>The kinds that <see cref="OfMachines"/> draws: those that have an effect at any time.</summary>
+    public static IReadOnlyList<MachineFaultKind> ScriptKinds { get; } =
+        [.. Enum.GetValues<MachineFaultKind>().Where(static kind => kind < MachineFaultKind.FailedDiskCall)];
 
     /// <summary>Whether a run has a kind of fault: half of them under swarm, all under brutal and lite.</summary>
     public bool Enabled(string kind) => profile is Profiles.Brutal or Profiles.Lite || draw($"enabled.{kind}", 2) == 0;
@@ -88,10 +96,49 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
         return [.. script.OrderBy(static fault => fault.From)];
     }
 
+    /// <summary>
+    /// Faults at <see cref="EventTriggers.RareSite">rare sites</see>. They interrupt procedures that take milliseconds, without a list of
+    /// those. Half of the runs have one kind at disk calls, and half have one at other sites. Each fault lasts a second at most.
+    /// </summary>
+    /// <param name="during">How long faults go on.</param>
+    /// <param name="atDiskCalls">The faults to choose from where a disk call begins.</param>
+    /// <param name="elsewhere">Those for probes and calls of the network.</param>
+    public IReadOnlyList<TriggeredFault<TKind>> AtRareSites<TKind>(
+        TimeSpan during, IReadOnlyList<TKind> atDiskCalls, IReadOnlyList<TKind> elsewhere)
+        where TKind : struct, Enum
+    {
+        ArgumentNullException.ThrowIfNull(atDiskCalls);
+        ArgumentNullException.ThrowIfNull(elsewhere);
+        return [.. Draw("disk-sites", onDisk: true, atDiskCalls).Concat(Draw("sites", onDisk: false, elsewhere)).OrderBy(static f => f.From)];
+
+        IEnumerable<TriggeredFault<TKind>> Draw(string name, bool onDisk, IReadOnlyList<TKind> kinds)
+        {
+            if (kinds.Count == 0 || !Enabled(name))
+            {
+                yield break;
+            }
+
+            // What a run does before this time is not rare afterwards. Mostly that is the start of its programs.
+            TimeSpan from = TimeSpan.FromMilliseconds(draw($"{name}.from", 1 + ((int)during.TotalMilliseconds / 4)));
+            TKind kind = kinds[draw($"{name}.kind", kinds.Count)];
+            for (int left = SiteFaultsMin << draw($"{name}.count", profile == Profiles.Lite ? 1 : 3); left > 0; left--)
+            {
+                yield return new TriggeredFault<TKind>(
+                    from,
+                    EventTriggers.RareSite(draw($"{name}.site", 1_000_000), onDisk),
+                    Skip: 0,
+                    Machine: 0,
+                    kind,
+                    draw($"{name}.argument", 100_000),
+                    TimeSpan.FromMilliseconds(draw($"{name}.duration", SiteMillisecondsMax)));
+            }
+        }
+    }
+
     /// <summary>A script of faults of machines and links.</summary>
     public IReadOnlyList<MachineFault> OfMachines(TimeSpan during, int machines)
     {
-        var kinds = Enum.GetValues<MachineFaultKind>().Where(kind => Enabled($"script.{kind}")).ToList();
+        var kinds = ScriptKinds.Where(kind => Enabled($"script.{kind}")).ToList();
         var script = new List<MachineFault>();
         if (kinds.Count == 0)
         {

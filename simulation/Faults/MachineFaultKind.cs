@@ -26,4 +26,13 @@ public enum MachineFaultKind
 
     /// <summary>The link between two machines is slow.</summary>
     Slow,
+
+    /// <summary>The disk call that a machine began last fails. For faults at events, like the following kinds.</summary>
+    FailedDiskCall,
+
+    /// <summary>The disk call that a machine began last takes longer, by the duration.</summary>
+    SlowDiskCall,
+
+    /// <summary>All connections of a machine are reset.</summary>
+    ResetConnections,
 }

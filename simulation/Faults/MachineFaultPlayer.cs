@@ -38,6 +38,15 @@ internal sealed class MachineFaultPlayer(World world, TimeProvider clock, TimeSp
                 break;
             case MachineFaultKind.Partition or MachineFaultKind.Slow:
                 break;
+            case MachineFaultKind.FailedDiskCall:
+                machine.Disk.FailLatestCall();
+                break;
+            case MachineFaultKind.SlowDiskCall:
+                machine.Disk.DelayLatestCall(duration);
+                break;
+            case MachineFaultKind.ResetConnections:
+                world.Network.ResetConnections(machine);
+                break;
             default:
                 await EndAsync(kind, machine);
                 await clock.DelayAsync(duration, cancellationToken);

@@ -5,7 +5,7 @@ namespace SimGraph.Simulation.Faults;
 /// <summary>A fault that waits for an event, and hits the machine on which it occurs before anything else happens.</summary>
 /// <typeparam name="TKind">The kinds of faults of a scenario.</typeparam>
 /// <param name="From">From when on events count, since the run began.</param>
-/// <param name="Event">The name of a probe, or a kind of event as the event log prints it, such as <c>flush</c>.</param>
+/// <param name="Event">The name of a probe, a kind of event as the event log prints it, such as <c>flush</c>, or a site.</param>
 /// <param name="Skip">How many occurrences pass before the one that triggers the fault.</param>
 /// <param name="Machine">Number of the machine whose events count, from 1; 0 for all.</param>
 /// <param name="Kind">What happens.</param>

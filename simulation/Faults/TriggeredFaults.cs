@@ -26,6 +26,7 @@ public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> m
             ArgumentOutOfRangeException.ThrowIfZero(machines.Count);
             IReadOnlyList<Machine> watched = fault.Machine == 0 ? machines : [machines[(fault.Machine - 1) % machines.Count]];
             World world = watched[0].World;
+            world.Trace.Triggers.Expect(fault.Event);
             scope.Run($"trigger-{fault.Kind}", async token =>
             {
                 await clock.DelayAsync(fault.From, token);

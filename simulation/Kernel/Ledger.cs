@@ -67,6 +67,8 @@ public sealed class Ledger
         entry.Previous!.Next = entry.Next;
         entry.Next!.Previous = entry.Previous;
         entry.Previous = null;
+        entry.Body = null;
+        entry.Stopping = CancellationToken.None;
         entry.Next = _free;
         _free = entry;
         _counts[(int)entry.Kind]--;

@@ -7,6 +7,9 @@ public sealed class LedgerEntry
 
     internal LedgerEntry? Next { get; set; }
 
+    /// <summary>What a task runs; null for other kinds.</summary>
+    internal object? Body { get; set; }
+
     /// <summary>What it is.</summary>
     public LedgerKind Kind { get; internal set; }
 
@@ -21,6 +24,9 @@ public sealed class LedgerEntry
 
     /// <summary>Where in the source it was created; only when the world captures stacks.</summary>
     public string? CreationStack { get; internal set; }
+
+    /// <summary>Of a task in a scope: cancelled when it is told to stop. Otherwise it cannot be cancelled.</summary>
+    public CancellationToken Stopping { get; internal set; }
 
     /// <inheritdoc/>
     public override string ToString()

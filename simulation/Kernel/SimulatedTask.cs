@@ -32,6 +32,12 @@ public sealed class SimulatedTask : SynchronizationContext
 
     internal ulong ScheduleKey { get; }
 
+    /// <summary>Equal for tasks whose paths differ only in numbers.</summary>
+    internal ulong KindKey => field != 0 ? field : field = StableHash.OfLetters(Path);
+
+    /// <summary>A hash of what it did last, while a trigger waits for a site.</summary>
+    internal ulong LastAction { get; set; }
+
     internal uint ContinuationCount { get; set; }
 
     /// <summary>True once the body has ended. A continuation that arrives later belongs to work that nobody owns.</summary>

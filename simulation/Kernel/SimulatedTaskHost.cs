@@ -29,6 +29,8 @@ internal sealed class SimulatedTaskHost(Incarnation process) : ITaskHost
             _body = body;
             _task = process.CreateTask(task.Path, task.Stopping);
             _entry = process.Ledger.Add(LedgerKind.Task, task.Path);
+            _entry.Body = body;
+            _entry.Stopping = task.Stopping;
             if (process.World.Trace.IsRecording)
             {
                 process.World.Trace.Note(process.Machine, "task started", task.ToString());

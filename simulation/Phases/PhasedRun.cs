@@ -18,6 +18,9 @@ public abstract class PhasedRun : IFaultyMachines
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>No round number: at the instant of a periodic timer, a queue holds its tick.</summary>
+    private static readonly TimeSpan FirstLookPause = TimeSpan.FromTicks(1_013_717);
+
     /// <summary>A fault that stops a program waits for it, and its disk may hang meanwhile.</summary>
     private static readonly TimeSpan DiskHangMax = TimeSpan.FromMinutes(1);
 
@@ -158,6 +161,37 @@ public abstract class PhasedRun : IFaultyMachines
             check,
             () => $"a client gets nothing acknowledged "
                 + $"({string.Join(", ", answers().Zip(before).Select(static client => client.First - client.Second))})");
+    }
+
+    /// <summary>
+    /// Waits until each collection on each machine has been within its limit once. Call it when the clients have stopped.
+    /// </summary>
+    /// <param name="retained">Finds the collections.</param>
+    /// <param name="timeout">Longer than any idle timeout of the system. After it, the violation is <c>leak.retained</c>.</param>
+    protected async Task RequireNothingRetainedAsync(RetainedItems retained, TimeSpan timeout)
+    {
+        ArgumentNullException.ThrowIfNull(retained);
+        TimeSpan start = World.Now;
+        foreach (Machine machine in Machines)
+        {
+            SortedDictionary<string, int> left = Look(machine);
+
+            // A look costs as much as thousands of steps, so the pauses grow.
+            for (TimeSpan pause = FirstLookPause; left.Count > 0; pause *= 2)
+            {
+                if (World.Now - start > timeout)
+                {
+                    string fields = string.Join(", ", left.Select(static field => $"{field.Key} ({field.Value})"));
+                    World.Fail(ViolationClass.Leak, "leak.retained", $"{machine.Name} is idle, and still holds items in {fields}");
+                    return;
+                }
+
+                await Harness.Clock.DelayAsync(pause, CancellationToken.None);
+                left = new(Look(machine).Where(field => left.ContainsKey(field.Key)).ToDictionary(), StringComparer.Ordinal);
+            }
+        }
+
+        SortedDictionary<string, int> Look(Machine machine) => machine.Process is { IsAlive: true } process ? retained.Of(process) : [];
     }
 
     /// <summary>Begins a phase: the trace shows it.</summary>

@@ -1,3 +1,6 @@
+using System.Globalization;
+using System.Runtime.InteropServices;
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Trace;
@@ -5,26 +8,56 @@ namespace SimGraph.Simulation.Trace;
 /// <summary>Lets a scenario act directly after an event: before any other step, timer or delivery.</summary>
 public sealed class EventTriggers
 {
+    private const string DiskSitePrefix = "rare-disk-call-";
+    private const string OtherSitePrefix = "rare-action-";
+    private const ulong SitesPerSelected = 64;
+    private const int RareCountMax = 4;
+
     private readonly List<Trigger> _armed = [];
+    private readonly List<Trigger> _armedAtSites = [];
+    private Dictionary<ulong, int>? _siteCounts;
 
     internal EventTriggers()
     {
     }
 
-    internal bool IsArmed => _armed.Count > 0;
+    internal bool IsArmed => _armed.Count > 0 || _siteCounts is not null;
+
+    /// <summary>
+    /// The name of an event that occurs the first four times that a run reaches a site, for one in 64 sites. A site is a kind of task, what
+    /// it does, and what it did before: for instance, a request handler that reads a table after a send.
+    /// </summary>
+    /// <param name="number">Selects the sites.</param>
+    /// <param name="onDisk">Whether they are those where a disk call begins, or those of probes and of calls of the network.</param>
+    public static string RareSite(int number, bool onDisk) =>
+        string.Create(CultureInfo.InvariantCulture, $"{(onDisk ? DiskSitePrefix : OtherSitePrefix)}{number}");
 
     /// <summary>Waits for an event, and returns the machine on which it occurred. The caller continues as the next step.</summary>
-    /// <param name="name">The name of a probe, or a kind of event as the event log prints it.</param>
+    /// <param name="name">The name of a probe, a kind of event as the event log prints it, or a <see cref="RareSite"/>.</param>
     /// <param name="skip">How many occurrences pass first.</param>
     /// <param name="machines">Those whose events count.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    public async Task<Machine> WhenAsync(string name, int skip, IReadOnlyList<Machine> machines, CancellationToken cancellationToken)
+    public Task<Machine> WhenAsync(string name, int skip, IReadOnlyList<Machine> machines, CancellationToken cancellationToken)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(skip);
+        return WhenAsync(name, () => skip-- == 0, machines, cancellationToken);
+    }
+
+    /// <summary>Waits for an event at which a condition holds, and returns its machine. The caller continues as the next step.</summary>
+    /// <param name="name">As above, or one that the scenario <see cref="Report">reports</see>.</param>
+    /// <param name="condition">Is called within the step of each such event. So it can cut a link before that step sends.</param>
+    /// <param name="machines">Those whose events count.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public async Task<Machine> WhenAsync(
+        string name, Func<bool> condition, IReadOnlyList<Machine> machines, CancellationToken cancellationToken)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
-        ArgumentOutOfRangeException.ThrowIfNegative(skip);
+        ArgumentNullException.ThrowIfNull(condition);
         ArgumentNullException.ThrowIfNull(machines);
-        var trigger = new Trigger(name, machines) { Skip = skip };
-        _armed.Add(trigger);
+        var trigger = new Trigger(name, condition, machines);
+        List<Trigger> armed = IsSite(name) ? _armedAtSites : _armed;
+        Expect(name);
+        armed.Add(trigger);
         try
         {
             await using CancellationTokenRegistration registration =
@@ -33,9 +66,24 @@ public sealed class EventTriggers
         }
         finally
         {
-            _armed.Remove(trigger);
+            armed.Remove(trigger);
         }
     }
+
+    /// <summary>An event of the scenario's own occurs on a machine.</summary>
+    public void Report(Machine machine, string name)
+    {
+        foreach (Trigger trigger in _armed)
+        {
+            if (trigger.Name == name)
+            {
+                trigger.Count(machine);
+            }
+        }
+    }
+
+    /// <summary>Somebody will wait for this event. Sites are counted from now on, because what was frequent until then is not rare.</summary>
+    internal void Expect(string name) => _siteCounts ??= IsSite(name) ? [] : null;
 
     internal void Observe(Machine machine, TraceKind kind)
     {
@@ -46,33 +94,64 @@ public sealed class EventTriggers
                 trigger.Count(machine);
             }
         }
+
+        // A random fault or the end of a disk call is nothing that the task does.
+        if (kind is TraceKind.Send or TraceKind.Connect or TraceKind.Close or TraceKind.Listen)
+        {
+            ObserveSite(machine, onDisk: false, (ulong)kind, string.Empty);
+        }
     }
 
     internal void Observe(Machine machine, string probe)
     {
-        foreach (Trigger trigger in _armed)
+        Report(machine, probe);
+        ObserveSite(machine, onDisk: false, action: 0, probe);
+    }
+
+    /// <summary>The running task does something. Digits in names are ignored, so that all log segments or all peers are one site.</summary>
+    internal void ObserveSite(Machine machine, bool onDisk, ulong action, string target)
+    {
+        if (_siteCounts is null || machine.World.Scheduler.Current is not { } task)
         {
-            if (trigger.Name == probe)
+            return;
+        }
+
+        ulong current = StableHash.Combine(StableHash.OfLetters(target), action);
+        ulong site = StableHash.Combine(StableHash.Combine(task.KindKey, task.LastAction), current);
+        task.LastAction = current;
+        if (++CollectionsMarshal.GetValueRefOrAddDefault(_siteCounts, site, out _) > RareCountMax)
+        {
+            return;
+        }
+
+        foreach (Trigger trigger in _armedAtSites)
+        {
+            if (trigger.IsOnDisk == onDisk && StableHash.Combine(site, trigger.Key) % SitesPerSelected == 0)
             {
-                trigger.Count(machine);
+                trigger.Count(task.Incarnation.Machine);
             }
         }
     }
 
-    private sealed class Trigger(string name, IReadOnlyList<Machine> machines)
+    private static bool IsSite(string name) =>
+        name.StartsWith(DiskSitePrefix, StringComparison.Ordinal) || name.StartsWith(OtherSitePrefix, StringComparison.Ordinal);
+
+    private sealed class Trigger(string name, Func<bool> condition, IReadOnlyList<Machine> machines)
     {
         public string Name => name;
 
+        public ulong Key { get; } = StableHash.Of(name);
+
+        public bool IsOnDisk { get; } = name.StartsWith(DiskSitePrefix, StringComparison.Ordinal);
+
         public TraceKind? Kind { get; } =
             Array.FindAll(Enum.GetValues<TraceKind>(), kind => EventLine.NameOf(kind) == name) is [var found] ? found : null;
-
-        public int Skip { get; set; }
 
         public TaskCompletionSource<Machine> Fired { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public void Count(Machine machine)
         {
-            if (machines.Contains(machine) && Skip-- == 0)
+            if (!Fired.Task.IsCompleted && machines.Contains(machine) && condition())
             {
                 machine.World.Scheduler.WakeFirst(Fired, machine);
             }

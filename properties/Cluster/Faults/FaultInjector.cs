@@ -20,8 +20,6 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
 {
     private const int PendingMilliseconds = 500;
     private const int RecoveryMicroseconds = 20_000;
-    private static readonly int[] FlushesByChance = [0, 0, 1, 1, 2, 2, 3, 4, 5, 7];
-    private static readonly int[] SendsByChance = [0, 0, 0, 0, 0, 1, 2, 3, 5, 8];
     private static readonly TimeSpan LateGiveUp = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan SupervisorPause = TimeSpan.FromMilliseconds(500);
 
@@ -122,32 +120,10 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
             case FaultKind.Split:
                 return _faults.SplitAsync(
                     Group(1 + (Math.Abs(fault.Amount) % ((1 << cluster.Nodes.Count) - 1))), fault.Duration, cancellationToken);
-            case FaultKind.CrashAfterFlushes or FaultKind.PowerLossAfterFlushes or FaultKind.ResetAfterSends:
-                return AfterEventsAsync(fault, node, cancellationToken);
             default:
                 Inject(fault, node);
                 return Task.CompletedTask;
         }
-    }
-
-    private async Task AfterEventsAsync(PlannedFault fault, ClusterNode node, CancellationToken cancellationToken)
-    {
-        bool resets = fault.Kind == FaultKind.ResetAfterSends;
-        int[] counts = resets ? SendsByChance : FlushesByChance;
-        int events = counts[Math.Abs(fault.Amount) % counts.Length];
-        if (events > 0)
-        {
-            await world.Trace.Triggers.WhenAsync(resets ? "send" : "flush", events - 1, [node.Machine], cancellationToken);
-        }
-
-        if (resets)
-        {
-            world.Network.ResetConnections(node.Machine);
-            return;
-        }
-
-        FaultKind kind = fault.Kind == FaultKind.CrashAfterFlushes ? FaultKind.Crash : FaultKind.PowerLoss;
-        await CauseAsync(fault with { Kind = kind }, node, cancellationToken);
     }
 
     /// <summary>What ends by itself, or not at all.</summary>
@@ -177,6 +153,16 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
             case FaultKind.FailedFlush:
                 node.DiskMayFail = true;
                 machine.Disk.FailNext(DiskFaultKind.FailedFlush);
+                break;
+            case FaultKind.FailedDiskCall:
+                node.DiskMayFail = true;
+                machine.Disk.FailLatestCall();
+                break;
+            case FaultKind.SlowDiskCall:
+                machine.Disk.DelayLatestCall(fault.Duration);
+                break;
+            case FaultKind.ResetConnections:
+                world.Network.ResetConnections(machine);
                 break;
             default:
                 throw new InvalidOperationException($"no such fault: {fault.Kind}");

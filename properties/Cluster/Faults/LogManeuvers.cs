@@ -18,6 +18,9 @@ namespace SimGraph.Properties.Cluster.Faults;
 /// <summary>Plays the maneuvers of a plan, one after the other.</summary>
 internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster, NodeFaults faults)
 {
+    /// <summary>The event at which the log, commit index or role of a node has changed.</summary>
+    public const string NodeChanged = "node-changed";
+
     private const int PatienceElectionTimeouts = 8;
     private const int VotersLeast = 3;
     private const int CrawlPartsPerMillion = -900_000;
@@ -66,11 +69,10 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         ulong term = cluster.Elections.NewestTerm;
         ClusterNode? successor = null;
         faults.CutFromPeers(former);
-        bool isSucceeded = await cluster.Triggers.ActAsync(
+        bool isSucceeded = await HappensAsync(
             () =>
                 cluster.Commits.At(cluster.Commits.Newest).Term > term && (successor = cluster.Leader) is not null && successor != former,
             () => Replace(former, by: successor!),
-            Patience,
             cancellationToken);
         if (!isSucceeded)
         {
@@ -181,7 +183,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         // Shorter than the leader waits for its quorum.
         TimeSpan stall = plan.ElectionTimeout / 2;
         decisive.Machine.Disk.StallFor(stall);
-        bool waits = await cluster.Triggers.ActAsync(
+        bool waits = await HappensAsync(
             () => Logs.LastOf(leader.Id).Index > Logs.LastOf(decisive.Id).Index + 1, static () => { }, stall, cancellationToken);
         if (waits)
         {
@@ -234,7 +236,33 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     }
 
     private Task<bool> HappensAsync(Func<bool> condition, Action action, CancellationToken cancellationToken) =>
-        cluster.Triggers.ActAsync(condition, action, Patience, cancellationToken);
+        HappensAsync(condition, action, Patience, cancellationToken);
+
+    /// <summary>Acts within the step of the node that makes the condition true; false if that takes longer than the limit.</summary>
+    private async Task<bool> HappensAsync(Func<bool> condition, Action action, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        using Deadline deadline = Deadline.After(harness.Clock, limit, cancellationToken);
+        try
+        {
+            await world.Trace.Triggers.WhenAsync(NodeChanged, TryAct, [.. cluster.Nodes.Select(static n => n.Machine)], deadline.Token);
+            return true;
+        }
+        catch (OperationCanceledException) when (deadline.Expired)
+        {
+            return false;
+        }
+
+        bool TryAct()
+        {
+            bool holds = condition();
+            if (holds)
+            {
+                action();
+            }
+
+            return holds;
+        }
+    }
 
     /// <summary>Whether a node's last entry is on no other disk.</summary>
     private bool HoldsAlone(ClusterNode node)

@@ -178,7 +178,7 @@ public sealed class ClusterPlanner
 
     private List<PlannedFault> DrawScript(ClusterPlan plan)
     {
-        var kinds = Enum.GetValues<FaultKind>().Except(SeparateDraws.Kinds).Except(RareEventFaults.Kinds)
+        var kinds = Enum.GetValues<FaultKind>().Except(SeparateDraws.Kinds).Except(SiteFaults.Kinds)
             .Where(kind => _faults.Enabled($"script.{kind}")).ToList();
         var script = new List<PlannedFault>();
         if (kinds.Count == 0)

@@ -68,12 +68,12 @@ public enum FaultKind
     /// </summary>
     NamesFail,
 
-    /// <summary>Like <see cref="Crash"/>, after the node's next few flushes. The amount decides how many.</summary>
-    CrashAfterFlushes,
+    /// <summary>Let the disk call that a node began last fail.</summary>
+    FailedDiskCall,
 
-    /// <summary>Like <see cref="PowerLoss"/>, after the node's next few flushes. The amount decides how many.</summary>
-    PowerLossAfterFlushes,
+    /// <summary>Let the disk call that a node began last take longer, by the duration.</summary>
+    SlowDiskCall,
 
-    /// <summary>Reset all connections of a node, at once or after its next few sends. The amount decides how many.</summary>
-    ResetAfterSends,
+    /// <summary>Reset all connections of a node.</summary>
+    ResetConnections,
 }

@@ -31,7 +31,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     // Long enough for the leader to cut its log after the last entry of an absent follower.
     private static readonly TimeSpan AbsenceTime = TimeSpan.FromSeconds(8);
 
-    private static readonly ImmutableArray<FaultKind> TriggeredKinds = [.. Enum.GetValues<FaultKind>().Except(RareEventFaults.Kinds)];
+    private static readonly ImmutableArray<FaultKind> TriggeredKinds = [.. Enum.GetValues<FaultKind>().Except(SiteFaults.Kinds)];
 
     /// <summary>The kinds of faults that are drawn here, and not with the rest of the script.</summary>
     public static IReadOnlyList<FaultKind> Kinds { get; } =
@@ -40,7 +40,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     /// <summary>Adds them to some of the runs with faults.</summary>
     public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan
         : draw("state-stalls", 20) == 0 ? StallState(plan)
-        : AddOptions(AddMoves(AddRareEvents(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))))));
+        : AddOptions(AddMoves(AddSites(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))))));
 
     /// <summary>A run whose maneuvers nothing disturbs stays so.</summary>
     private static bool IsCalm(ClusterPlan plan) => plan.Maneuvers.Count > 0 && plan.Faults.Count == 0;
@@ -50,7 +50,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         Triggers = new FaultDraws(profile, draw).AtEvents(plan.SafetyTime, ClusterProbes.OfNodes, TriggeredKinds),
     };
 
-    private ClusterPlan AddRareEvents(ClusterPlan plan) => IsCalm(plan) ? plan : RareEventFaults.AddTo(plan, draw);
+    private ClusterPlan AddSites(ClusterPlan plan) => IsCalm(plan) ? plan : SiteFaults.AddTo(plan, profile, draw);
 
     /// <summary>With one pair in each chunk, a snapshot has many places at which it can break off.</summary>
     private ClusterPlan AddOptions(ClusterPlan plan) => plan with

@@ -1,0 +1,45 @@
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Properties.Cluster.Plan;
+
+/// <summary>Interrupts procedures of several steps, such as the installation of a snapshot, by faults at rare sites.</summary>
+internal static class SiteFaults
+{
+    private const int FlushEntriesMax = 20;
+
+    // Without faults and pauses, clients write so much that one run can take minutes.
+    private static readonly TimeSpan ThinkTimeMin = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>The kinds of faults that occur only at sites.</summary>
+    public static IReadOnlyList<FaultKind> Kinds { get; } = [FaultKind.FailedDiskCall, FaultKind.SlowDiskCall, FaultKind.ResetConnections];
+
+    public static IReadOnlyList<TriggeredFault<FaultKind>> Draw(FaultDraws faults, TimeSpan during) => faults.AtRareSites(
+        during,
+        [FaultKind.FailedDiskCall, FaultKind.SlowDiskCall, FaultKind.Crash, FaultKind.PowerLoss, FaultKind.GracefulRestart],
+        [FaultKind.ResetConnections, FaultKind.ResetConnections, FaultKind.Crash, FaultKind.GracefulRestart, FaultKind.CutFromPeers]);
+
+    public static ClusterPlan AddTo(ClusterPlan plan, string profile, Func<string, int, int> draw)
+    {
+        IReadOnlyList<TriggeredFault<FaultKind>> faults = Draw(new FaultDraws(profile, draw), plan.SafetyTime);
+        if (faults.Count == 0 || plan.Nodes < 3 || draw("sites.alone", 5) != 1)
+        {
+            return plan with { Triggers = [.. plan.Triggers, .. faults] };
+        }
+
+        // Each later election or restart may repair what an interruption has left. So some runs have no other faults, and a node that
+        // joins late and needs a snapshot.
+        return plan with
+        {
+            Triggers = faults,
+            Faults = [],
+            Maneuvers = [],
+            Changes = [],
+            Priorities = 0,
+            ThinkTimeMax = plan.ThinkTimeMax > ThinkTimeMin ? plan.ThinkTimeMax : ThinkTimeMin,
+            Network = plan.Network with { Faults = new() },
+            Disk = new(),
+            LateJoinAt = plan.SafetyTime / 2,
+            FlushEntries = Math.Min(plan.FlushEntries, FlushEntriesMax),
+        };
+    }
+}
