@@ -73,10 +73,11 @@ internal sealed class ReplicaLoop
             _core.PassQuietTicks(_parts.Ticks.Take());
             ObserveClock();
             DrainEvents();
+
+            // A follower that waits for a snapshot applies nothing, so nothing else reports that its tree has failed.
+            _machine.ThrowIfFailed();
             if (_inbox.TakeTick())
             {
-                // A follower that waits for a state applies nothing, and would never hear that it cannot take one.
-                _machine.ThrowIfFailed();
                 _core.Tick();
                 _parts.Flusher.Tick();
                 ShowRole();
