@@ -51,8 +51,8 @@ internal static class LongLivedData
             ["ClientPool._idle"] = HttpPlanner.ClusterClientsMax,
             ["SharedConnections._connections"] = HttpPlanner.ClusterClientsMax,
 
-            // One for each vector index of the workload.
-            ["VectorIndexCache._indexes"] = 4,
+            // Four vector indexes, and one that is closed and stays listed until the next search.
+            ["VectorIndexCache._indexes"] = 5,
             ["ChangeFeed._subscriptions"] = 4,
 
             // Those of the options.

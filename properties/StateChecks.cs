@@ -18,6 +18,11 @@ internal static class StateChecks
         }
     }
 
+    /// <summary>Whether the disk has table files that the tree neither uses nor is about to delete.</summary>
+    public static bool HasOrphanTables(Machine machine, ReplicatedStateMachine? state) => state?.Statistics is { } tree
+        && machine.Disk.Files().Count(static path => path.EndsWith(".sst", StringComparison.Ordinal))
+            > tree.Levels.Sum(static level => level.Tables) + tree.TablesToDelete;
+
     /// <summary>After a stop that timed out, only late tasks are left: one of them must not keep the others from being stopped.</summary>
     public static void RequireAllToldToStop(Machine machine)
     {

@@ -30,6 +30,9 @@ public sealed record BackupPlan
     /// <summary>Indexes to which each backup is restored, beside its base and its end.</summary>
     public int Indexes { get; init; } = 3;
 
+    /// <summary>After how many flushes one restore is interrupted by a power loss; 0 for none.</summary>
+    public int RestoreEndsAt { get; init; }
+
     /// <summary>Members of the cluster that is restored and started in the end.</summary>
     public int NewMembers { get; init; } = 3;
 }

@@ -30,6 +30,7 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
             FileBytesMax = FileSizes[Draw("file-bytes", FileSizes.Length)],
             BufferBytes = 1 << (2 * Draw("buffer-bytes", 9)),
             Indexes = 1 + Draw("indexes", 3),
+            RestoreEndsAt = Draw("restore-ends", 20),
             NewMembers = 1 + (2 * Draw("new-members", 2)),
         };
         return profile == Profiles.Performance ? plan : plan with
@@ -38,6 +39,7 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
             CrashPauseMax = TimeSpan.FromMilliseconds(_faults.Enabled("crashes") ? 300 + Draw("crash-pause", 6_000) : 0),
             Disk = DiskFaultOptions.None with
             {
+                ReadErrorPartsPerMillion = _faults.Rate("read-error", 50_000),
                 WriteErrorPartsPerMillion = _faults.Rate("write-error", 100_000),
                 FailedFlushPartsPerMillion = _faults.Rate("failed-flush", 100_000),
                 FailedDirectoryFlushPartsPerMillion = _faults.Rate("failed-directory-flush", 100_000),

@@ -26,6 +26,7 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
     private const int FirstPort = 7100;
     private int _restores;
     private RestoreOptions? _newCluster;
+    private RestoreOptions? _interrupted;
 
     /// <summary>True once the new cluster has taken a write.</summary>
     public bool IsDone { get; private set; }
@@ -46,6 +47,49 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
         _newCluster = await RestoreAsync(platform, keeper.Folders[^1], Draw(random, newest), plan.NewMembers, stop);
     }
 
+    /// <summary>A restore that may be interrupted.</summary>
+    public async Task BeginRestoreAsync(IPlatform platform, CancellationToken stop)
+    {
+        _interrupted = OptionsFor(keeper.End, members: 1);
+        await BackupRestore.RestoreAsync(platform, platform.Disk, keeper.Folders[^1], _interrupted, stop);
+    }
+
+    /// <summary>A node refuses what that restore has left, or finds all of it. A folder without content is that of a new node.</summary>
+    public async Task CheckInterruptedAsync(IPlatform platform, CancellationToken stop)
+    {
+        var node = new NodeId(1);
+        ReplicaOptions options = Options(_interrupted!, node);
+        if ((await platform.Disk.ListAsync(options.State.Tree.Folder, stop)).Count == 0)
+        {
+            return;
+        }
+
+        ulong index = _interrupted!.Index!.Value;
+        var replica = new ReplicaNode(platform, options, new StartCheck(this, index, commits.At(index).Digest));
+        try
+        {
+            await replica.StartAsync(stop);
+            await platform.Clock.DelayAsync(options.HeartbeatInterval, stop);
+        }
+        catch (RecoveryException exception) when (exception.Message.Contains("restore", StringComparison.Ordinal))
+        {
+            world.Count("backup.unfinished-restores-refused");
+        }
+        finally
+        {
+            await replica.StopAsync();
+        }
+    }
+
+    private RestoreOptions OptionsFor(ulong index, int members) => new()
+    {
+        ClusterId = NewCluster,
+        Folder = $"restore-{++_restores}",
+        Index = index,
+        Members = Enumerable.Range(1, members).ToImmutableSortedDictionary(
+            static number => new NodeId(number), number => new NetworkAddress(keeper.Machine.Name, FirstPort + number)),
+    };
+
     private async Task RestoreAllAsync(IPlatform platform, string folder, Random random, CancellationToken stop)
     {
         BackupSummary backup = await BackupVerification.DescribeAsync(platform.Disk, folder, stop);
@@ -63,14 +107,7 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
 
     private async Task<RestoreOptions?> RestoreAsync(IPlatform platform, string folder, ulong index, int members, CancellationToken stop)
     {
-        var options = new RestoreOptions
-        {
-            ClusterId = NewCluster,
-            Folder = $"restore-{++_restores}",
-            Index = index,
-            Members = Enumerable.Range(1, members).ToImmutableSortedDictionary(
-                static number => new NodeId(number), number => new NetworkAddress(keeper.Machine.Name, FirstPort + number)),
-        };
+        RestoreOptions options = OptionsFor(index, members);
         try
         {
             RestoreSummary restored = await BackupRestore.RestoreAsync(platform, platform.Disk, folder, options, stop);

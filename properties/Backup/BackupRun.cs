@@ -55,11 +55,30 @@ internal sealed class BackupRun : ClusterPhases
 
         Enter("restore");
         var restorer = new BackupRestorer(World, _keeper, _plan, Cluster.Commits);
+        await InterruptRestoreAsync(restorer);
         _keeper.Machine.Boot(restorer.RestoreAsync);
         await UntilAsync(() => !_keeper.Machine.IsOn, "backup.restore-stuck", static () => "the restores do not end");
         _keeper.Machine.PowerLoss();
         _keeper.Machine.Boot(restorer.StartAsync);
         await UntilAsync(() => restorer.IsDone, "backup.restore-stuck", static () => "the restored cluster takes no write");
+    }
+
+    private async Task InterruptRestoreAsync(BackupRestorer restorer)
+    {
+        if (_plan.RestoreEndsAt == 0)
+        {
+            return;
+        }
+
+        Machine machine = _keeper.Machine;
+        await using (var scope = new TaskScope(Harness.Tasks, "interrupt"))
+        {
+            scope.Run("power-loss", async token =>
+                (await World.Trace.Triggers.WhenAsync("flush", _plan.RestoreEndsAt - 1, [machine], token)).PowerLoss());
+            await machine.Boot(restorer.BeginRestoreAsync).Exited;
+        }
+
+        await machine.Boot(restorer.CheckInterruptedAsync).Exited;
     }
 
     private async Task CrashAsync(CancellationToken cancellationToken)

@@ -54,6 +54,10 @@ internal sealed class ClusterRun : ClusterPhases
         await InspectAsync();
         await FlushStatesAsync();
         await RenewConnectionsAsync();
+        await UntilAsync(
+            () => Cluster.Members.All(static node => node.DiskMayFail || !StateChecks.HasOrphanTables(node.Machine, node.State)),
+            "leak.table-not-deleted",
+            static () => "a node whose disk never failed has more table files than its tree knows");
         await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
         ClientHistoryJudge.Judge(World, Work.Clients);
         Work.Accepted.Audit(Cluster.Commits.Newest);

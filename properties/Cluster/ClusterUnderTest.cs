@@ -166,7 +166,7 @@ internal sealed class ClusterUnderTest
             };
         }
 
-        return new ClusterNode(_world, machine, options, this)
+        return new ClusterNode(_world, machine, plan.Limits?.ApplyTo(options) ?? options, this)
         {
             FlushesByEntries = plan.Sizes is null,
             IsHeldDown = members.IsEmpty,

@@ -19,6 +19,7 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
     /// <summary>The name that stands for the first node.</summary>
     public const string Name = "seed.discovery.test";
 
+    private const int UpdateMillisecondsMax = 3_000;
     private const int ConnectionsMax = 128;
 
     private int _boots;
@@ -86,14 +87,24 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
             watch.Begin(service);
             Service = service;
             Watch = watch;
-            service.UpdateSelf((MemberRole)(1 + chance.Next(3)), (ulong)_boots, chance.Next(3));
+
+            // Later updates meet gossip about the earlier ones.
+            for (int left = 1 + chance.Next(4); left > 0; left--)
+            {
+                service.UpdateSelf((MemberRole)(1 + chance.Next(3)), (ulong)_boots, chance.Next(3));
+                await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(chance.Next(UpdateMillisecondsMax)), stop);
+            }
+
             Task stopped = stop.WhenCancelledAsync(out CancellationTokenRegistration registration);
             await stopped;
             await registration.DisposeAsync();
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            platform.Probes.Reachable("discovery.stopped-while-starting");
+            if (Service != service)
+            {
+                platform.Probes.Reachable("discovery.stopped-while-starting");
+            }
         }
 
         await StopAsync(service, chance.Next(3));

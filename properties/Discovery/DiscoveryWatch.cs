@@ -2,7 +2,7 @@
 // - call a process healthy that cannot have answered it within the failure time on its own clock, because it had ended or a link between
 //   them was cut. Gossip about the dead, old answers and clocks that jump all show here;
 // - call itself anything but alive, or leave itself out;
-// - go back to an older epoch, or follow another machine with the epoch of one that it has heard;
+// - go back to an older epoch or revision, or follow another machine with the epoch of one that it has heard;
 // - keep for ever whom it does not hear;
 // - tell its observer another story than the members show, or anything after the stop.
 
@@ -24,6 +24,7 @@ internal sealed class DiscoveryWatch(
     private readonly SortedDictionary<NodeId, MemberState> _told = [];
     private readonly SortedDictionary<NodeId, ulong> _epochs = [];
     private readonly SortedDictionary<NodeId, MemberRecord> _heard = [];
+    private readonly SortedDictionary<NodeId, MemberRecord> _updated = [];
     private readonly SortedDictionary<NodeId, (MemberState? Shown, TimeSpan Since)> _untold = [];
     private TimeSpan _pausedUntil = TimeSpan.MinValue / 2;
     private DiscoveryService? _service;
@@ -45,6 +46,7 @@ internal sealed class DiscoveryWatch(
 
         NodeId node = change.Record.Node;
         bool isKnown = _told.TryGetValue(node, out MemberState state);
+        CheckRevision(change);
         switch (change.Kind)
         {
             case MemberEventKind.Joined:
@@ -108,6 +110,18 @@ internal sealed class DiscoveryWatch(
         }
 
         LookAtTold(members);
+    }
+
+    private void CheckRevision(MemberEvent change)
+    {
+        MemberRecord record = change.Record;
+        if (change.Kind is MemberEventKind.Joined or MemberEventKind.Updated or MemberEventKind.Restarted or MemberEventKind.AddressChanged)
+        {
+            bool isOlder = change.Kind == MemberEventKind.Updated && _updated.TryGetValue(record.Node, out MemberRecord? before)
+                && before.IsSameProcess(record) && record.Revision < before.Revision;
+            Check(!isOlder, "discovery.revision-went-back", change);
+            _updated[record.Node] = record;
+        }
     }
 
     private void LookAtSelf(MemberSnapshot members)

@@ -10,6 +10,7 @@ namespace SimGraph.Properties.Http;
 internal sealed class HttpAuditCheck(World world, AuditOptions options, bool needsTokens)
 {
     private readonly HashSet<(string Actor, string Node, long Request)> _written = [];
+    private readonly HashSet<(string Node, long Request)> _attempted = [];
 
     /// <summary>Reads a member's log, as an auditor would who comes to the machine when its program has ended.</summary>
     public async Task ReadAsync(Machine machine) => await machine.Boot(ReadAsync).Exited;
@@ -21,9 +22,10 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
             AuditFilter.All,
             record =>
             {
-                if (record.Outcome == AuditOutcome.Success && RequestOf(record) is { } request)
+                if (RequestOf(record) is { } request)
                 {
-                    _written.Add((record.Actor, request.Node, request.Request));
+                    _attempted.Add(request);
+                    _written.UnionWith(record.Outcome == AuditOutcome.Success ? [(record.Actor, request.Node, request.Request)] : []);
                 }
 
                 return ValueTask.FromResult(true);
@@ -48,6 +50,18 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
             world.Fail(
                 ViolationClass.Safety, "http.change-unaudited",
                 $"increments {string.Join(", ", missing)} of node {node} by {actor} were acknowledged, and are in no audit log");
+        }
+    }
+
+    /// <summary>If no member has crashed or failed, each applied increment has a line, also one whose client did not wait.</summary>
+    public void CheckUnanswered(HttpCounter counter)
+    {
+        int lines = _attempted.Count(attempt => attempt.Node == counter.Node);
+        if (lines < counter.Highest)
+        {
+            world.Fail(
+                ViolationClass.Safety, "http.change-unaudited",
+                $"{counter.Highest} increments of node {counter.Node} were applied, and the audit logs have {lines}");
         }
     }
 

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>A number that one client alone increments, by one each time: what he was told bounds what anybody may see.</summary>
+/// <summary>A number that one client alone increments, by one each time: what it was told bounds what anybody may see.</summary>
 internal sealed class HttpCounter(World world, string name)
 {
     public const string Key = "count";
@@ -36,6 +36,9 @@ internal sealed class HttpCounter(World world, string name)
     /// <summary>Increments that may have been applied, the acknowledged ones among them.</summary>
     public long Possible { get; private set; }
 
+    /// <summary>The highest value that anybody saw: so many increments were applied at least.</summary>
+    public long Highest { get; private set; }
+
     /// <summary>Another increment is asked for; returns its number.</summary>
     public long Sent()
     {
@@ -53,10 +56,11 @@ internal sealed class HttpCounter(World world, string name)
 
     /// <summary>Somebody saw a value.</summary>
     /// <param name="where">Who.</param>
-    /// <param name="least">What had been acknowledged before he asked; 0 for a state that may be old.</param>
+    /// <param name="least">What had been acknowledged before it asked; 0 for a state that may be old.</param>
     /// <param name="value">The value.</param>
     public void Saw(string where, long least, long value)
     {
+        Highest = Math.Max(Highest, value);
         if (value < least)
         {
             world.Fail(

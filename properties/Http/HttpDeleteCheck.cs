@@ -10,6 +10,7 @@ namespace SimGraph.Properties.Http;
 /// <summary>Creates and deletes hubs, and searches for their vectors. Outlives the boots of its client.</summary>
 internal sealed class HttpDeleteCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
+    private const int UnusedProperties = 8;
     private const ulong IdsPerEntry = 4096;
     private readonly List<string> _formerHubs = [];
     private Hub? _hub;
@@ -26,6 +27,7 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         {
             await CountEdgesAsync(hub, stop);
             await SearchAsync(hub, isApproximate: random.Next(4) > 0, stop);
+            await (random.Next(2) == 0 ? SearchUnusedAsync(random.Next(UnusedProperties), stop) : Task.CompletedTask);
             await DeleteAsync(hub, stop);
             await CountEdgesAsync(hub, stop);
         }
@@ -104,6 +106,14 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         Require(
             isApproximate || !hub.IsIntact || (found is [var first, ..] && first.GetProperty("node").ValueEquals(hub.Node)),
             "http.nearest-missed", $"{nearest} does not find node {hub.Node} first");
+    }
+
+    /// <summary>Each property needs a vector index of its own, so that others are evicted.</summary>
+    private async Task SearchUnusedAsync(int number, CancellationToken stop)
+    {
+        string query = $$"""{"nodes":{},"nearest":{"property":"unused-{{number}}","to":[1,0],"approximate":true},"limit":4}""";
+        HttpReply reply = await AskAsync(new HttpRequest("POST", "/query", query), [200], stop);
+        Require(reply is not { IsWhole: true, Status: 200, Lines.Length: > 1 }, "http.nearest-without-vector", reply.Text);
     }
 
     private async Task<HttpReply> AskAsync(HttpRequest request, int[] expected, CancellationToken stop)

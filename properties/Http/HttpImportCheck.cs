@@ -13,6 +13,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
     private readonly HttpValueCheck _values = new(world, ask);
     private HttpQueryCheck? _queries;
     private ulong _importedAt;
+    private int _possibleImports;
     private bool _hasIndex;
     private string[] _edges = [];
 
@@ -35,8 +36,12 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
     private async Task ImportAsync(TimeSpan? patience, CancellationToken stop)
     {
         bool wasImported = _importedAt > 0;
-        if (await AskAsync(graph.Request with { Patience = patience }, stop) is not [var summary])
+        _possibleImports++;
+        HttpReply reply = await SendAsync(graph.Request with { Patience = patience }, stop);
+        if (reply is not { IsWhole: true, Status: 200, Lines: [var summary] })
         {
+            _possibleImports -= reply.MayBeApplied ? 0 : 1;
+            await (_possibleImports == 0 ? ExportAsync(stop) : Task.CompletedTask);
             return;
         }
 
@@ -80,6 +85,9 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         Require(
             found.Count == 0 && (_importedAt == 0 || missing.Length == 0), "http.export-differs",
             $"an export has the surplus [{string.Join(", ", found)}], and lacks [{string.Join(", ", missing)}]");
+        Require(
+            _possibleImports > 0 || missing.Length == graph.Elements.Count(), "http.refused-import-applied",
+            "every import was answered as not applied, and an export has elements of it");
         _edges = _importedAt == 0 ? [] : [.. edges];
 
         int Count(string kind) => header.GetProperty(kind).GetInt32();

@@ -23,11 +23,16 @@ internal sealed class HttpMember(
 {
     public const int Port = 8080;
 
+    private readonly List<Task<ProcessExit>> _exits = [];
+
     public Machine Machine => machine;
 
     public NetworkAddress Address => new(machine.Name, Port);
 
-    public void Boot() => machine.Boot(RunAsync);
+    /// <summary>Whether each of its processes has ended by a graceful stop.</summary>
+    public bool HasAlwaysStopped => _exits.TrueForAll(static exit => exit is { IsCompleted: true, Result.Kind: ProcessExitKind.Returned });
+
+    public void Boot() => _exits.Add(machine.Boot(RunAsync).Exited);
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {

@@ -88,6 +88,10 @@ internal sealed class HttpRun : SupervisedRun
         }
 
         _counters.ForEach(_audit.Check);
+        if (!DisksFail && _members.TrueForAll(static member => member.HasAlwaysStopped))
+        {
+            _counters.ForEach(_audit.CheckUnanswered);
+        }
     }
 
     private static HttpOptions ServiceOptions(HttpPlan plan) => new()

@@ -142,6 +142,9 @@ public sealed record ClusterPlan
     /// <summary>Whether the nodes keep only one session for each client, and short-lived clients evict them.</summary>
     public bool EvictsSessions { get; init; }
 
+    /// <summary>Low limits of queues and connections; null for the defaults.</summary>
+    public LimitPlan? Limits { get; init; }
+
     /// <summary>Whether nodes restart at another address, without discovery. Each is told where the others are at that moment.</summary>
     public bool NodesMove { get; init; }
 

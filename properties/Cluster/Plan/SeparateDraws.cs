@@ -40,7 +40,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     /// <summary>Adds them to some of the runs with faults.</summary>
     public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan
         : draw("state-stalls", 20) == 0 ? StallState(plan)
-        : AddOptions(AddMoves(AddSites(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))))));
+        : AddLimits(AddOptions(AddMoves(AddSites(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan)))))))));
 
     /// <summary>A run whose maneuvers nothing disturbs stays so.</summary>
     private static bool IsCalm(ClusterPlan plan) => plan.Maneuvers.Count > 0 && plan.Faults.Count == 0;
@@ -59,6 +59,29 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         HasSmallTables = draw("separate.small-tables", 4) == 1,
         SharesConnections = draw("separate.shared-connections", 4) == 1,
     };
+
+    /// <summary>
+    /// A quarter of the runs have half of these limits. The clients fit, or one would starve. Half-open connections exceed that limit,
+    /// until they time out.
+    /// </summary>
+    private ClusterPlan AddLimits(ClusterPlan plan)
+    {
+        if (IsCalm(plan) || draw("limits", 4) != 1)
+        {
+            return plan;
+        }
+
+        int connections = (plan.Clients * (plan.SharesConnections ? 2 : 1)) + (plan.Changes.Count > 0 ? 1 : 0)
+            + (plan.EvictsSessions ? 1 : 0);
+        return plan with
+        {
+            Limits = new LimitPlan(
+                Low("inbox", 1, 4), Low("outbox", 1, 4096), Low("pipelined", 1, 2), Low("clients", connections, 1), Low("handshakes", 1, 3),
+                (plan.ElectionTimeout * 2) + TimeSpan.FromMilliseconds(draw("limits.idle", 10_000))),
+        };
+
+        int Low(string name, int least, int spread) => draw($"limits.{name}", 2) * (least + draw($"limits.{name}.value", spread));
+    }
 
     private ClusterPlan AddMoves(ClusterPlan plan) =>
         plan with { NodesMove = !IsCalm(plan) && plan is { Finding: null, Changes.Count: 0 } && draw("separate.moves", 3) == 1 };

@@ -214,7 +214,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
                 // The store's own business.
                 break;
             case LsmOperationKind.Apply:
-                await BeginAsync(store, operation.Changes, stop);
+                await BeginAsync(store, platform.Clock, operation.Changes, stop);
                 break;
             case LsmOperationKind.Flush:
                 await TryAsync(platform, token => store.Tree.FlushAsync(token), stop);
@@ -231,7 +231,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         }
     }
 
-    private async Task BeginAsync(KeyValueStore store, IReadOnlyList<PlannedChange> changes, CancellationToken stop)
+    private async Task BeginAsync(KeyValueStore store, TimeProvider clock, IReadOnlyList<PlannedChange> changes, CancellationToken stop)
     {
         while (_writes.Count >= plan.InFlightMax)
         {
@@ -242,16 +242,21 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         {
             // Before the call: its first write may begin at once.
             _expectation = _expectation.Begin(changes);
-            _writes.Enqueue(FollowAsync(store, _expectation.Pending[^1], stop));
+            _writes.Enqueue(FollowAsync(store, clock, _expectation.Pending[^1], stop));
         }
     }
 
-    private async Task FollowAsync(KeyValueStore store, PendingBatch write, CancellationToken stop)
+    private async Task FollowAsync(KeyValueStore store, TimeProvider clock, PendingBatch write, CancellationToken stop)
     {
+        TimeSpan start = clock.Elapsed();
         try
         {
             await WriteAsync(store, write, stop);
             _expectation = _expectation.Acknowledge(write.Number);
+        }
+        catch (LsmStalledException exception) when (clock.Elapsed() - start < plan.Options.Tree.StallLimit)
+        {
+            throw new StorageViolationException("kv.stalled-without-waiting", $"a write was refused early: {exception.Message}");
         }
         catch (Exception exception) when (exception is LsmStalledException or LsmClosedException
             || (exception is OperationCanceledException && stop.IsCancellationRequested))

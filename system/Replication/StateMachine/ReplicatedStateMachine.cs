@@ -76,6 +76,9 @@ public sealed class ReplicatedStateMachine
     /// <inheritdoc cref="LsmTree.Unreleased"/>
     internal (int Snapshots, int Tables) Unreleased => _tree.Unreleased;
 
+    /// <inheritdoc cref="LsmTree.Statistics"/>
+    internal LsmStatistics Statistics => _tree.Statistics;
+
     /// <summary>Open sessions.</summary>
     public int SessionCount => _sessions.Count;
 
