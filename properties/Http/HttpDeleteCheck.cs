@@ -27,7 +27,11 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         {
             await CountEdgesAsync(hub, stop);
             await SearchAsync(hub, isApproximate: random.Next(4) > 0, stop);
-            await (random.Next(2) == 0 ? SearchUnusedAsync(random.Next(UnusedProperties), stop) : Task.CompletedTask);
+            for (int left = random.Next(4) == 0 ? UnusedProperties : 0; left > 0; left--)
+            {
+                await SearchUnusedAsync(left, stop);
+            }
+
             await DeleteAsync(hub, stop);
             await CountEdgesAsync(hub, stop);
         }

@@ -29,17 +29,25 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         // states meanwhile.
         bool isFollowed = shape.ReadReplica && Draw("read-replica.followed", 3) > 0;
         shape = isFollowed ? shape with { RequestsMax = Requests.Max(), FlushEntries = Flushes.Min() } : shape;
-        return profile == Profiles.Performance
-            ? shape
-            : shape with
-            {
-                ImpatiencePercent = Draw("impatience", 3) * 10,
-                ChancePoints = _faults.Enabled("chance-points"),
-                Network = shape.Network with { Faults = _faults.OfNetwork() },
-                Disk = Draw("disk-errors", 4) == 1 ? DiskFailures.Draw(_faults) : shape.Disk,
-                Faults = _faults.OfMachines(shape.SafetyTime, shape.Members + shape.Clients + (shape.ReadReplica ? 1 : 0)),
-                Triggers = SupervisedRun.DrawTriggers(_faults, shape.SafetyTime, probes),
-            };
+        return profile == Profiles.Performance ? shape : AddFaults(shape);
+    }
+
+    private HttpPlan AddFaults(HttpPlan shape)
+    {
+        HttpPlan plan = shape with
+        {
+            ImpatiencePercent = Draw("impatience", 3) * 10,
+            ChancePoints = _faults.Enabled("chance-points"),
+            Triggers = SupervisedRun.DrawTriggers(_faults, shape.SafetyTime, probes),
+        };
+
+        // A crash hides what an earlier fault has leaked or left out of the audit log. So some runs have only the triggered faults.
+        return profile == Profiles.Swarm && Draw("triggers-alone", 4) == 1 ? plan : plan with
+        {
+            Network = shape.Network with { Faults = _faults.OfNetwork() },
+            Disk = Draw("disk-errors", 4) == 1 ? DiskFailures.Draw(_faults) : shape.Disk,
+            Faults = _faults.OfMachines(shape.SafetyTime, shape.Members + shape.Clients + (shape.ReadReplica ? 1 : 0)),
+        };
     }
 
     private HttpPlan DrawShape() => new()
@@ -55,7 +63,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         ImportsPairs = Draw("imports.pairs", 2) == 1,
         Files = Draw("files", 5) == 1,
         Deletes = Draw("deletes", 3) == 1,
-        EndsIdle = Draw("ends-idle", 2) == 1,
+        EndsIdle = Draw("ends-idle", 4) > 0,
         AllRoutes = Draw("all-routes", 6) == 1,
         StepSize = 2 * Draw("step-size", 4),
         ExportPieceBytes = 1 << (5 * Draw("export-piece", 4)),

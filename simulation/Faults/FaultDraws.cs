@@ -119,7 +119,8 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
             }
 
             // What a run does before this time is not rare afterwards. Mostly that is the start of its programs.
-            TimeSpan from = TimeSpan.FromMilliseconds(draw($"{name}.from", 1 + ((int)during.TotalMilliseconds / 4)));
+            int fromMax = (int)during.TotalMilliseconds >> (2 + draw($"{name}.from-scale", 4));
+            TimeSpan from = TimeSpan.FromMilliseconds(draw($"{name}.from", 1 + fromMax));
             TKind kind = kinds[draw($"{name}.kind", kinds.Count)];
             for (int left = SiteFaultsMin << draw($"{name}.count", profile == Profiles.Lite ? 1 : 3); left > 0; left--)
             {

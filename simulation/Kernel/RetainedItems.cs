@@ -59,6 +59,14 @@ public sealed class RetainedItems(Func<Type, bool> isOwn, IReadOnlyDictionary<st
                 pending.Enqueue((field.GetValue(value), name ?? owner));
             }
         }
+        else if (type is { IsGenericType: true, Name: "ImmutableArray`1" })
+        {
+            // It cannot grow, so only its items are examined. Its default value cannot be enumerated.
+            foreach (object? item in Read(value, "array") as Array ?? Array.Empty<object>())
+            {
+                pending.Enqueue((item, owner));
+            }
+        }
         else if (IsGrowable(value))
         {
             foreach (object item in ((IEnumerable)value).OfType<object>())
@@ -79,9 +87,9 @@ public sealed class RetainedItems(Func<Type, bool> isOwn, IReadOnlyDictionary<st
         }
 
         return count;
-
-        static object? Read(object? holder, string field) => holder?.GetType().GetField(field, DeclaredFields)?.GetValue(holder);
     }
+
+    private static object? Read(object? holder, string field) => holder?.GetType().GetField(field, DeclaredFields)?.GetValue(holder);
 
     // A scope wraps the body of each task in a closure.
     private static bool IsContainer(Type type) => type == typeof(CancellationToken) || type.DeclaringType == typeof(TaskScope)

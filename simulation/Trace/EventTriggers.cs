@@ -11,7 +11,7 @@ public sealed class EventTriggers
     private const string DiskSitePrefix = "rare-disk-call-";
     private const string OtherSitePrefix = "rare-action-";
     private const ulong SitesPerSelected = 64;
-    private const int RareCountMax = 4;
+    private const int RareCountMax = 32;
 
     private readonly List<Trigger> _armed = [];
     private readonly List<Trigger> _armedAtSites = [];
@@ -24,8 +24,8 @@ public sealed class EventTriggers
     internal bool IsArmed => _armed.Count > 0 || _siteCounts is not null;
 
     /// <summary>
-    /// The name of an event that occurs the first four times that a run reaches a site, for one in 64 sites. A site is a kind of task, what
-    /// it does, and what it did before: for instance, a request handler that reads a table after a send.
+    /// The name of an event that occurs when a run reaches a site for the 1st, 2nd, 4th … 32nd time, for one in 64 sites. A site is a kind
+    /// of task, what it does, and what it did before: for instance, a request handler that reads a table after a send.
     /// </summary>
     /// <param name="number">Selects the sites.</param>
     /// <param name="onDisk">Whether they are those where a disk call begins, or those of probes and of calls of the network.</param>
@@ -119,7 +119,8 @@ public sealed class EventTriggers
         ulong current = StableHash.Combine(StableHash.OfLetters(target), action);
         ulong site = StableHash.Combine(StableHash.Combine(task.KindKey, task.LastAction), current);
         task.LastAction = current;
-        if (++CollectionsMarshal.GetValueRefOrAddDefault(_siteCounts, site, out _) > RareCountMax)
+        int count = ++CollectionsMarshal.GetValueRefOrAddDefault(_siteCounts, site, out _);
+        if (count > RareCountMax || !int.IsPow2(count))
         {
             return;
         }

@@ -36,7 +36,7 @@ public sealed class RareSiteTests
         Assert.Equal(NewSites, slow);
     }
 
-    /// <summary>Looks for numbered files all the time, and for another one once. Faults begin after ten turns.</summary>
+    /// <summary>Looks for numbered files all the time, and for another one once. Faults begin after 40 turns.</summary>
     private static (List<string> Failed, List<string> Slow) Run(bool onDisk, Action<SimulatedDisk> fault)
     {
         List<string> failed = [];
@@ -48,7 +48,7 @@ public sealed class RareSiteTests
             TriggeredFault<MachineFaultKind>[] script =
             [
                 .. Enumerable.Range(0, Triggers).Select(number => new TriggeredFault<MachineFaultKind>(
-                    TimeSpan.FromSeconds(10), EventTriggers.RareSite(number, onDisk), 0, 0, default, 0, TimeSpan.Zero)),
+                    TimeSpan.FromSeconds(40), EventTriggers.RareSite(number, onDisk), 0, 0, default, 0, TimeSpan.Zero)),
             ];
             new TriggeredFaults(harness.Clock, [machine], scope).Start(script, (_, hit, _) =>
             {

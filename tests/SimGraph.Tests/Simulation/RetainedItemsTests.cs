@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
@@ -35,6 +36,12 @@ public sealed class RetainedItemsTests
     [Fact]
     public void A_slot_that_stays_taken_counts() => Assert.EndsWith(
         "items in Server.Slots (1)", ViolationOf(static server => server.Slots[2] = new Session())?.Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void Items_of_an_immutable_array_are_examined_and_not_counted() => Assert.EndsWith(
+        "items in Session.Requests (1)",
+        ViolationOf(static server => server.Fixed = [new Session { Requests = { 1 } }])?.Message,
+        StringComparison.Ordinal);
 
     [Fact]
     public void Callbacks_that_stay_registered_with_a_token_count() => Assert.EndsWith(
@@ -83,6 +90,8 @@ public sealed class RetainedItemsTests
         public Dictionary<int, Session> Sessions { get; } = [];
 
         public Session?[] Slots { get; } = new Session?[4];
+
+        public ImmutableArray<Session> Fixed { get; set; }
 
         public Queue<string> Expiring { get; } = [];
 
