@@ -11,7 +11,7 @@ internal static class LongLivedData
     private static readonly ImmutableArray<string> DataTypes =
     [
         "SkipList", "TreeVersion", "RangeTombstoneSet", "TableBlockCache", "GraphCommand", "PendingChanges", "ChangeWriter", "IndexSet",
-        "IndexBuilder", "HnswGraph", "VectorEntry", "LabelSet", "PropertyMap",
+        "IndexBuilder", "ChangeLoader", "ChangeApplier", "PendingNodeIndex", "NameTable", "VectorIndex", "LabelSet", "PropertyMap",
     ];
 
     /// <summary>They grow with the data, up to limits of their own.</summary>

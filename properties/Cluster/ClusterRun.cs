@@ -56,7 +56,7 @@ internal sealed class ClusterRun : ClusterPhases
         await RenewConnectionsAsync();
         await UntilAsync(
             () => Cluster.Members.All(static node => node.DiskMayFail || !StateChecks.HasOrphanTables(node.Machine, node.State)),
-            "leak.table-not-deleted",
+            "liveness.table-not-deleted",
             static () => "a node whose disk never failed has more table files than its tree knows");
         await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
         ClientHistoryJudge.Judge(World, Work.Clients);

@@ -34,7 +34,11 @@ internal sealed class FanoutWriter(
             {
                 await platform.Clock.DelayAsync(plan.ThinkTimeMax * random.NextDouble(), stop);
                 history.Sent();
-                GraphCommand command = new(new IncrementNodeProperty(history.Node!.Value, WriterHistory.Key, 1));
+
+                // Commands differ in their length, so that the answer to another one shows.
+                var increment = new IncrementNodeProperty(history.Node!.Value, WriterHistory.Key, 1);
+                var nothing = new IncrementNodeProperty(history.Node.Value, WriterHistory.Key, 0);
+                GraphCommand command = new([increment, .. Enumerable.Repeat(nothing, random.Next(2))]);
                 (GraphOutcome? outcome, bool notApplied) = await TryAsync(platform, write, command, stop);
                 if (outcome is not null)
                 {
@@ -90,6 +94,11 @@ internal sealed class FanoutWriter(
             if (!outcome.IsApplied)
             {
                 world.Fail(ViolationClass.Safety, "fanout.unexpected-error", $"{machine.Name}: '{command}' ended with {outcome}");
+            }
+
+            if (outcome.IsApplied && outcome.Results.Length != command.Operations.Length)
+            {
+                world.Fail(ViolationClass.Safety, "fanout.answer-of-another-write", $"{machine.Name}: '{command}' ended with {outcome}");
             }
 
             return (outcome, false);

@@ -109,7 +109,8 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
     {
         ArgumentNullException.ThrowIfNull(atDiskCalls);
         ArgumentNullException.ThrowIfNull(elsewhere);
-        return [.. Draw("disk-sites", onDisk: true, atDiskCalls).Concat(Draw("sites", onDisk: false, elsewhere)).OrderBy(static f => f.From)];
+        return [.. Draw("disk-sites", onDisk: true, atDiskCalls).Concat(Draw("sites", onDisk: false, elsewhere))
+            .OrderBy(static fault => fault.From)];
 
         IEnumerable<TriggeredFault<TKind>> Draw(string name, bool onDisk, IReadOnlyList<TKind> kinds)
         {
@@ -122,6 +123,9 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
             int fromMax = (int)during.TotalMilliseconds >> (2 + draw($"{name}.from-scale", 4));
             TimeSpan from = TimeSpan.FromMilliseconds(draw($"{name}.from", 1 + fromMax));
             TKind kind = kinds[draw($"{name}.kind", kinds.Count)];
+
+            // After a long absence, a node often begins the interrupted procedure again, which hides what the fault has left.
+            int durationMax = SiteMillisecondsMax >> (2 * draw($"{name}.duration-scale", 3));
             for (int left = SiteFaultsMin << draw($"{name}.count", profile == Profiles.Lite ? 1 : 3); left > 0; left--)
             {
                 yield return new TriggeredFault<TKind>(
@@ -131,7 +135,7 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
                     Machine: 0,
                     kind,
                     draw($"{name}.argument", 100_000),
-                    TimeSpan.FromMilliseconds(draw($"{name}.duration", SiteMillisecondsMax)));
+                    TimeSpan.FromMilliseconds(draw($"{name}.duration", durationMax)));
             }
         }
     }

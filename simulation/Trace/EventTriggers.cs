@@ -82,7 +82,7 @@ public sealed class EventTriggers
         }
     }
 
-    /// <summary>Somebody will wait for this event. Sites are counted from now on, because what was frequent until then is not rare.</summary>
+    /// <summary>A trigger will wait for this event. Sites are counted from now on: what is frequent until then is not rare.</summary>
     internal void Expect(string name) => _siteCounts ??= IsSite(name) ? [] : null;
 
     internal void Observe(Machine machine, TraceKind kind)

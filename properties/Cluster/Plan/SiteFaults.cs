@@ -21,16 +21,17 @@ internal static class SiteFaults
     public static ClusterPlan AddTo(ClusterPlan plan, string profile, Func<string, int, int> draw)
     {
         IReadOnlyList<TriggeredFault<FaultKind>> faults = Draw(new FaultDraws(profile, draw), plan.SafetyTime);
-        if (faults.Count == 0 || plan.Nodes < 3 || draw("sites.alone", 5) != 1)
+        if (faults.Count == 0 || plan.Nodes < 3 || draw("sites.alone", 4) != 1)
         {
             return plan with { Triggers = [.. plan.Triggers, .. faults] };
         }
 
         // Each later election or restart may repair what an interruption has left. So some runs have no other faults, and a node that
-        // joins late and needs a snapshot.
+        // joins late and needs a snapshot. The triggers wait for it, or the other nodes would use them up.
+        TimeSpan join = plan.SafetyTime / 2;
         return plan with
         {
-            Triggers = faults,
+            Triggers = [.. faults.Select(fault => fault with { From = join })],
             Faults = [],
             Maneuvers = [],
             Changes = [],
@@ -38,7 +39,7 @@ internal static class SiteFaults
             ThinkTimeMax = plan.ThinkTimeMax > ThinkTimeMin ? plan.ThinkTimeMax : ThinkTimeMin,
             Network = plan.Network with { Faults = new() },
             Disk = new(),
-            LateJoinAt = plan.SafetyTime / 2,
+            LateJoinAt = join,
             FlushEntries = Math.Min(plan.FlushEntries, FlushEntriesMax),
         };
     }

@@ -6,7 +6,6 @@
 // Fault model: any failure of log or tree, and any broken invariant, ends the loop: nothing is sent or acknowledged after it.
 
 using SimGraph.Cluster.Consensus;
-using SimGraph.Cluster.Discovery;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
@@ -363,15 +362,9 @@ internal sealed class ReplicaLoop
         _requests.FollowLeader();
         ReplicationLog.RoleChanged(_parts.Logger, _parts.Options.Self, _shownRole, _shownTerm, _shownLeader);
         _observer?.RoleChanged(_shownRole, _shownTerm, _shownLeader);
-        _parts.Discovery?.UpdateSelf(AnnouncedRole(_shownRole), _shownTerm, _core.Membership.Find(_parts.Options.Self)?.Priority ?? 0);
+        _parts.Discovery?.UpdateSelf(
+            AnnouncedRole.Of(_shownRole), _shownTerm, _core.Membership.Find(_parts.Options.Self)?.Priority ?? 0);
     }
-
-    private static MemberRole AnnouncedRole(ConsensusRole role) => role switch
-    {
-        ConsensusRole.Leader => MemberRole.Primary,
-        ConsensusRole.Follower => MemberRole.Replica,
-        _ => MemberRole.Candidate,
-    };
 
     // The log is cut at the flush before the one just made: the entries between the two let a slow follower catch up without a snapshot.
     // Not where the log is crowded: then it is cut as far as it can be.
