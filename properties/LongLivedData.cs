@@ -12,6 +12,7 @@ internal static class LongLivedData
     [
         "SkipList", "TreeVersion", "RangeTombstoneSet", "TableBlockCache", "GraphCommand", "PendingChanges", "ChangeWriter", "IndexSet",
         "IndexBuilder", "ChangeLoader", "ChangeApplier", "PendingNodeIndex", "NameTable", "VectorIndex", "LabelSet", "PropertyMap",
+        "WriteBatch",
     ];
 
     /// <summary>They grow with the data, up to limits of their own.</summary>
@@ -19,6 +20,7 @@ internal static class LongLivedData
     [
         "ConsensusLog._entries", "ConsensusCore._slice", "ConsensusCore._memberships", "LogShape._runs", "SegmentCatalog._segments",
         "OpenTables._open", "SessionTable._sessions", "AuditFolder._files", "AuditCompressor._replaced", "HealthMonitor._samples",
+        "TreeCore._unused",
     ];
 
     private static readonly ImmutableArray<string> OnePerMachine =

@@ -6,6 +6,7 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
@@ -26,6 +27,8 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     /// <summary>Plays the script until it is asked to stop.</summary>
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
+        await using var watching = new TaskScope(platform.Tasks, "watching");
+        watching.Run("describe", token => WatchAsync(platform, token));
         var administrator = new ClusterAdministrator(platform, cluster.Client);
         try
         {
@@ -85,6 +88,31 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         }
 
         await administrator.StopAsync();
+    }
+
+    /// <summary>A second client only asks for the membership. So it stays with a former leader while the first one changes that.</summary>
+    private async Task WatchAsync(IPlatform platform, CancellationToken stop)
+    {
+        var administrator = new ClusterAdministrator(platform, cluster.Client);
+        try
+        {
+            while (true)
+            {
+                await platform.Clock.DelayAsync(plan.ElectionTimeout / 2, stop);
+                try
+                {
+                    await AskAsync(administrator.DescribeAsync(stop));
+                }
+                catch (Exception exception) when (exception is TimeoutException or RequestRefusedException)
+                {
+                    world.Count("operator.failures");
+                }
+            }
+        }
+        finally
+        {
+            await administrator.StopAsync();
+        }
     }
 
     private async Task PlayAsync(ClusterAdministrator administrator, PlannedChange change, CancellationToken stop)

@@ -71,7 +71,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
             return plan;
         }
 
-        int connections = (plan.Clients * (plan.SharesConnections ? 2 : 1)) + (plan.Changes.Count > 0 ? 1 : 0)
+        int connections = (plan.Clients * (plan.SharesConnections ? 2 : 1)) + (plan.Changes.Count > 0 ? 2 : 0)
             + (plan.EvictsSessions ? 1 : 0);
         return plan with
         {
