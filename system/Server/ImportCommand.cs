@@ -57,7 +57,12 @@ internal sealed class ImportCommand : Command
         {
             var importer = new GraphImporter(
                 [.. clients.Select(static client => new ClusterConnection(client))], new ImportReport(TimeProvider.System));
-            Console.WriteLine(Describe(await importer.ImportAsync(files, parsed.GetValue(_name), cancellationToken)));
+            ImportSummary summary = await importer.ImportAsync(files, parsed.GetValue(_name), cancellationToken);
+            Console.WriteLine(Describe(summary));
+            foreach (IgnoredCount part in summary.Ignored)
+            {
+                Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"ignored in {part.File}: {part.What} ({part.Count})"));
+            }
         }
         catch (OutcomeUnknownException exception)
         {

@@ -1,6 +1,7 @@
 // The body goes to a temporary file first: the importer checks all of it before it changes anything, and recognizes a repeated request
 // by its hash. The answer comes at the end, so its status and its line in the audit log tell the outcome.
 
+using System.Text.Json;
 using SimGraph.Http.Imports;
 using SimGraph.Http.Routing;
 using SimGraph.Runtime;
@@ -72,7 +73,26 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
             writer.WriteNumber("edges", summary.Edges);
             writer.WriteBoolean("repeated", summary.WasDone);
             writer.WriteNumber("index", summary.Index);
+            if (summary.Ignored.Count > 0)
+            {
+                WriteIgnored(writer, summary.Ignored);
+            }
         });
+    }
+
+    private static void WriteIgnored(Utf8JsonWriter writer, IReadOnlyList<IgnoredCount> ignored)
+    {
+        writer.WriteStartArray("ignored");
+        foreach (IgnoredCount part in ignored)
+        {
+            writer.WriteStartObject();
+            writer.WriteString("file", part.File);
+            writer.WriteString("what", part.What);
+            writer.WriteNumber("count", part.Count);
+            writer.WriteEndObject();
+        }
+
+        writer.WriteEndArray();
     }
 
     private int TakeSlot(RunningImport running)

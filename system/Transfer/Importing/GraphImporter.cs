@@ -44,7 +44,7 @@ internal sealed class GraphImporter(
         ImportRecord record = await ImportRecord.OpenAsync(connections[0], recordName, cancellationToken);
         if (record.IsDone)
         {
-            return new ImportSummary(plan.Nodes, plan.Edges, 0, 0, WasDone: true, await record.CompleteAsync(cancellationToken));
+            return await CompleteAsync(before: 0, commands: 0, wasDone: true);
         }
 
         foreach (IndexDefinition index in plan.Indexes)
@@ -74,10 +74,13 @@ internal sealed class GraphImporter(
                 throw;
             }
 
-            return new ImportSummary(plan.Nodes, plan.Edges, 0, 0, WasDone: true, await record.CompleteAsync(cancellationToken));
+            return await CompleteAsync(before: 0, commands: 0, wasDone: true);
         }
 
-        return new ImportSummary(plan.Nodes, plan.Edges, before, batches, WasDone: false, await record.CompleteAsync(cancellationToken));
+        return await CompleteAsync(before, batches, wasDone: false);
+
+        async Task<ImportSummary> CompleteAsync(long before, long commands, bool wasDone) =>
+            new(plan.Nodes, plan.Edges, before, commands, wasDone, await record.CompleteAsync(cancellationToken), plan.Ignored);
     }
 
     /// <summary>The name in the record: files with the same content have the same, wherever they are.</summary>

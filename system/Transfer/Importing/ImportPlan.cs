@@ -33,6 +33,9 @@ internal sealed class ImportPlan
     /// <summary>Edges in all files.</summary>
     public long Edges { get; private set; }
 
+    /// <summary>The parts of the files that are not imported.</summary>
+    public IReadOnlyList<IgnoredCount> Ignored { get; private set; } = [];
+
     /// <summary>Reads and checks all files.</summary>
     /// <exception cref="ImportException">What is wrong, and where.</exception>
     public static async Task<ImportPlan> ReadAsync(
@@ -50,6 +53,7 @@ internal sealed class ImportPlan
             await source.ReadEdgesAsync(edge => plan.AddAsync(source.File, edge), cancellation);
         }
 
+        plan.Ignored = [.. sources.SelectMany(static source => source.Ignored)];
         return plan;
     }
 

@@ -15,8 +15,13 @@ internal abstract class ImportSource(ImportFile file)
     /// <summary>Type of an edge for which nothing says another one.</summary>
     public const string DefaultType = "edge";
 
+    private readonly IgnoredParts _ignored = new();
+
     /// <summary>The file.</summary>
     public ImportFile File => file;
+
+    /// <summary>What has been skipped so far. It is complete after the nodes and the edges have each been read once.</summary>
+    public IEnumerable<IgnoredCount> Ignored => _ignored.Counts.Select(part => new IgnoredCount(file.Name, part.Key, part.Value));
 
     /// <summary>Makes the reader for a file.</summary>
     public static ImportSource Of(ImportFile file) => file.Format switch
@@ -55,6 +60,11 @@ internal abstract class ImportSource(ImportFile file)
     /// <summary>The edges, and null for each element that is skipped.</summary>
     /// <exception cref="ImportException">The file is faulty.</exception>
     protected abstract IEnumerable<SourceEdge?> ReadEdges();
+
+    /// <summary>Reports parts that are not imported. Either <see cref="ReadNodes"/> or <see cref="ReadEdges"/> reports each part.</summary>
+    /// <param name="what">Describes them, in the plural: "comment lines".</param>
+    /// <param name="count">How many there are.</param>
+    protected void Ignore(string what, long count = 1) => _ignored.Add(what, count);
 
     /// <summary>Calls a parser; what a wrong value can make it throw becomes one exception that names the line.</summary>
     protected T Checked<T>(long line, Func<T> parse)

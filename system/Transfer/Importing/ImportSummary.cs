@@ -7,4 +7,6 @@ namespace SimGraph.Transfer.Importing;
 /// <param name="Commands">Commands in all.</param>
 /// <param name="WasDone">True if an earlier import of the same files was complete, so that this one changed nothing.</param>
 /// <param name="Index">Log index from which on a state has all of it.</param>
-internal sealed record ImportSummary(long Nodes, long Edges, long Before, long Commands, bool WasDone, ulong Index);
+/// <param name="Ignored">The parts of the files that were not imported.</param>
+internal sealed record ImportSummary(
+    long Nodes, long Edges, long Before, long Commands, bool WasDone, ulong Index, IReadOnlyList<IgnoredCount> Ignored);
