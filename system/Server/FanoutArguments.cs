@@ -4,6 +4,7 @@ using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Network;
+using SimGraph.ZeroMq;
 
 namespace SimGraph.Server;
 
@@ -13,29 +14,52 @@ internal sealed class FanoutArguments
     private readonly Option<string?> _publish = new("--publish")
     {
         Description = "Address on which this node publishes committed entries to read replicas (ZeroMQ PUB). The next port receives their "
-            + "reports and requests (ROUTER), the one after it forwarded commands (PULL). Not encrypted. Usually port 9090.",
+            + "reports and requests (ROUTER), the one after it forwarded writes (PULL). Protected only by --curve-key. Usually port 9090.",
     };
 
+    private readonly Option<bool?> _writes = new("--publish-writes")
+    {
+        Description = "Open the third port of --publish, where clients write without a certificate or token. By default it is open only "
+            + "on a node without TLS, tokens and CURVE keys. Read replicas do not need it.",
+    };
+
+    private readonly CurveArguments _curve = CurveArguments.OfNode();
+
     /// <summary>Adds the options to a command.</summary>
-    public void AddTo(Command command) => command.Options.Add(_publish);
+    public void AddTo(Command command)
+    {
+        command.Options.Add(_publish);
+        command.Options.Add(_writes);
+        _curve.AddTo(command);
+    }
 
     /// <summary>What the command line says; null for no publishing.</summary>
-    /// <exception cref="FormatException">No address, or one without room for three ports.</exception>
-    public PublisherOptions? Read(ParseResult parsed, ReplicaOptions node)
+    /// <param name="parsed">The command line.</param>
+    /// <param name="node">The node that publishes.</param>
+    /// <param name="isProtected">Whether the node has TLS or tokens.</param>
+    /// <exception cref="FormatException">No address, one without room for three ports, or invalid keys.</exception>
+    public Publishing? Read(ParseResult parsed, ReplicaOptions node, bool isProtected)
     {
+        CurveKeys? keys = _curve.Read(parsed);
+        bool? writes = parsed.GetValue(_writes);
         if (parsed.GetValue(_publish) is not { } given)
         {
-            return null;
+            return keys is null && writes is not true
+                ? null
+                : throw new FormatException("--curve-key and --publish-writes apply to the ports of --publish: give that too");
         }
 
         NetworkAddress publish = ReadFirst("--publish", given);
-        return new PublisherOptions
+        var options = new PublisherOptions
         {
             PublishAddress = publish,
             ControlAddress = Next(publish, 1),
             ForwardAddress = Next(publish, 2),
+            AcceptsForwardedWrites = writes ?? (!isProtected && keys is null),
             Cluster = NodeArguments.OwnCluster(node),
         };
+        options.Validate();
+        return new Publishing(options, keys);
     }
 
     /// <summary>Members that publish, each by the address of its --publish.</summary>

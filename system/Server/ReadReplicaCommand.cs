@@ -3,6 +3,7 @@ using SimGraph.Replication.Fanout.Following;
 using SimGraph.Runtime.Production.Tls;
 using SimGraph.Server.Configuration;
 using SimGraph.Server.Http;
+using SimGraph.ZeroMq;
 
 namespace SimGraph.Server;
 
@@ -33,6 +34,7 @@ internal sealed class ReadReplicaCommand : Command
         DefaultValueFactory = _ => "simgraph",
     };
 
+    private readonly CurveArguments _curve = CurveArguments.OfReadReplica();
     private readonly HttpArguments _http = new();
     private readonly TlsArguments _tls = new();
     private readonly ProcessArguments _process;
@@ -45,6 +47,7 @@ internal sealed class ReadReplicaCommand : Command
         Options.Add(_data);
         Options.Add(_name);
         Options.Add(_cluster);
+        _curve.AddTo(this);
         _http.AddToReadReplica(this);
         _tls.AddTo(this);
         _process = new ProcessArguments(configuration);
@@ -56,6 +59,7 @@ internal sealed class ReadReplicaCommand : Command
     {
         string data = parsed.GetValue(_data)!;
         ReadReplicaOptions options;
+        CurveKeys? keys;
         HttpFrontOptions? http;
         TlsOptions? tls;
         ProcessOptions process;
@@ -68,6 +72,7 @@ internal sealed class ReadReplicaCommand : Command
                 ClusterId = parsed.GetValue(_cluster)!,
             };
             options.Validate();
+            keys = _curve.Read(parsed);
             http = _http.Read(parsed);
             tls = _tls.Read(parsed);
             process = _process.Read(parsed);
@@ -81,6 +86,6 @@ internal sealed class ReadReplicaCommand : Command
             return await _process.RefuseAsync(exception);
         }
 
-        return await new ReadReplicaHost(options, http, tls, process, data).RunAsync(cancellationToken);
+        return await new ReadReplicaHost(options, keys, http, tls, process, data).RunAsync(cancellationToken);
     }
 }

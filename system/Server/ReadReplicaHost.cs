@@ -10,6 +10,7 @@ using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Server.Http;
 using SimGraph.Server.Telemetry;
+using SimGraph.ZeroMq;
 
 namespace SimGraph.Server;
 
@@ -17,7 +18,7 @@ namespace SimGraph.Server;
 /// Runs one read replica until a signal, or the replica itself, ends it, and tells how far it is whenever that has changed.
 /// </summary>
 internal sealed class ReadReplicaHost(
-    ReadReplicaOptions options, HttpFrontOptions? http, TlsOptions? tls, ProcessOptions process, string dataDirectory)
+    ReadReplicaOptions options, CurveKeys? keys, HttpFrontOptions? http, TlsOptions? tls, ProcessOptions process, string dataDirectory)
 {
     private static readonly TimeSpan ShowInterval = TimeSpan.FromSeconds(1);
 
@@ -26,7 +27,7 @@ internal sealed class ReadReplicaHost(
 
     private async Task ServeAsync(ILoggerFactory logging, Task signalled)
     {
-        await using var sockets = new ZeroMqSockets();
+        await using var sockets = new ZeroMqSockets(keys);
         INetwork network = await TlsArguments.OpenAsync(tls, logging, CancellationToken.None);
         var platform = new ProductionPlatform(options.Name, network, new FileSystemDisk(dataDirectory), logging, sockets.Sockets);
         await using var changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, "server"), applied: 0, new ChangeFeedOptions());

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production.Tls;
@@ -95,6 +94,7 @@ internal sealed class ServerCommand
         Root.Subcommands.Add(new RestoreCommand());
         Root.Subcommands.Add(new VerifyBackupCommand());
         Root.Subcommands.Add(new VerifyAuditCommand());
+        Root.Subcommands.Add(new GenerateKeyCommand());
         HelpWithExamples.AddTo(Root);
     }
 
@@ -104,7 +104,7 @@ internal sealed class ServerCommand
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         ReplicaOptions options;
-        PublisherOptions? publishing;
+        Publishing? publishing;
         HttpFrontOptions? http;
         TlsOptions? tls;
         ProcessOptions process;
@@ -112,10 +112,9 @@ internal sealed class ServerCommand
         {
             options = Read(parsed);
             options.Validate();
-            publishing = _fanout.Read(parsed, options);
-            publishing?.Validate();
             http = _http.Read(parsed);
             tls = _tls.Read(parsed);
+            publishing = _fanout.Read(parsed, options, isProtected: tls is not null || http?.TokensPath is not null);
             process = _process.Read(parsed);
         }
         catch (Exception exception) when (exception is FormatException or ArgumentException)

@@ -15,7 +15,7 @@ namespace SimGraph.Server;
 
 /// <summary>Runs one node, and what it publishes and answers beside its cluster, until a signal, or the node itself, ends it.</summary>
 internal sealed class ServerHost(
-    ReplicaOptions options, PublisherOptions? publishing, HttpFrontOptions? http, TlsOptions? tls, ProcessOptions process,
+    ReplicaOptions options, Publishing? publishing, HttpFrontOptions? http, TlsOptions? tls, ProcessOptions process,
     string dataDirectory)
 {
     /// <summary>Returns the exit code.</summary>
@@ -24,6 +24,9 @@ internal sealed class ServerHost(
     private async Task ServeAsync(ILoggerFactory logging, Task signalled)
     {
         INetwork network = await TlsArguments.OpenAsync(tls, logging, CancellationToken.None);
+        ILogger logger = logging.CreateLogger("SimGraph.Server");
+        await new PortWarnings(options, publishing, hasTls: tls is not null, hasTokens: http?.TokensPath is not null)
+            .LogAsync(logger, new DnsNameResolver(), TimeProvider.System);
         var disk = new FileSystemDisk(dataDirectory);
         if (publishing is null)
         {
@@ -31,14 +34,14 @@ internal sealed class ServerHost(
             return;
         }
 
-        if (tls is not null)
+        if (!publishing.Options.AcceptsForwardedWrites)
         {
-            ServerLog.PublishesInTheClear(logging.CreateLogger("SimGraph.Server"), publishing.PublishAddress);
+            ServerLog.ForwardingClosed(logger, publishing.Options.ForwardAddress);
         }
 
-        await using var sockets = new ZeroMqSockets();
+        await using var sockets = new ZeroMqSockets(publishing.Keys);
         var platform = new ProductionPlatform(Name, network, disk, logging, sockets.Sockets);
-        await ServeAsync(platform, new CommittedPublisher(platform, publishing), signalled);
+        await ServeAsync(platform, new CommittedPublisher(platform, publishing.Options), signalled);
     }
 
     private string Name => $"node-{options.Self.Value}";

@@ -8,8 +8,10 @@ namespace SimGraph.Server;
 internal static partial class ServerLog
 {
     [LoggerMessage(EventId = 7001, Level = LogLevel.Warning,
-        Message = "Read replicas are served at {Address} without encryption, although TLS is on: keep that port inside a trusted network")]
-    public static partial void PublishesInTheClear(ILogger logger, NetworkAddress address);
+        Message = "The {Port} port at {Address} bypasses this node's {Protection}: every machine that reaches it can {Access}. "
+            + "Use {Option}, or keep the port inside a trusted network")]
+    public static partial void BypassesProtection(
+        ILogger logger, string port, NetworkAddress address, string protection, string access, string option);
 
     [LoggerMessage(EventId = 7002, Level = LogLevel.Information, Message = "Read replica {Replica} has applied entry {Applied} of "
         + "{Known}, follows {Source}, is {Health} to it, found {Gaps} holes")]
@@ -25,4 +27,8 @@ internal static partial class ServerLog
     [LoggerMessage(EventId = 7005, Level = LogLevel.Warning,
         Message = "OTLP export failed ({Reason}): check the collector, OTEL_EXPORTER_OTLP_ENDPOINT and OTEL_EXPORTER_OTLP_PROTOCOL")]
     public static partial void ExportFailed(ILogger logger, string? reason);
+
+    [LoggerMessage(EventId = 7010, Level = LogLevel.Information,
+        Message = "The forwarding port at {Address} stays closed; --publish-writes opens it")]
+    public static partial void ForwardingClosed(ILogger logger, NetworkAddress address);
 }

@@ -4,11 +4,11 @@ using SimGraph.ZeroMq;
 namespace SimGraph.Server;
 
 /// <summary>
-/// The message sockets of this process. Only who makes one loads NetMQ: no other type of the server names one of its types.
+/// The message sockets of this process. NetMQ is loaded only in a process that creates them.
 /// </summary>
-internal sealed class ZeroMqSockets : IAsyncDisposable
+internal sealed class ZeroMqSockets(CurveKeys? keys) : IAsyncDisposable
 {
-    private readonly NetMqSockets _sockets = new();
+    private readonly NetMqSockets _sockets = new() { Keys = keys };
 
     /// <summary>For the platform.</summary>
     public IMessageSockets Sockets => _sockets;

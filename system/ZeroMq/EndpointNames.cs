@@ -22,6 +22,9 @@ internal sealed class EndpointNames(INameResolver names, TimeProvider clock)
     private readonly SocketNetwork _network = new(names, clock);
     private readonly PoolTaskHost _tasks = new(clock, NullLogger.Instance);
 
+    /// <summary>TCP connections that use the same names.</summary>
+    public INetwork Network => _network;
+
     /// <summary>False for what NetMQ needs not to look up.</summary>
     public static bool IsName(NetworkAddress address) => address.Host != "*" && !IPAddress.TryParse(address.Host, out _);
 

@@ -76,6 +76,11 @@ internal sealed partial class NetMqSocket : IMessageSocket
     public async ValueTask<NetworkAddress> BindAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
+        if (_relay is not null)
+        {
+            return await _relay.BindAsync(address, cancellationToken);
+        }
+
         IReadOnlyList<NetworkAddress> hosts = await _names.ResolveAsync(address, cancellationToken);
         int port = await InvokeAsync(() => Bind(address, hosts));
         return address with { Port = port };
@@ -85,6 +90,12 @@ internal sealed partial class NetMqSocket : IMessageSocket
     public async ValueTask ConnectAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
+        if (_relay is not null)
+        {
+            await _relay.ConnectAsync(address, cancellationToken);
+            return;
+        }
+
         if (!EndpointNames.IsName(address))
         {
             await MoveAsync(null, address);
@@ -296,18 +307,28 @@ internal sealed partial class NetMqSocket : IMessageSocket
                 }
             }
 
-            NetMQMessage? received = null;
-            if (!_socket.TryReceiveMultipartMessage(ref received))
+            if (!TryReceive())
             {
                 return;
             }
-
-            // Nobody of ours sends so many frames: it is not for us.
-            if (received!.FrameCount is >= 1 and <= Message.FramesMax)
-            {
-                HandOver(new Message([.. received.Select(frame => (ReadOnlyMemory<byte>)frame.ToByteArray())]));
-            }
         }
+    }
+
+    private bool TryReceive()
+    {
+        NetMQMessage? received = null;
+        if (!_socket.TryReceiveMultipartMessage(ref received))
+        {
+            return false;
+        }
+
+        // A message with more frames is not from a peer of this system.
+        if (received!.FrameCount is >= 1 and <= Message.FramesMax)
+        {
+            HandOver(new Message([.. received.Select(frame => (ReadOnlyMemory<byte>)frame.ToByteArray())]));
+        }
+
+        return true;
     }
 
     private void HandOver(Message message)

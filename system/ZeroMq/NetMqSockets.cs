@@ -46,6 +46,12 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_handshakeLimit, TimeSpan.Zero, nameof(handshakeLimit));
     }
 
+    /// <summary>
+    /// With keys, every socket encrypts its connections with CURVE and accepts only the trusted peers. Such a socket can bind or connect,
+    /// but not both, and at its limit of connections it refuses further ones. Null for connections in clear text with any peer.
+    /// </summary>
+    public CurveKeys? Keys { get; init; }
+
     /// <inheritdoc/>
     public IMessageSocket Open(MessageSocketKind kind, MessageSocketOptions options)
     {
@@ -61,6 +67,11 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
             }
 
             var socket = new NetMqSocket(_loop, _names, _peersMax, _handshakeLimit, kind, options, Forget);
+            if (Keys is not null)
+            {
+                socket.Protect(Keys);
+            }
+
             _open.Add(socket);
             return socket;
         }

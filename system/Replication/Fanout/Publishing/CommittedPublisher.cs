@@ -115,11 +115,15 @@ public sealed class CommittedPublisher
     private async Task OpenAsync(ReplicaNode node, CancellationToken cancellationToken)
     {
         IMessageSocket router = Open(MessageSocketKind.Router);
-        IMessageSocket pull = Open(MessageSocketKind.Pull);
+        IMessageSocket? pull = _options.AcceptsForwardedWrites ? Open(MessageSocketKind.Pull) : null;
         var publishers = new List<IMessageSocket> { Open(MessageSocketKind.Publisher) };
         await publishers[0].BindAsync(_options.PublishAddress, cancellationToken);
         await router.BindAsync(_options.ControlAddress, cancellationToken);
-        await pull.BindAsync(_options.ForwardAddress, cancellationToken);
+        if (pull is not null)
+        {
+            await pull.BindAsync(_options.ForwardAddress, cancellationToken);
+        }
+
         foreach (Runtime.Network.NetworkAddress centre in _options.DataCentres)
         {
             IMessageSocket link = Open(MessageSocketKind.Publisher);
@@ -129,16 +133,19 @@ public sealed class CommittedPublisher
 
         var catchUps = new CatchUpRequestHandler(_platform, _options, node, _replies);
         var control = new ControlRequestHandler(_platform, router, _feed, _monitor, catchUps, _replies, _counters);
-        var forwards = new ForwardRequestHandler(_platform, _options, pull, _replies, _counters);
         int self = node.Status.Self.Value;
         _scope.Run("publish", token => new PublishLoop(_feed, publishers, self, _options.Topic).RunAsync(token));
         _scope.Run("control.receive", control.ReceiveAsync);
         _scope.Run("control.send", control.SendAsync);
         _scope.Run("catch-up", catchUps.RunAsync);
-        _scope.Run("forward.receive", forwards.ReceiveAsync);
-        for (int i = 0; i < _options.ForwardersMax; i++)
+        if (pull is not null)
         {
-            _scope.Run("forward", forwards.WorkAsync);
+            var forwards = new ForwardRequestHandler(_platform, _options, pull, _replies, _counters);
+            _scope.Run("forward.receive", forwards.ReceiveAsync);
+            for (int i = 0; i < _options.ForwardersMax; i++)
+            {
+                _scope.Run("forward", forwards.WorkAsync);
+            }
         }
 
         _scope.Run("beat", token => BeatAsync(catchUps, token));

@@ -18,6 +18,12 @@ public sealed record PublisherOptions
     /// <summary>Where commands are forwarded to (PULL). Port 9092 by custom.</summary>
     public required NetworkAddress ForwardAddress { get; init; }
 
+    /// <summary>
+    /// Whether <see cref="ForwardAddress"/> is opened. Every peer that the message sockets accept can write there, with the rights of this
+    /// member. True.
+    /// </summary>
+    public bool AcceptsForwardedWrites { get; init; } = true;
+
     /// <summary>How forwarded commands reach the leader: the members' addresses, the cluster's name and the limits.</summary>
     public required ClientOptions Cluster { get; init; }
 

@@ -1,0 +1,226 @@
+// NetMQ's CURVE encrypts, but it does not decide who may connect. It has no authentication handler (ZAP), so it accepts every client key,
+// and it skips CURVE altogether when a peer greets with ZMTP 1 or 2. A socket with keys therefore has no port of its own, not even on
+// loopback. It only connects to private loopback ports of this relay, which owns the real connections, checks the start of each handshake,
+// and then copies the encrypted bytes.
+
+using System.Security.Cryptography;
+using NetMQ;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
+
+namespace SimGraph.ZeroMq;
+
+/// <summary>Connects one NetMQ socket with trusted peers only. Thread-safe; its tasks and ports end with the scope.</summary>
+/// <param name="keys">The trusted peers.</param>
+/// <param name="network">The real connections.</param>
+/// <param name="scope">Owns the tasks.</param>
+/// <param name="peersMax">Accepted connections above this number are closed at once.</param>
+/// <param name="handshakeLimit">The time that a peer has for its handshake.</param>
+/// <param name="onSocket">Runs an action on the socket's owner thread, at a time when no message is partly read.</param>
+internal sealed class CurveRelay(
+    CurveKeys keys, INetwork network, TaskScope scope, int peersMax, TimeSpan handshakeLimit, Func<Action<NetMQSocket>, Task> onSocket)
+{
+    // The name, nonce, authentication tag and flags that CURVE adds to each frame.
+    private const int FrameOverhead = 33;
+    private const int BufferBytes = 64 * 1024;
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
+    private static readonly NetworkAddress AnyLoopbackPort = new("127.0.0.1", 0);
+
+    private readonly byte[] _innerKey = RandomNumberGenerator.GetBytes(CurveKeys.KeyBytes);
+    private int _peers;
+
+    // Owner thread.
+    private bool? _isServer;
+
+    /// <summary>Accepts the allowed clients at the address, and returns it with the port in use.</summary>
+    public async Task<NetworkAddress> BindAsync(NetworkAddress address, CancellationToken cancellationToken)
+    {
+        await onSocket(socket => TakeRole(socket, isServer: true));
+        IListener listener = await network.ListenAsync(address, cancellationToken);
+        await RunAsync("accept", listener, token => AcceptClientsAsync(listener, token));
+        return listener.LocalAddress;
+    }
+
+    /// <summary>Keeps the socket connected to the server at the address.</summary>
+    public async Task ConnectAsync(NetworkAddress address, CancellationToken cancellationToken)
+    {
+        await onSocket(socket => TakeRole(socket, isServer: false));
+        PrivatePort port = await OpenPrivatePortAsync(cancellationToken);
+        await RunAsync("connect", port, async token =>
+        {
+            // NetMQ connects again whenever its connection ends, so it also sets the pace of the attempts.
+            while (true)
+            {
+                await using IConnection socket = await AcceptAsync(port.Listener, token);
+                await ServeSocketAsync(socket, address, token);
+            }
+        });
+    }
+
+    private void TakeRole(NetMQSocket socket, bool isServer)
+    {
+        if (_isServer is null)
+        {
+            if (isServer)
+            {
+                socket.Options.CurveServer = true;
+            }
+            else
+            {
+                socket.Options.CurveServerKey = keys.DeriveServerKey();
+            }
+
+            socket.Options.CurveCertificate = new NetMQCertificate(_innerKey, CurveKeys.PublicKeyOf(_innerKey));
+            socket.Options.MaxMsgSize += FrameOverhead;
+            _isServer = isServer;
+        }
+        else if (_isServer != isServer)
+        {
+            throw new InvalidOperationException("a socket with CURVE keys can bind or connect, but not both");
+        }
+    }
+
+    /// <summary>Starts a task that owns the resource.</summary>
+    private async Task RunAsync(string name, IAsyncDisposable resource, Func<CancellationToken, Task> body)
+    {
+        try
+        {
+            scope.Run(name, async token =>
+            {
+                await using (resource)
+                {
+                    await body(token);
+                }
+            });
+        }
+        catch (ScopeStoppedException)
+        {
+            await resource.DisposeAsync();
+            throw new ObjectDisposedException(nameof(NetMqSocket));
+        }
+    }
+
+    private async Task AcceptClientsAsync(IListener listener, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            IConnection client = await AcceptAsync(listener, cancellationToken);
+            if (Volatile.Read(ref _peers) >= peersMax)
+            {
+                await client.DisposeAsync();
+                continue;
+            }
+
+            Interlocked.Increment(ref _peers);
+            await RunAsync("client", client, token => ServeClientAsync(client, token));
+        }
+    }
+
+    private async Task ServeClientAsync(IConnection client, CancellationToken cancellationToken)
+    {
+        using var limit = Deadline.After(TimeProvider.System, handshakeLimit, cancellationToken);
+        try
+        {
+            CurveHandshake handshake = await CurveHandshake.BeginAsync(client, keys.AsServer, limit.Token);
+            await using PrivatePort port = await OpenPrivatePortAsync(limit.Token);
+            await using IConnection socket = await port.Listener.AcceptAsync(limit.Token);
+            await handshake.CompleteAsync(socket, _innerKey, limit.Token);
+            await CopyBothWaysAsync(client, socket, cancellationToken);
+        }
+        catch (Exception exception) when (exception is NetworkException or OperationCanceledException)
+        {
+            // The client is refused, too slow or gone. It can connect again.
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _peers);
+        }
+    }
+
+    private async Task ServeSocketAsync(IConnection socket, NetworkAddress address, CancellationToken cancellationToken)
+    {
+        using var limit = Deadline.After(TimeProvider.System, handshakeLimit, cancellationToken);
+        try
+        {
+            await using IConnection server = await network.ConnectAsync(address, limit.Token);
+            await CurveHandshake.GreetAsync(server, asServer: false, limit.Token);
+            await CurveHandshake.GreetAsync(socket, asServer: true, limit.Token);
+            await CopyBothWaysAsync(server, socket, cancellationToken);
+        }
+        catch (Exception exception) when (exception is NetworkException or OperationCanceledException)
+        {
+            // Each attempt looks the name up, and NetMQ's own pace would flood the name service.
+            if (EndpointNames.IsName(address))
+            {
+                await TimeProvider.System.DelayAsync(RetryInterval, cancellationToken);
+            }
+        }
+    }
+
+    private async Task<PrivatePort> OpenPrivatePortAsync(CancellationToken cancellationToken)
+    {
+        IListener listener = await network.ListenAsync(AnyLoopbackPort, cancellationToken);
+        string endpoint = EndpointNames.EndpointOf(listener.LocalAddress);
+        try
+        {
+            await onSocket(socket => socket.Connect(endpoint));
+            return new PrivatePort(listener, () => onSocket(socket => socket.Disconnect(endpoint)));
+        }
+        catch
+        {
+            await listener.DisposeAsync();
+            throw;
+        }
+    }
+
+    private static async Task<IConnection> AcceptAsync(IListener listener, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                return await listener.AcceptAsync(cancellationToken);
+            }
+            catch (NetworkException)
+            {
+                // The process may have run out of files.
+                await TimeProvider.System.DelayAsync(RetryInterval, cancellationToken);
+            }
+        }
+    }
+
+    private static async Task CopyBothWaysAsync(IConnection first, IConnection second, CancellationToken cancellationToken)
+    {
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        await Task.WhenAll(CopyAsync(first, second, ended), CopyAsync(second, first, ended));
+    }
+
+    private static async Task CopyAsync(IConnection from, IConnection to, CancellationTokenSource ended)
+    {
+        byte[] buffer = new byte[BufferBytes];
+        try
+        {
+            while (await from.ReadAsync(buffer, ended.Token) is > 0 and var read)
+            {
+                await to.WriteAsync(buffer.AsMemory(0, read), ended.Token);
+            }
+        }
+        finally
+        {
+            await ended.CancelAsync();
+        }
+    }
+
+    /// <summary>A loopback port that the socket connects to. The socket leaves it first, so it never reaches a later owner.</summary>
+    private sealed record PrivatePort(IListener Listener, Func<Task> Disconnect) : IAsyncDisposable
+    {
+        public async ValueTask DisposeAsync()
+        {
+            await using (Listener)
+            {
+                await Disconnect();
+            }
+        }
+    }
+}
