@@ -13,7 +13,7 @@ internal sealed partial class NetMqSocket
         _relay = new CurveRelay(keys, _names.Network, _naming, _peersMax, _handshakeLimit, BetweenMessagesAsync);
 
     // Also works while the socket closes, because the relay disconnects it then.
-    private Task BetweenMessagesAsync(Action<NetMQSocket> action) => _loop.InvokeAsync(() =>
+    private Task<bool> BetweenMessagesAsync(Action<NetMQSocket> action) => _loop.InvokeAsync(() =>
     {
         ObjectDisposedException.ThrowIf(_isGone, this);
 
