@@ -1,32 +1,75 @@
-using System.Xml.Linq;
+using System.Text.Json;
+using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Cells;
 
 namespace SimGraph.Transfer.GraphMl;
 
 /// <summary>A property that a GraphML file declares.</summary>
+/// <param name="Id">The name by which data refers to the key.</param>
 /// <param name="Name">The property.</param>
 /// <param name="Kind">How its values are written.</param>
-/// <param name="IsForNodes">Whether nodes may have it.</param>
-/// <param name="IsForEdges">Whether edges may have it.</param>
+/// <param name="IsList">Whether each value is a JSON array of that kind, as APOC writes lists.</param>
 /// <param name="Default">The value of elements that have none; null for none.</param>
-internal sealed record GraphMlKey(string Name, CellKind Kind, bool IsForNodes, bool IsForEdges, string? Default)
+internal sealed record GraphMlKey(string Id, string Name, CellKind Kind, bool IsList = false, string? Default = null)
 {
-    /// <summary>Attribute of keys whose values are JSON; only exports of SimGraph have it.</summary>
-    public static readonly XName JsonMark = XNamespace.Get("urn:simgraph:graphml") + "json";
+    /// <summary>The namespace that exports of SimGraph declare.</summary>
+    public const string ExportSpace = "urn:simgraph:graphml";
 
-    /// <summary>Reads the element that declares it.</summary>
-    /// <exception cref="FormatException">It is incomplete, or of an unknown type.</exception>
-    public static GraphMlKey Read(XElement element)
+    /// <summary>The attribute in <see cref="ExportSpace"/> that marks keys whose values are JSON.</summary>
+    public const string JsonMark = "json";
+
+    /// <summary>Returns the kind for the name of a type, or null if the type is unknown.</summary>
+    public static CellKind? KindOf(string type)
     {
-        string name = (string?)element.Attribute("attr.name") ?? (string?)element.Attribute("id")
-            ?? throw new FormatException("a key has neither a name nor an id");
-        string target = (string?)element.Attribute("for") ?? "all";
-        string type = (string?)element.Attribute("attr.type") ?? "string";
-        return new GraphMlKey(
-            name,
-            element.Attribute(JsonMark) is null ? CellKinds.Of(name, type) : CellKind.Json,
-            target is "node" or "all",
-            target is "edge" or "all",
-            element.Elements().FirstOrDefault(static child => child.Name.LocalName == "default" && !child.HasElements)?.Value);
+        try
+        {
+            return type.Equals("integer", StringComparison.OrdinalIgnoreCase) ? CellKind.Integer : CellKinds.Of(type, type);
+        }
+        catch (FormatException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Parses a value. Returns null for an empty one, unless the values of the key are texts.</summary>
+    /// <exception cref="FormatException">The value is not of the key's type.</exception>
+    public PropertyValue? Read(string text) =>
+        !IsList && Kind is CellKind.Text or CellKind.Texts ? CellValue.Read(Name, Kind, text)
+        : string.IsNullOrWhiteSpace(text) ? null
+        : IsList ? ReadList(text)
+        : ReadOne(text);
+
+    /// <summary>XML Schema, Python and R each have their own spellings.</summary>
+    private PropertyValue ReadOne(string text) => (Kind, text.Trim().ToUpperInvariant()) switch
+    {
+        (CellKind.Boolean, "1") => PropertyValue.From(true),
+        (CellKind.Boolean, "0") => PropertyValue.From(false),
+        (CellKind.Number, "INF" or "+INF") => PropertyValue.From(double.PositiveInfinity),
+        (CellKind.Number, "-INF") => PropertyValue.From(double.NegativeInfinity),
+        _ => CellValue.Read(Name, Kind, text.Trim()),
+    };
+
+    private PropertyValue ReadList(string text)
+    {
+        string[] items;
+        try
+        {
+            using JsonDocument list = JsonDocument.Parse(text);
+            items = [.. list.RootElement.EnumerateArray().Select(ItemText)];
+        }
+        catch (Exception exception) when (exception is JsonException or InvalidOperationException)
+        {
+            throw new FormatException($"property '{Name}': its key has attr.list, but the value is not a JSON array", exception);
+        }
+
+        return Kind switch
+        {
+            CellKind.Integer => PropertyValue.FromArray([.. items.Select(item => ReadOne(item).AsInt64())]),
+            CellKind.Number => PropertyValue.FromArray([.. items.Select(item => ReadOne(item).AsFloat64())]),
+            CellKind.Boolean => PropertyValue.FromArray([.. items.Select(item => ReadOne(item).AsBoolean())]),
+            _ => PropertyValue.FromArray(items),
+        };
+
+        static string ItemText(JsonElement item) => item.ValueKind == JsonValueKind.String ? item.GetString()! : item.GetRawText();
     }
 }

@@ -6,7 +6,10 @@ using SimGraph.Transfer.Exporting;
 
 namespace SimGraph.Transfer.GraphMl;
 
-/// <summary>Writes GraphML. Values for which it has no type, and texts that XML cannot hold, are JSON, and marked so.</summary>
+/// <summary>
+/// Writes GraphML. Labels and types are attributes, which APOC reads, and also data, which TinkerPop and general readers read. Values for
+/// which GraphML has no type, and texts that XML cannot hold, are JSON, and their keys are marked.
+/// </summary>
 internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
 {
     private const string Space = "http://graphml.graphdrawing.org/xmlns";
@@ -19,36 +22,40 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
             CloseOutput = false,
         });
 
-    private readonly Dictionary<(bool IsOfNodes, string Key, CellKind Kind), string> _keys = [];
+    private readonly OrderedDictionary<(ElementKind Target, string Key, CellKind Kind), string> _keys = [];
+    private bool _hasDirectedEdges;
+    private bool _isUndirected;
 
     /// <inheritdoc/>
-    public override void Survey(GraphNode node) => Survey(isOfNodes: true, node.Properties);
+    public override void Survey(GraphNode node) => Survey(ElementKind.Node, node.Properties);
 
     /// <inheritdoc/>
-    public override void Survey(GraphEdge edge) => Survey(isOfNodes: false, edge.Properties);
+    public override void Survey(GraphEdge edge)
+    {
+        _hasDirectedEdges |= !edge.Properties.TryGet(GraphMlElement.DirectedKey, out PropertyValue directed)
+            || directed != PropertyValue.From(false);
+        Survey(ElementKind.Edge, edge.Properties);
+    }
 
     /// <inheritdoc/>
     public override void Begin(GraphContent content)
     {
+        // networkx refuses a graph with both kinds of edges, so in such a graph the direction remains an ordinary property.
+        _isUndirected = content.Edges > 0 && !_hasDirectedEdges;
         _writer.WriteStartElement("graphml", Space);
-        _writer.WriteAttributeString("xmlns", "simgraph", null, GraphMlKey.JsonMark.NamespaceName);
-        foreach (((bool isOfNodes, string key, CellKind kind), string id) in _keys)
+        _writer.WriteAttributeString("xmlns", "simgraph", null, GraphMlKey.ExportSpace);
+        WriteLabelKey(ElementKind.Node);
+        WriteLabelKey(ElementKind.Edge);
+        foreach (((ElementKind target, string key, CellKind kind), string id) in _keys)
         {
-            StartLine("key");
-            _writer.WriteAttributeString("id", id);
-            _writer.WriteAttributeString("for", isOfNodes ? "node" : "edge");
-            _writer.WriteAttributeString("attr.name", key);
-            _writer.WriteAttributeString("attr.type", kind == CellKind.Json ? "string" : CellKinds.NameOf(kind));
-            if (kind == CellKind.Json)
+            if (!IsImplicit(target, key))
             {
-                _writer.WriteAttributeString(GraphMlKey.JsonMark.LocalName, GraphMlKey.JsonMark.NamespaceName, "true");
+                WriteKey(id, target, key, kind);
             }
-
-            _writer.WriteEndElement();
         }
 
         StartLine("graph");
-        _writer.WriteAttributeString("edgedefault", "directed");
+        _writer.WriteAttributeString("edgedefault", _isUndirected ? "undirected" : "directed");
     }
 
     /// <inheritdoc/>
@@ -58,11 +65,11 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
         _writer.WriteAttributeString("id", node.Id.ToString());
         if (node.Labels.Count > 0)
         {
-            string labels = LabelCell.Write(node.Labels, ':');
-            _writer.WriteAttributeString("labels", labels.StartsWith('[') ? labels : $":{labels}");
+            _writer.WriteAttributeString(GraphMlLabels.ApocName(ElementKind.Node), GraphMlLabels.ForApoc(node.Labels));
+            WriteData(GraphMlLabels.TinkerPopName(ElementKind.Node), GraphMlLabels.ForTinkerPop(node.Labels));
         }
 
-        Write(isOfNodes: true, node.Properties);
+        Write(ElementKind.Node, node.Properties);
     }
 
     /// <inheritdoc/>
@@ -72,8 +79,9 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
         _writer.WriteAttributeString("id", edge.Id.ToString());
         _writer.WriteAttributeString("source", edge.From.ToString());
         _writer.WriteAttributeString("target", edge.To.ToString());
-        _writer.WriteAttributeString("label", edge.Type);
-        Write(isOfNodes: false, edge.Properties);
+        _writer.WriteAttributeString(GraphMlLabels.ApocName(ElementKind.Edge), edge.Type);
+        WriteData(GraphMlLabels.TinkerPopName(ElementKind.Edge), edge.Type);
+        Write(ElementKind.Edge, edge.Properties);
     }
 
     /// <inheritdoc/>
@@ -84,35 +92,76 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
         _writer.Dispose();
     }
 
-    private static CellKind KindOf(string key, PropertyValue value)
+    private static CellKind KindOf(PropertyValue value) => value.Kind switch
     {
-        CellKind kind = CellValue.KindOf(value);
-        bool isPlain = kind is CellKind.Integer or CellKind.Number or CellKind.Boolean
-            || (kind == CellKind.Text && LabelCell.IsPlain(value.AsText()));
+        PropertyKind.Text when value.AsText().All(static one => XmlConvert.IsXmlChar(one) || char.IsSurrogate(one)) => CellKind.Text,
+        PropertyKind.Int64 => CellKind.Integer,
+        PropertyKind.Boolean => CellKind.Boolean,
 
-        // These names mean labels and types.
-        return isPlain && key is not ("labels" or "label") ? kind : CellKind.Json;
-    }
+        // The text NaN stands for one bit pattern only.
+        PropertyKind.Float64 when !double.IsNaN(value.AsFloat64())
+            || BitConverter.DoubleToInt64Bits(value.AsFloat64()) == BitConverter.DoubleToInt64Bits(double.NaN) => CellKind.Number,
+        _ => CellKind.Json,
+    };
 
-    private void Survey(bool isOfNodes, PropertyMap properties)
-    {
-        foreach (KeyValuePair<string, PropertyValue> property in properties)
-        {
-            _keys.TryAdd((isOfNodes, property.Key, KindOf(property.Key, property.Value)), $"d{_keys.Count}");
-        }
-    }
+    private bool IsImplicit(ElementKind target, string key) =>
+        _isUndirected && target == ElementKind.Edge && key == GraphMlElement.DirectedKey;
 
-    private void Write(bool isOfNodes, PropertyMap properties)
+    private void Survey(ElementKind target, PropertyMap properties)
     {
         foreach (KeyValuePair<string, PropertyValue> property in properties)
         {
-            CellKind kind = KindOf(property.Key, property.Value);
-            _writer.WriteStartElement("data", Space);
-            _writer.WriteAttributeString("key", _keys[(isOfNodes, property.Key, kind)]);
-            _writer.WriteString(CellValue.Write(kind, property.Value));
-            _writer.WriteEndElement();
+            _keys.TryAdd((target, property.Key, KindOf(property.Value)), $"d{_keys.Count}");
+        }
+    }
+
+    /// <summary>TinkerPop finds this key by its id. networkx uses its name, which must differ from those of properties.</summary>
+    private void WriteLabelKey(ElementKind target)
+    {
+        string id = GraphMlLabels.TinkerPopName(target);
+        string name = id;
+        while (_keys.Keys.Any(key => key.Target == target && key.Key == name))
+        {
+            name = $"_{name}";
         }
 
+        WriteKey(id, target, name, CellKind.Text);
+    }
+
+    private void WriteKey(string id, ElementKind target, string name, CellKind kind)
+    {
+        StartLine("key");
+        _writer.WriteAttributeString("id", id);
+        _writer.WriteAttributeString("for", target == ElementKind.Node ? "node" : "edge");
+        _writer.WriteAttributeString("attr.name", name);
+        _writer.WriteAttributeString("attr.type", kind == CellKind.Json ? "string" : CellKinds.NameOf(kind));
+        if (kind == CellKind.Json)
+        {
+            _writer.WriteAttributeString(GraphMlKey.JsonMark, GraphMlKey.ExportSpace, "true");
+        }
+
+        _writer.WriteEndElement();
+    }
+
+    private void Write(ElementKind target, PropertyMap properties)
+    {
+        foreach ((string key, PropertyValue value) in properties)
+        {
+            if (!IsImplicit(target, key))
+            {
+                CellKind kind = KindOf(value);
+                WriteData(_keys[(target, key, kind)], CellValue.Write(kind, value));
+            }
+        }
+
+        _writer.WriteEndElement();
+    }
+
+    private void WriteData(string key, string text)
+    {
+        _writer.WriteStartElement("data", Space);
+        _writer.WriteAttributeString("key", key);
+        _writer.WriteString(text);
         _writer.WriteEndElement();
     }
 

@@ -109,9 +109,9 @@ public sealed class ImportedFileTests
         Assert.Equal(
             [
                 Header,
-                """node 0,"labels":[],"properties":{"color":{"text":"green"}}}""",
-                """node 1,"labels":["Person"],"properties":{"color":{"text":"yellow"}}}""",
-                """edge 2 1 0,"type":"edge","properties":{"weight":{"float64":1.5}}}""",
+                """node 0,"labels":[],"properties":{"color":{"text":"green"},"id":{"text":"n0"}}}""",
+                """node 1,"labels":["Person"],"properties":{"color":{"text":"yellow"},"id":{"text":"n1"}}}""",
+                """edge 2 1 0,"type":"edge","properties":{"directed":{"boolean":false},"weight":{"float64":1.5}}}""",
             ],
             await TransferFiles.ContentAsync(store));
     }
@@ -190,7 +190,7 @@ public sealed class ImportedFileTests
     [InlineData("a.csv", "id:int\n7\n", """[],"properties":{"id":{"int64":7}}}""")]
     [InlineData(
         "a.graphml", "<graphml><key id='labels'><default>:A</default></key><graph><node id='1'/></graph></graphml>",
-        """["A"],"properties":{}}""")]
+        """["A"],"properties":{"id":{"text":"1"}}}""")]
     public async Task Ids_and_labels_follow_their_declaration(string name, string content, string expected)
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();

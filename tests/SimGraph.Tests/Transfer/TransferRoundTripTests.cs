@@ -15,7 +15,7 @@ public sealed class TransferRoundTripTests
     [
         "Person", "=1+1", "+1", "-1", "@here", "'=1", "''-", "'", "a;b", "a:b", ":", "[\"x\"]", "a,b", "say \"hi\"", "\"", " space ",
         "two\nlines", "two\r\nlines", "\r", "\t", "\u0001", "\uFEFFmark", "\uFFFF", "<&>]]>", "id", "labels", "label", "x:ID", "(simgraph)",
-        "\uD83D\uDE00 é",
+        "\uD83D\uDE00 é", "labelV", "labelE", "a::b", "directed",
     ];
 
     [Theory]

@@ -1,0 +1,188 @@
+using System.Text;
+using System.Xml;
+using SimGraph.Transfer.Importing;
+
+namespace SimGraph.Transfer.GraphMl;
+
+/// <summary>Moves forward through an XML file in linear time and bounded memory. Malformed XML causes an ImportException.</summary>
+internal sealed class XmlCursor : IDisposable
+{
+    /// <summary>Levels of nested elements.</summary>
+    public const int DepthMax = 128;
+
+    /// <summary>Attributes of one element.</summary>
+    public const int AttributesMax = 256;
+
+    /// <summary>Characters of all distinct names of elements, attributes and namespaces. The parser keeps each name.</summary>
+    public const int NamesLengthMax = 256 * 1024;
+
+    /// <summary>Characters of one value. The largest property value fits, even as JSON with an escape for each byte.</summary>
+    public const int ValueLengthMax = 1024 * 1024;
+
+    private readonly string _name;
+    private readonly XmlTextDecoder _text;
+    private readonly XmlReader _reader;
+    private readonly char[] _chunk = new char[1024];
+
+    public XmlCursor(string name, Stream stream)
+    {
+        _name = name;
+        _text = new XmlTextDecoder(name, stream);
+
+        // Entities could make a small file a huge one, or name other files.
+        XmlReaderSettings settings = new()
+        {
+            DtdProcessing = DtdProcessing.Ignore, XmlResolver = null, NameTable = new BoundedNames(this),
+        };
+        _reader = XmlReader.Create(_text, settings);
+    }
+
+    /// <summary>The current line, from 1.</summary>
+    public long Line => Math.Max(1, ((IXmlLineInfo)_reader).LineNumber);
+
+    /// <summary>The number of characters that the parser has read.</summary>
+    public long Position => _text.Position;
+
+    /// <summary>The current node. Only the cursor moves the reader.</summary>
+    public XmlReader Node => _reader;
+
+    /// <summary>Whether the current node is text.</summary>
+    public bool IsText =>
+        _reader.NodeType is XmlNodeType.Text or XmlNodeType.CDATA or XmlNodeType.Whitespace or XmlNodeType.SignificantWhitespace;
+
+    /// <summary>Moves to the next node, and returns false at the end of the file.</summary>
+    public bool Read()
+    {
+        SkipText();
+        try
+        {
+            _text.BeginToken();
+            if (!_reader.Read())
+            {
+                return false;
+            }
+        }
+        catch (XmlException exception)
+        {
+            throw Malformed(exception);
+        }
+
+        return _reader.NodeType != XmlNodeType.Element ? true
+            : _reader.Depth >= DepthMax ? throw Refused($"the depth of nested elements exceeds the limit of {DepthMax}")
+            : _reader.AttributeCount > AttributesMax ? throw Refused($"an element exceeds the limit of {AttributesMax} attributes")
+            : true;
+    }
+
+    /// <summary>Visits the nodes within the current element, except those that the caller consumes, and stops at its end.</summary>
+    public IEnumerable<XmlNodeType> Content()
+    {
+        if (_reader.IsEmptyElement)
+        {
+            yield break;
+        }
+
+        int depth = _reader.Depth;
+        while (Read() && _reader.Depth > depth)
+        {
+            yield return _reader.NodeType;
+        }
+    }
+
+    /// <summary>Moves to the end of the current element.</summary>
+    public void Skip()
+    {
+        foreach (XmlNodeType _ in Content())
+        {
+            SkipText();
+        }
+    }
+
+    /// <summary>Consumes the current node if it is text, and returns whether that had more than white space.</summary>
+    public bool SkipText()
+    {
+        bool hasText = false;
+        while (IsText && ReadChunk() is { IsEmpty: false } chunk)
+        {
+            hasText |= !chunk.IsWhiteSpace();
+        }
+
+        return hasText;
+    }
+
+    /// <summary>Consumes the current text node and appends it to a value.</summary>
+    public void AppendText(StringBuilder value)
+    {
+        while (ReadChunk() is { IsEmpty: false } chunk)
+        {
+            Append(value, chunk);
+        }
+    }
+
+    /// <summary>Appends to a value, within <see cref="ValueLengthMax"/>.</summary>
+    public void Append(StringBuilder value, ReadOnlySpan<char> text)
+    {
+        if (value.Append(text).Length > ValueLengthMax)
+        {
+            throw Refused($"a value exceeds the limit of {ValueLengthMax} characters");
+        }
+    }
+
+    /// <summary>Visits the attributes of the current element, and then returns to the element.</summary>
+    public IEnumerable<XmlReader> Attributes()
+    {
+        try
+        {
+            while (_reader.MoveToNextAttribute())
+            {
+                yield return _reader;
+            }
+        }
+        finally
+        {
+            _reader.MoveToElement();
+        }
+    }
+
+    /// <summary>Creates the exception that refuses the file at the current line.</summary>
+    public ImportException Refused(string reason) => new(_name, Line, reason);
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        _reader.Dispose();
+        _text.Dispose();
+    }
+
+    private ReadOnlySpan<char> ReadChunk()
+    {
+        try
+        {
+            _text.BeginToken();
+            return _chunk.AsSpan(0, _reader.ReadValueChunk(_chunk, 0, _chunk.Length));
+        }
+        catch (XmlException exception)
+        {
+            throw Malformed(exception);
+        }
+    }
+
+    private ImportException Malformed(XmlException exception) =>
+        new(_name, Math.Max(1, exception.LineNumber), exception.Message.TrimEnd('.'), exception);
+
+    private sealed class BoundedNames(XmlCursor cursor) : NameTable
+    {
+        private int _length;
+
+        public override string Add(string key) => Get(key) ?? Counted(base.Add(key));
+
+        public override string Add(char[] key, int start, int len) => Get(key, start, len) ?? Counted(base.Add(key, start, len));
+
+        private string Counted(string name)
+        {
+            _length += name.Length;
+            return _length <= NamesLengthMax
+                ? name
+                : throw cursor.Refused($"the distinct names of elements and attributes exceed the limit of {NamesLengthMax} characters");
+        }
+    }
+}
