@@ -18,12 +18,25 @@ internal static class AuditExportText
     {
         Func<string, string> shown = format switch
         {
-            AuditExportFormat.Csv => static field =>
-                field.Length > 0 && FormulaStarts.Contains(field[0], StringComparison.Ordinal) ? $"'{field}" : field,
+            AuditExportFormat.Csv => WithoutFormulas,
             AuditExportFormat.Syslog => Printable,
             _ => static field => field,
         };
         return [Number(record), shown(record.Actor), shown(record.Action), shown(record.Resource), record.Hash];
+    }
+
+    private static string WithoutFormulas(string field)
+    {
+        StringBuilder text = new(field.Length > 0 && FormulaStarts.Contains(field[0], StringComparison.Ordinal) ? "'" : string.Empty);
+        foreach ((int i, char character) in field.Index())
+        {
+            bool beginsCell = character is not (' ' or '"') && field.AsSpan(0, i).TrimEnd(" \"") is [.., ';' or '\t' or '\r' or '\n'];
+            bool isFormula = beginsCell && field[i..].TrimStart('\'') is [> ' ' and char first, ..]
+                && FormulaStarts.Contains(first, StringComparison.Ordinal);
+            text.Append(isFormula ? "'" : string.Empty).Append(character);
+        }
+
+        return text.ToString();
     }
 
     public static string[] FieldsOf(JsonElement line) =>

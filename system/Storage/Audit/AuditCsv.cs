@@ -1,5 +1,4 @@
-// RFC 4180. Spreadsheets take a field that begins with one of = + - @, a tab or a carriage return for a formula, so an apostrophe goes in
-// front of it (OWASP, "CSV Injection"), and every text field is quoted.
+// RFC 4180. Every text field is quoted, and an apostrophe precedes whatever a spreadsheet would evaluate as a formula.
 
 using System.Globalization;
 using System.Text;
@@ -53,13 +52,12 @@ internal static class AuditCsv
     private static void AppendQuoted(StringBuilder text, string field)
     {
         text.Append('"');
-        if (field.Length > 0
-            && field[0] is ('=' or '+' or '-' or '@' or '\t' or '\r' or '\n' or '\uFF1D' or '\uFF0B' or '\uFF0D' or '\uFF20'))
+        if (SpreadsheetText.BeginsWithFormula(field))
         {
             text.Append('\'');
         }
 
-        foreach (char character in field)
+        foreach (char character in SpreadsheetText.MarkInnerFormulas(field))
         {
             text.Append(character);
             if (character == '"')

@@ -15,9 +15,9 @@ internal static class CellKinds
         {
             ("STRING" or "CHAR" or "DATE" or "TIME" or "LOCALTIME" or "LOCALDATETIME" or "DURATION" or "POINT", _) =>
                 isArray ? CellKind.Texts : CellKind.Text,
-            ("INT" or "LONG" or "SHORT" or "BYTE", _) => isArray ? CellKind.Integers : CellKind.Integer,
+            ("INT" or "INTEGER" or "LONG" or "SHORT" or "BYTE", _) => isArray ? CellKind.Integers : CellKind.Integer,
             ("FLOAT" or "DOUBLE", _) => isArray ? CellKind.Numbers : CellKind.Number,
-            ("BOOLEAN", _) => isArray ? CellKind.Booleans : CellKind.Boolean,
+            ("BOOLEAN" or "BOOL", _) => isArray ? CellKind.Booleans : CellKind.Boolean,
             ("DATETIME", false) => CellKind.Time,
             ("JSON", false) => CellKind.Json,
             _ => throw new FormatException(

@@ -16,17 +16,24 @@ internal static class CellValue
 
     /// <summary>The value.</summary>
     /// <exception cref="FormatException">It is none of this kind.</exception>
-    public static PropertyValue Read(string key, CellKind kind, string cell)
+    public static PropertyValue Read(string key, CellKind kind, string cell, string defaultZone = CellTime.Utc)
     {
         try
         {
-            return Read(kind, cell);
+            return Read(kind, kind == CellKind.Time ? CellTime.ToRfc3339(cell, defaultZone) : cell);
         }
         catch (Exception exception) when (exception is FormatException or JsonException or ArgumentException)
         {
             throw new FormatException($"property '{key}': {exception.Message}", exception);
         }
     }
+
+    /// <summary>The items of a list in a cell.</summary>
+    /// <exception cref="FormatException">There are more than any value has.</exception>
+    public static string[] Split(string cell, char separator = Between, StringSplitOptions options = StringSplitOptions.None) =>
+        cell.AsSpan().Count(separator) <= GraphLimits.ValueBytesMax
+            ? cell.Split(separator, options)
+            : throw new FormatException($"the list has more than {GraphLimits.ValueBytesMax} items");
 
     /// <summary>The kind of column that a value belongs in.</summary>
     public static CellKind KindOf(PropertyValue value) => value.Kind switch
@@ -87,10 +94,10 @@ internal static class CellValue
         CellKind.Boolean => PropertyValue.From(Boolean(cell)),
         CellKind.Time => Json($"{{\"timestamp\":{JsonSerializer.Serialize(cell.Trim())}}}"),
         CellKind.Json => Json(cell),
-        CellKind.Texts => PropertyValue.FromArray(cell.Split(Between)),
-        CellKind.Integers => PropertyValue.FromArray([.. cell.Split(Between).Select(Integer)]),
-        CellKind.Numbers => PropertyValue.FromArray([.. cell.Split(Between).Select(Number)]),
-        _ => PropertyValue.FromArray([.. cell.Split(Between).Select(Boolean)]),
+        CellKind.Texts => PropertyValue.FromArray(Split(cell)),
+        CellKind.Integers => PropertyValue.FromArray([.. Split(cell).Select(Integer)]),
+        CellKind.Numbers => PropertyValue.FromArray([.. Split(cell).Select(Number)]),
+        _ => PropertyValue.FromArray([.. Split(cell).Select(Boolean)]),
     };
 
     /// <summary>pandas writes 12.0 in a column with gaps. 12.000 is refused: it may mean twelve thousand.</summary>

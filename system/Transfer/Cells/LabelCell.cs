@@ -26,7 +26,7 @@ internal static class LabelCell
         {
             return text.StartsWith(Array)
                 ? JsonSerializer.Deserialize<string[]>(text)!
-                : text.Split(separator, StringSplitOptions.RemoveEmptyEntries);
+                : CellValue.Split(text, separator, StringSplitOptions.RemoveEmptyEntries);
         }
         catch (JsonException exception)
         {

@@ -7,15 +7,14 @@ namespace SimGraph.Transfer.Csv;
 /// <summary>Writes a table of nodes and one of edges.</summary>
 internal sealed class CsvGraphWriter(Stream nodes, char nodeSeparator, Stream edges, char edgeSeparator) : GraphFileWriter
 {
-    private readonly CsvTable _nodes = new(nodes, nodeSeparator, $":ID({FormulaText.Space})", ":LABEL");
-    private readonly CsvTable _edges =
-        new(edges, edgeSeparator, $":START_ID({FormulaText.Space})", $":END_ID({FormulaText.Space})", ":TYPE");
+    private readonly CsvTable _nodes = new(nodes, nodeSeparator, [":ID"], ":LABEL");
+    private readonly CsvTable _edges = new(edges, edgeSeparator, [":START_ID", ":END_ID"], ":TYPE");
 
     /// <inheritdoc/>
-    public override void Survey(GraphNode node) => _nodes.Survey(node.Properties);
+    public override void Survey(GraphNode node) => _nodes.Survey(LabelCell.Write(node.Labels), node.Properties);
 
     /// <inheritdoc/>
-    public override void Survey(GraphEdge edge) => _edges.Survey(edge.Properties);
+    public override void Survey(GraphEdge edge) => _edges.Survey(edge.Type, edge.Properties);
 
     /// <inheritdoc/>
     public override void Begin(GraphContent content)
@@ -25,11 +24,10 @@ internal sealed class CsvGraphWriter(Stream nodes, char nodeSeparator, Stream ed
     }
 
     /// <inheritdoc/>
-    public override void Write(GraphNode node) => _nodes.Write(node.Properties, node.Id.ToString(), LabelCell.Write(node.Labels));
+    public override void Write(GraphNode node) => _nodes.Write([node.Id], LabelCell.Write(node.Labels), node.Properties);
 
     /// <inheritdoc/>
-    public override void Write(GraphEdge edge) =>
-        _edges.Write(edge.Properties, edge.From.ToString(), edge.To.ToString(), edge.Type);
+    public override void Write(GraphEdge edge) => _edges.Write([edge.From, edge.To], edge.Type, edge.Properties);
 
     /// <inheritdoc/>
     public override void End()

@@ -1,18 +1,24 @@
-// The first row of a CSV file. Its cells are those of neo4j-admin: NAME:TYPE, NAME:ID(SPACE), :LABEL, :START_ID, :END_ID, :TYPE, :IGNORE. A
-// plain file has only names; then the columns id, from, to and type are what they say, and everything else is a property of texts.
-
+using System.Globalization;
 using SimGraph.Transfer.Cells;
 
 namespace SimGraph.Transfer.Csv;
 
-/// <summary>What the columns of a file are.</summary>
+/// <summary>The columns of a CSV file, see docs/import-export.md.</summary>
 internal sealed class CsvHeader
 {
-    private CsvHeader(CsvColumn[] columns)
+    /// <summary>As many as a spreadsheet has.</summary>
+    public const int ColumnsMax = 16_384;
+
+    /// <summary>An export has a column for each property of the graph. No more of those fit into a row.</summary>
+    public const int ExportedColumnsMax = 1 << 20;
+
+    private CsvHeader(CsvDialect dialect, CsvColumn[] columns, int exportVersion = 0)
     {
-        Columns = columns;
-        IsExported = Array.Exists(columns, static column => column.Space == FormulaText.Space);
+        (Dialect, Columns, ExportVersion) = (dialect, columns, exportVersion);
+        HasIds = Has(CsvRole.Id);
         HasEdges = Has(CsvRole.From) && Has(CsvRole.To);
+        HasNodes = !HasEdges || (dialect == CsvDialect.Apoc && HasIds);
+        Labels = [.. columns.Select(static column => column.Label).OfType<string>()];
         if (!HasEdges && (Has(CsvRole.From) || Has(CsvRole.To)))
         {
             throw new FormatException("the header has one end of edges only: they need :START_ID and :END_ID");
@@ -23,9 +29,9 @@ internal sealed class CsvHeader
             throw new FormatException("the header has :TYPE, but no :START_ID and :END_ID; nodes have :LABEL");
         }
 
-        if (Array.Find(columns, column => column.Role is CsvRole.Id or CsvRole.Labels && HasEdges) is { } wrong)
+        if (!HasNodes && (HasIds || Has(CsvRole.Labels)))
         {
-            throw new FormatException($"the header has edges, and a column for {(wrong.Role == CsvRole.Id ? "ids" : "labels")} of nodes");
+            throw new FormatException($"the header has edges, and a column for {(HasIds ? "ids" : "labels")} of nodes");
         }
 
         foreach (CsvRole role in (CsvRole[])[CsvRole.Id, CsvRole.From, CsvRole.To, CsvRole.Type])
@@ -37,79 +43,85 @@ internal sealed class CsvHeader
         }
     }
 
+    public CsvDialect Dialect { get; }
+
     /// <summary>The columns in order.</summary>
     public CsvColumn[] Columns { get; }
 
-    /// <summary>Whether the rows are edges; otherwise they are nodes.</summary>
+    /// <summary>The version of <see cref="ExportedText"/> if an export wrote the file; otherwise 0.</summary>
+    public int ExportVersion { get; }
+
+    /// <summary>Whether rows may be nodes.</summary>
+    public bool HasNodes { get; }
+
+    /// <summary>Whether rows may be edges.</summary>
     public bool HasEdges { get; }
 
-    /// <summary>Whether an export wrote the file, so that texts which look like formulas are marked.</summary>
-    public bool IsExported { get; }
+    /// <summary>Whether each node needs an id.</summary>
+    public bool HasIds { get; }
 
-    /// <summary>Understands the cells of the first row.</summary>
-    /// <exception cref="FormatException">What is wrong with them.</exception>
+    /// <summary>The labels of every node.</summary>
+    public string[] Labels { get; }
+
+    /// <summary>Reads the cells of the first row.</summary>
+    /// <exception cref="FormatException">They are not a valid header.</exception>
     public static CsvHeader Of(string[] cells)
     {
-        bool isExported = Array.Exists(cells, static cell => cell.EndsWith($"({FormulaText.Space})", StringComparison.Ordinal));
-        if (!isExported && Array.Exists(cells, static cell => cell.Contains('\0', StringComparison.Ordinal)))
+        if (IsTooWide(cells))
+        {
+            throw TooWide();
+        }
+
+        int version = cells.Max(ExportedText.VersionOf);
+        if (version > 0)
+        {
+            CsvColumn[] exported = [.. cells.Select(cell => CsvColumn.OfExport(ExportedText.Read(cell, CellKind.Text, version)))];
+            return new CsvHeader(CsvDialect.Standard, [.. exported.Select(ExportedText.InCommonSpace)], version);
+        }
+
+        if (Array.Exists(cells, static cell => cell.Contains('\0', StringComparison.Ordinal)))
         {
             throw new FormatException("the header has NUL characters, as in UTF-16 without a byte order mark: save the file as UTF-8");
         }
 
-        CsvColumn[] columns = [.. cells.Select(cell => Column(isExported ? FormulaText.Read(cell) : cell.Trim()))];
-        if (Array.TrueForAll(columns, static column => column.Role is CsvRole.Property or CsvRole.Unnamed))
+        if (IsNumber(cells[0]))
         {
-            bool hasEnds = Array.Exists(columns, static column => Is(column, "from"))
-                && Array.Exists(columns, static column => Is(column, "to"));
-            columns = [.. columns.Select(column => Plain(column, hasEnds))];
+            throw new FormatException(
+                "the first row begins with a number, so the header seems to be missing: add one, such as id,name or source,target; "
+                    + $"if this is the header, write {cells[0].Trim()}:string");
         }
 
-        return new CsvHeader(columns);
+        (CsvDialect dialect, CsvColumn[] columns) = CsvDialects.Read([.. CsvColumn.JoinOptions(cells).Select(static cell => cell.Trim())]);
+        return new CsvHeader(dialect, columns);
     }
 
-    private static CsvColumn Plain(CsvColumn column, bool hasEnds) => (hasEnds, column.Key.ToUpperInvariant()) switch
+    /// <summary>The columns of an edge list that has no header, see <see cref="IsEdgeList"/>.</summary>
+    public static CsvHeader OfEdgeList(int columns) => Of(((string[])["source", "target", "weight"])[..columns]);
+
+    /// <summary>Whether a row is two integers and perhaps a weight, with blanks or tabs between them.</summary>
+    public static bool IsEdgeList(string[] cells, char separator) => separator is ' ' or '\t' && cells.Length is 2 or 3
+        && Array.TrueForAll(cells, IsNumber) && cells[0].All(char.IsAsciiDigit) && cells[1].All(char.IsAsciiDigit);
+
+    /// <summary>Whether the cells are a valid header that names more than properties.</summary>
+    public static bool HasRoles(string[] cells)
     {
-        (false, "ID") => column with { Role = CsvRole.Id },
-        (true, "FROM") => column with { Role = CsvRole.From, Key = string.Empty },
-        (true, "TO") => column with { Role = CsvRole.To, Key = string.Empty },
-        (true, "TYPE") => column with { Role = CsvRole.Type, Key = string.Empty },
-        _ => column,
-    };
-
-    private static bool Is(CsvColumn column, string name) => string.Equals(column.Key, name, StringComparison.OrdinalIgnoreCase);
-
-    private static CsvColumn Column(string cell)
-    {
-        int space = cell.EndsWith(')') ? cell.LastIndexOf('(') : -1;
-        string name = space < 0 ? cell : cell[..space];
-        int colon = name.LastIndexOf(':');
-        if (colon < 0)
+        try
         {
-            // A spreadsheet may have empty columns; their cells must be empty too.
-            return new CsvColumn(cell.Length == 0 ? CsvRole.Unnamed : CsvRole.Property, cell);
+            return Array.Exists(Of(cells).Columns, static column => column.Role is not (CsvRole.Property or CsvRole.Unnamed));
         }
-
-        string key = name[..colon];
-        string kind = name[(colon + 1)..];
-        CsvRole role = kind.ToUpperInvariant() switch
+        catch (FormatException)
         {
-            "ID" => CsvRole.Id,
-            "LABEL" => CsvRole.Labels,
-            "START_ID" => CsvRole.From,
-            "END_ID" => CsvRole.To,
-            "TYPE" => CsvRole.Type,
-            "IGNORE" => CsvRole.Ignored,
-            _ => CsvRole.Property,
-        };
-        if (role != CsvRole.Property)
-        {
-            return new CsvColumn(role, role == CsvRole.Id ? key : string.Empty, space < 0 ? string.Empty : cell[(space + 1)..^1]);
+            return false;
         }
-
-        return key.Length == 0
-            ? throw new FormatException($"column '{cell}' has no name")
-            : new CsvColumn(role, key, Kind: CellKinds.Of(cell, space < 0 ? kind : cell[(colon + 1)..]));
     }
+
+    public static bool IsNumber(string cell) =>
+        cell.Any(char.IsAsciiDigit) && double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
+
+    public static bool IsTooWide(string[] cells) =>
+        cells.Length > ColumnsMax && (cells.Length > ExportedColumnsMax || cells.Max(ExportedText.VersionOf) == 0 || cells.Contains(""));
+
+    public static FormatException TooWide() => new($"the row has more than {ColumnsMax} columns, which is the limit");
 
     private bool Has(CsvRole role) => Array.Exists(Columns, column => column.Role == role);
 }

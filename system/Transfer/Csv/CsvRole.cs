@@ -21,7 +21,7 @@ internal enum CsvRole
     /// <summary>Types of edges.</summary>
     Type,
 
-    /// <summary>Nothing that counts.</summary>
+    /// <summary>The header asks to skip it.</summary>
     Ignored,
 
     /// <summary>The header has no name for it, so its cells must be empty, or row numbers in the first column.</summary>

@@ -1,61 +1,121 @@
+using System.Text;
 using System.Text.Unicode;
 using CsvHelper;
 using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Transfer.Csv;
 
-/// <summary>Reads the rows of a file in UTF-8, or in UTF-16 with a byte order mark. What is wrong with them names the line.</summary>
-internal sealed class CsvRows(ImportFile file, CsvReaderOptions options) : IDisposable
+/// <summary>Reads the header and the rows of a CSV file. Each error names its line.</summary>
+internal sealed class CsvRows : IDisposable
 {
     /// <summary>An element has at most 1 MiB of properties, of which quotes take twice as much, and JSON six times.</summary>
     private const int RowBytesMax = 8 * 1024 * 1024;
 
-    private readonly CsvReader _reader = CsvReader.Create(
-        file.Open(),
-        options with
-        {
-            HasHeader = false, TrackLineNumbers = true, MaxRecordSize = RowBytesMax, MalformedData = CsvMalformedDataHandling.Throw,
-        });
+    private readonly string _name;
+    private readonly CsvLayout _layout;
+    private readonly CsvReader _reader;
 
-    /// <summary>Whether the header has a blank after each separator, as people type it. Null before it is read.</summary>
-    private bool? _isPadded;
+    /// <summary>Whether the header has a blank after each separator, as people type it.</summary>
+    private bool _isPadded;
+
+    /// <summary>Whether the current row is data that <see cref="Read"/> has yet to return.</summary>
+    private bool _isPending;
+    private int _columns;
+
+    /// <param name="name">The name of the file.</param>
+    /// <param name="text">The file at its beginning. The caller disposes it.</param>
+    /// <exception cref="FormatException">The separator is ambiguous.</exception>
+    public CsvRows(string name, Utf8Stream text)
+    {
+        _name = name;
+        _layout = CsvLayout.Of(text.Peek(CsvLayout.SampleBytes));
+        text.Skip(_layout.Start);
+        Comments = _layout.Comments;
+        CsvReaderOptions options = CsvLayout.OptionsFor(_layout.Separator) with
+        {
+            TrackLineNumbers = true, MaxRecordSize = RowBytesMax, MalformedData = CsvMalformedDataHandling.Throw,
+        };
+        _reader = CsvReader.Create(text, options, leaveOpen: true);
+    }
 
     /// <summary>Where the row begins, from 1.</summary>
     public long Line { get; private set; }
 
-    /// <summary>How many cells it has.</summary>
+    /// <summary>Comment lines so far.</summary>
+    public long Comments { get; private set; }
+
+    /// <summary>How many cells the row has.</summary>
     public int Count => _reader.FieldCount;
 
-    /// <summary>The text of a cell.</summary>
-    public string this[int index] =>
-        _isPadded is true && BeginsWithBlank(index) ? _reader.GetString(index).TrimStart(' ') : _reader.GetString(index);
+    /// <summary>The text of a cell. Blanks around quotes are padding; other blanks are only if the header has them too.</summary>
+    public string this[int index] => _reader.GetRawSpan(index) is var raw && raw.TrimStart((byte)' ') is [(byte)'"', ..]
+        ? _reader.GetString(index)
+        : Encoding.UTF8.GetString(_isPadded ? raw.TrimStart((byte)' ') : raw);
 
-    /// <summary>Goes to the next row that is not blank.</summary>
-    /// <exception cref="ImportException">It is faulty.</exception>
+    /// <summary>Reads the first row.</summary>
+    /// <exception cref="ImportException">It is not a valid header.</exception>
+    public CsvHeader ReadHeader()
+    {
+        if (!Read())
+        {
+            throw new ImportException(_name, 1, "the file is empty: it needs a header");
+        }
+
+        try
+        {
+            string[] cells = Count <= CsvHeader.ExportedColumnsMax
+                ? [.. Enumerable.Range(0, Count).Select(i => this[i])]
+                : throw CsvHeader.TooWide();
+            _isPadded = Count > 1 && Enumerable.Range(1, Count - 1).All(i => _reader.GetRawSpan(i).StartsWith(" "u8));
+            _isPending = CsvHeader.IsEdgeList(cells, _layout.Separator);
+            CsvHeader header = _isPending ? CsvHeader.OfEdgeList(Count) : CsvHeader.Of(_isPadded ? [.. cells.Select(Unpadded)] : cells);
+            _columns = header.Columns.Length;
+            return header;
+        }
+        catch (FormatException exception)
+        {
+            throw new ImportException(_name, Line, exception.Message, exception);
+        }
+    }
+
+    /// <summary>Moves to the next row that is neither blank nor a comment.</summary>
+    /// <exception cref="ImportException">It is malformed.</exception>
     public bool Read()
     {
-        do
+        if (_isPending)
         {
-            if (!TryRead())
+            _isPending = false;
+            return true;
+        }
+
+        while (TryRead())
+        {
+            if (IsComment())
             {
-                return false;
+                Comments++;
+            }
+            else if (!AreBlank(from: 0))
+            {
+                return true;
             }
         }
-        while (IsBlank());
 
-        _isPadded ??= Count > 1 && Enumerable.Range(1, Count - 1).All(BeginsWithBlank);
-        return true;
+        return false;
     }
 
     /// <summary>Whether a cell has nothing, not even quotes: these are an empty text.</summary>
-    public bool IsEmpty(int index) => _isPadded is true ? HasOnlyBlanks(index) : _reader.GetRawSpan(index).IsEmpty;
+    public bool IsEmpty(int index) => _isPadded ? HasOnlyBlanks(index) : _reader.GetRawSpan(index).IsEmpty;
 
     /// <inheritdoc/>
     public void Dispose() => _reader.Dispose();
 
-    private bool BeginsWithBlank(int index) => _reader.GetRawSpan(index).StartsWith(" "u8);
+    private static string Unpadded(string cell) => cell.TrimStart(' ');
 
     private bool HasOnlyBlanks(int index) => !_reader.GetRawSpan(index).ContainsAnyExcept(" \t"u8);
+
+    /// <summary>A row that fits the header, such as <c>#fff,white</c>, is data unless there are other signs of a comment.</summary>
+    private bool IsComment() => _columns > 0 && _reader.RawRecord is [(byte)'#', .. var rest]
+        && (Count != _columns || (rest is [(byte)' ', ..] && (_layout.Comments > 0 || AreBlank(from: 1))));
 
     private bool TryRead()
     {
@@ -68,18 +128,18 @@ internal sealed class CsvRows(ImportFile file, CsvReaderOptions options) : IDisp
         }
         catch (CsvFormatException exception)
         {
-            throw new ImportException(file.Name, Math.Max(exception.LineNumber, 1), exception.Message.TrimEnd('.'), exception);
+            throw new ImportException(_name, _layout.Lines + Math.Max(exception.LineNumber, 1), exception.Message.TrimEnd('.'), exception);
         }
 
-        Line = _reader.LineNumber;
+        Line = _layout.Lines + _reader.LineNumber;
         return Utf8.IsValid(_reader.RawRecord)
             ? true
-            : throw new ImportException(file.Name, Line, "the text is not in UTF-8: save the file as UTF-8");
+            : throw new ImportException(_name, Line, "the text is not in UTF-8: save the file as UTF-8");
     }
 
-    private bool IsBlank()
+    private bool AreBlank(int from)
     {
-        for (int i = 0; i < Count; i++)
+        for (int i = from; i < Count; i++)
         {
             if (!HasOnlyBlanks(i))
             {

@@ -1,35 +1,29 @@
-using CsvHelper;
+using System.Text.RegularExpressions;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Cells;
 using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Transfer.Csv;
 
-/// <summary>Reads a table of nodes or of edges; the header tells which, see <see cref="CsvHeader"/>.</summary>
-internal sealed class CsvSource(ImportFile file) : ImportSource(file)
+/// <summary>Reads a table of nodes or of edges, as its <see cref="CsvHeader"/> describes it.</summary>
+internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
 {
-    private const char Between = ';';
-    private static readonly CsvReaderOptions Options = new() { DetectSeparatorHint = true };
-
     private readonly List<(string Key, PropertyValue Value)> _properties = [];
 
     /// <inheritdoc/>
-    protected override IEnumerable<SourceNode?> ReadNodes() => ReadRows(hasEdges: false, ReadNode);
+    protected override IEnumerable<SourceNode?> ReadNodes() => ReadRows(wantsEdges: false, ReadNode);
 
     /// <inheritdoc/>
-    protected override IEnumerable<SourceEdge?> ReadEdges() => ReadRows(hasEdges: true, ReadEdge);
+    protected override IEnumerable<SourceEdge?> ReadEdges() => ReadRows(wantsEdges: true, ReadEdge);
 
-    private IEnumerable<T?> ReadRows<T>(bool hasEdges, Func<CsvHeader, CsvRows, T> read)
+    private IEnumerable<T?> ReadRows<T>(bool wantsEdges, Func<CsvHeader, CsvRows, T> read)
         where T : struct
     {
-        using CsvRows rows = new(File, Options);
-        if (!rows.Read())
-        {
-            throw new ImportException(File.Name, 1, "the file is empty: it needs a header");
-        }
-
-        CsvHeader header = Checked(rows.Line, () => CsvHeader.Of([.. Enumerable.Range(0, rows.Count).Select(i => rows[i])]));
-        if (header.HasEdges != hasEdges)
+        using Utf8Stream text = new(File);
+        using CsvRows rows = Checked(1, () => new CsvRows(File.Name, text));
+        CsvHeader header = rows.ReadHeader();
+        ImpliesNodes = header.Dialect == CsvDialect.EdgeList;
+        if (!(wantsEdges ? header.HasEdges : header.HasNodes))
         {
             yield break;
         }
@@ -37,20 +31,44 @@ internal sealed class CsvSource(ImportFile file) : ImportSource(file)
         long? totalLine = null;
         for (bool isFirst = true; rows.Read(); isFirst = false)
         {
+            CheckWidth(header, rows, isFirst);
             totalLine = !isFirst && TotalRow.Matches(rows) ? rows.Line : null;
-            yield return Checked(rows.Line, () => read(header, rows));
+            yield return IsEdge(header, rows) == wantsEdges ? Checked(rows.Line, () => read(header, rows)) : null;
         }
 
         if (totalLine is { } line)
         {
             throw new ImportException(File.Name, line, "the last row looks like a total: delete it, or move it up if it is data");
         }
+
+        // A table with nodes and edges is read twice.
+        if (wantsEdges == header.HasEdges)
+        {
+            Ignore("comment lines", rows.Comments);
+            foreach (string options in header.Columns.Select(static column => column.IgnoredOptions).OfType<string>())
+            {
+                Ignore(options);
+            }
+        }
     }
+
+    private void CheckWidth(CsvHeader header, CsvRows rows, bool isFirst)
+    {
+        if (rows.Count != header.Columns.Length)
+        {
+            string advice = isFirst ? ": remove titles above the header, or declare the separator in a first line such as sep=;" : "";
+            throw new ImportException(
+                File.Name, rows.Line, $"the row has {rows.Count} cells, and the header {header.Columns.Length}{advice}");
+        }
+    }
+
+    private static bool IsEdge(CsvHeader header, CsvRows rows) => header.HasEdges
+        && (!header.HasNodes || rows[Array.FindIndex(header.Columns, static column => column.Role == CsvRole.From)].Length > 0);
 
     private SourceNode ReadNode(CsvHeader header, CsvRows rows)
     {
         string? id = null;
-        LabelSet labels = File.Tag is { } tag ? LabelSet.Of(tag) : LabelSet.Empty;
+        LabelSet labels = LabelSet.Of(File.Tag is { } tag ? [tag, .. header.Labels] : header.Labels);
         ReadCells(header, rows, (column, cell) =>
         {
             if (column.Role == CsvRole.Id)
@@ -58,19 +76,24 @@ internal sealed class CsvSource(ImportFile file) : ImportSource(file)
                 id = SourceIds.In(column.Space, cell);
                 if (column.Key.Length > 0)
                 {
-                    _properties.Add((column.Key, CellValue.Read(column.Key, column.Kind, cell)));
+                    AddProperty(header, column, cell);
                 }
             }
             else
             {
-                string[] own = header.IsExported ? LabelCell.Read(cell) : cell.Split(Between, StringSplitOptions.RemoveEmptyEntries);
-                labels = LabelSet.Of([.. labels, .. own]);
+                labels = column.Role == CsvRole.Labels
+                    ? LabelSet.Of([.. labels, .. LabelsOf(header, cell)])
+                    : throw new FormatException("the row has a type or an end of an edge, but no start");
             }
         });
-        return id is null && Array.Exists(header.Columns, static column => column.Role == CsvRole.Id)
+        return id is null && header.HasIds
             ? throw new FormatException("the node has no id")
             : new SourceNode(id, labels, PropertyMap.Of([.. _properties]), rows.Line);
     }
+
+    private static string[] LabelsOf(CsvHeader header, string cell) => header.ExportVersion > 0
+        ? LabelCell.Read(cell)
+        : CellValue.Split(cell, header.Dialect == CsvDialect.Apoc ? ':' : ';', StringSplitOptions.RemoveEmptyEntries);
 
     private SourceEdge ReadEdge(CsvHeader header, CsvRows rows)
     {
@@ -87,9 +110,16 @@ internal sealed class CsvSource(ImportFile file) : ImportSource(file)
                 case CsvRole.To:
                     to = SourceIds.In(column.Space, cell);
                     break;
-                default:
+
+                // Gephi's column "Type" is the direction.
+                case CsvRole.Type when column.Key.Length > 0 && cell.Trim().ToUpperInvariant() is "DIRECTED" or "UNDIRECTED" or "MIXED":
+                    AddProperty(header, column, cell);
+                    break;
+                case CsvRole.Type:
                     type = GraphLimits.CheckedName(cell, "type");
                     break;
+                default:
+                    throw new FormatException("the row has the start of an edge, and the id or labels of a node");
             }
         });
         return from is null || to is null
@@ -97,42 +127,54 @@ internal sealed class CsvSource(ImportFile file) : ImportSource(file)
             : new SourceEdge(from, to, type, PropertyMap.Of([.. _properties]), rows.Line);
     }
 
-    /// <summary>Collects the properties, and hands over the other cells that are not empty.</summary>
+    /// <summary>Collects the properties, and passes the other cells that are not empty to <paramref name="take"/>.</summary>
     private void ReadCells(CsvHeader header, CsvRows rows, Action<CsvColumn, string> take)
     {
-        if (rows.Count != header.Columns.Length)
-        {
-            throw new FormatException($"the row has {rows.Count} cells, and the header {header.Columns.Length}");
-        }
-
         _properties.Clear();
         for (int i = 0; i < rows.Count; i++)
         {
-            CsvColumn column = header.Columns[i];
-            if (rows.IsEmpty(i) || column.Role == CsvRole.Ignored)
+            if (rows.IsEmpty(i))
             {
                 continue;
             }
 
-            bool isText = header.IsExported && column.Kind is not (CellKind.Integer or CellKind.Number);
-            string cell = isText ? FormulaText.Read(rows[i]) : rows[i];
-            if (column.Role == CsvRole.Unnamed)
+            CsvColumn column = header.Columns[i];
+            string cell = ExportedText.Read(rows[i], column.Kind, header.ExportVersion);
+            bool hasEmptyText = header.Dialect != CsvDialect.Apoc && column.Role == CsvRole.Property && column.Kind == CellKind.Text;
+            if (cell.Length == 0 && !hasEmptyText)
             {
+                continue;
+            }
+
+            switch (column.Role)
+            {
+                case CsvRole.Ignored:
+                    Ignore("cells of columns marked :IGNORE");
+                    break;
+
                 // pandas and R number the rows in the first column. Names of rows are data.
-                bool isRowNumber = i == 0 && rows.Count > 1 && cell.All(char.IsAsciiDigit);
-                if (cell.Length > 0 && !isRowNumber)
-                {
+                case CsvRole.Unnamed when i == 0 && rows.Count > 1 && cell.All(char.IsAsciiDigit):
+                    Ignore("row numbers in the unnamed first column");
+                    break;
+                case CsvRole.Unnamed:
                     throw new FormatException($"column {i + 1} has a value but no name: name it, or remove titles above the header");
-                }
-            }
-            else if (column.Role != CsvRole.Property)
-            {
-                take(column, cell);
-            }
-            else if (cell.Length > 0 || column.Kind == CellKind.Text)
-            {
-                _properties.Add((column.Key, CellValue.Read(column.Key, column.Kind, cell)));
+                case CsvRole.Property:
+                    AddProperty(header, column, cell);
+                    break;
+                default:
+                    take(column, cell);
+                    break;
             }
         }
     }
+
+    private void AddProperty(CsvHeader header, CsvColumn column, string cell) => _properties.Add((column.Key, column.Kind switch
+    {
+        CellKind.Texts when header.Dialect == CsvDialect.Gremlin && cell.Length <= GraphLimits.ValueBytesMax => PropertyValue.FromArray(
+            [.. UnescapedSemicolon().Split(cell).Select(static text => text.Replace("\\;", ";", StringComparison.Ordinal))]),
+        _ => CellValue.Read(column.Key, column.Kind, cell, column.Zone),
+    }));
+
+    [GeneratedRegex(@"(?<!\\);")]
+    private static partial Regex UnescapedSemicolon();
 }

@@ -10,8 +10,9 @@ namespace SimGraph.Transfer.Csv;
 /// </summary>
 /// <param name="target">The file.</param>
 /// <param name="separator">Between cells.</param>
-/// <param name="fixedColumns">Header of the columns before the properties.</param>
-internal sealed class CsvTable(Stream target, char separator, params string[] fixedColumns)
+/// <param name="idColumns">The first columns, which have ids of nodes.</param>
+/// <param name="tagColumn">The next column, which has the labels or the type.</param>
+internal sealed class CsvTable(Stream target, char separator, string[] idColumns, string tagColumn)
 {
     // Without the byte order mark, spreadsheets read UTF-8 as the encoding of the system.
     private static readonly CsvWriterOptions Options = new() { WriteByteOrderMark = true };
@@ -21,12 +22,25 @@ internal sealed class CsvTable(Stream target, char separator, params string[] fi
     private (string Key, CellKind Kind)[] _columns = [];
     private string?[] _cells = [];
 
-    /// <summary>There will be an element with these properties.</summary>
-    public void Survey(PropertyMap properties)
+    /// <summary>The lowest version that protects all texts, so that scripts and older releases read the file wherever possible.</summary>
+    private int _version = 1;
+
+    /// <summary>Announces an element.</summary>
+    public void Survey(string tag, PropertyMap properties)
     {
+        Survey(tag, CellKind.Text);
         foreach (KeyValuePair<string, PropertyValue> property in properties)
         {
-            _numbers.TryAdd((property.Key, CellValue.KindOf(property.Value)), 0);
+            CellKind kind = CellValue.KindOf(property.Value);
+            if (_numbers.TryAdd((property.Key, kind), 0))
+            {
+                Survey(NameOf((property.Key, kind)), CellKind.Text);
+            }
+
+            if (_version == 1 && kind is CellKind.Text or CellKind.Texts or CellKind.Json)
+            {
+                Survey(CellValue.Write(kind, property.Value), kind);
+            }
         }
     }
 
@@ -35,40 +49,40 @@ internal sealed class CsvTable(Stream target, char separator, params string[] fi
     {
         _columns = [.. _numbers.Keys.OrderBy(static column => column.Key, StringComparer.Ordinal).ThenBy(static column => column.Kind)];
         _cells = new string?[_columns.Length];
-        foreach (string column in fixedColumns)
+        foreach (string column in idColumns)
         {
-            _writer.WriteField(column);
+            _writer.WriteField($"{column}({ExportedText.SpaceOf(_version)})");
         }
 
+        _writer.WriteField(tagColumn);
         for (int i = 0; i < _columns.Length; i++)
         {
             _numbers[_columns[i]] = i;
-            _writer.WriteField(FormulaText.Write($"{_columns[i].Key}:{CellKinds.NameOf(_columns[i].Kind)}"));
+            WriteCell(ExportedText.Write(NameOf(_columns[i]), CellKind.Text, _version));
         }
 
         _writer.EndRecord();
     }
 
     /// <summary>Writes a row.</summary>
-    public void Write(PropertyMap properties, params ReadOnlySpan<string> fixedCells)
+    public void Write(ReadOnlySpan<ElementId> ids, string tag, PropertyMap properties)
     {
-        foreach (string cell in fixedCells)
+        foreach (ElementId id in ids)
         {
-            _writer.WriteField(FormulaText.Write(cell));
+            _writer.WriteField(id.ToString());
         }
 
+        WriteCell(tag.Length == 0 ? null : ExportedText.Write(tag, CellKind.Text, _version));
         Array.Clear(_cells);
         foreach (KeyValuePair<string, PropertyValue> property in properties)
         {
             CellKind kind = CellValue.KindOf(property.Value);
-            string cell = CellValue.Write(kind, property.Value);
-            _cells[_numbers[(property.Key, kind)]] = kind is CellKind.Integer or CellKind.Number ? cell : FormulaText.Write(cell);
+            _cells[_numbers[(property.Key, kind)]] = ExportedText.Write(CellValue.Write(kind, property.Value), kind, _version);
         }
 
         foreach (string? cell in _cells)
         {
-            // An empty text has quotes; nothing has none.
-            _writer.WriteField(cell, cell is "" ? CsvQuoting.Always : CsvQuoting.WhenNeededOrWhitespace);
+            WriteCell(cell);
         }
 
         _writer.EndRecord();
@@ -76,4 +90,12 @@ internal sealed class CsvTable(Stream target, char separator, params string[] fi
 
     /// <summary>Writes what is left.</summary>
     public void End() => _writer.Dispose();
+
+    private static string NameOf((string Key, CellKind Kind) column) => $"{column.Key}:{CellKinds.NameOf(column.Kind)}";
+
+    private void Survey(string text, CellKind kind) => _version = _version == 1 && ExportedText.FitsFirstVersion(text, kind) ? 1 : 2;
+
+    /// <summary>Quotes mark an empty text, and keep a cell whole in a spreadsheet that accepts any separator.</summary>
+    private void WriteCell(string? cell) =>
+        _writer.WriteField(cell, cell is "" || cell.AsSpan().ContainsAny(",;\t") ? CsvQuoting.Always : CsvQuoting.WhenNeededOrWhitespace);
 }

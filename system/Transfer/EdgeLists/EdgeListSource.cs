@@ -26,5 +26,7 @@ internal sealed class EdgeListSource(ImportFile file) : ImportSource(file)
                 return new SourceEdge(NumberRows.Id(rows.Integer(0)), NumberRows.Id(rows.Integer(1)), _type, properties, rows.Line);
             });
         }
+
+        Ignore("comment lines", rows.Comments);
     }
 }

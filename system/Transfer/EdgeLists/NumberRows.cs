@@ -15,6 +15,9 @@ internal sealed class NumberRows(ImportFile file) : IDisposable
     /// <summary>The line, from 1.</summary>
     public long Line { get; private set; }
 
+    /// <summary>Comment lines so far.</summary>
+    public long Comments { get; private set; }
+
     /// <summary>How many numbers it has.</summary>
     public int Count => _cells.Length;
 
@@ -32,6 +35,8 @@ internal sealed class NumberRows(ImportFile file) : IDisposable
             {
                 return true;
             }
+
+            Comments += _cells.Length > 0 ? 1 : 0;
         }
 
         return false;

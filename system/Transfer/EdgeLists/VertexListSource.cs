@@ -22,6 +22,8 @@ internal sealed class VertexListSource(ImportFile file) : ImportSource(file)
                     NumberRows.Id(id), _labels, PropertyMap.Of(("id", PropertyValue.From(id))), rows.Line);
             });
         }
+
+        Ignore("comment lines", rows.Comments);
     }
 
     /// <inheritdoc/>

@@ -148,7 +148,11 @@ internal sealed class GraphImporter(
             return writer.AddAsync(source.File, node, cancellationToken);
         }
 
-        await source.ReadNodesAsync(WriteNodeAsync, cancellationToken);
+        // Ends are numbered in the order of their first occurrence.
+        await (plan.EdgeLists.Contains(source)
+            ? source.ReadEndsAsync(
+                end => plan.NumberOf(source.File, end.Id!, end.Line) < _nodes ? default : WriteNodeAsync(end), cancellationToken)
+            : source.ReadNodesAsync(WriteNodeAsync, cancellationToken));
         await writer.EndBatchAsync(cancellationToken);
     }
 

@@ -33,6 +33,9 @@ internal sealed class ImportPlan
     /// <summary>Edges in all files.</summary>
     public long Edges { get; private set; }
 
+    /// <summary>The files whose edges define the nodes, because no file lists any.</summary>
+    public IReadOnlyList<ImportSource> EdgeLists { get; private set; } = [];
+
     /// <summary>The parts of the files that are not imported.</summary>
     public IReadOnlyList<IgnoredCount> Ignored { get; private set; } = [];
 
@@ -44,8 +47,15 @@ internal sealed class ImportPlan
         ImportPlan plan = new(idBytesMax, progress);
         foreach (ImportSource source in sources)
         {
+            await source.CheckSignatureAsync(cancellation);
             plan._indexes.AddRange(await source.ReadIndexesAsync(cancellation));
             await source.ReadNodesAsync(node => plan.AddAsync(source.File, node), cancellation);
+        }
+
+        plan.EdgeLists = plan.Nodes == 0 ? [.. sources.Where(static source => source.ImpliesNodes)] : [];
+        foreach (ImportSource source in plan.EdgeLists)
+        {
+            await source.ReadEndsAsync(end => plan._numbers.ContainsKey(end.Id!) ? default : plan.AddAsync(source.File, end), cancellation);
         }
 
         foreach (ImportSource source in sources)
@@ -61,7 +71,8 @@ internal sealed class ImportPlan
     /// <exception cref="ImportException">There is none.</exception>
     public int NumberOf(ImportFile file, string id, long line) => _numbers.TryGetValue(id, out int number)
         ? number
-        : throw new ImportException(file.Name, line, $"there is no node {Shown(id)}");
+        : throw new ImportException(
+            file.Name, line, $"there is no node {Shown(id)}: an edge can only refer to nodes in the files of the same import");
 
     /// <summary>How messages show an id: an id space comes before it.</summary>
     public static string Shown(string id) => $"'{id.Replace(SourceIds.Separator, '/')}'";

@@ -1,5 +1,5 @@
-// Everything reads its file anew: an import checks the whole file before it changes anything, and then reads it again. Reading blocks, as a
-// file does; the requests to the cluster go on meanwhile. An upload is read ahead between two elements instead (SpoolReader).
+// Each method reads the file from its start: an import checks the whole file before it changes anything, and then reads it again. Reading
+// blocks, while the requests to the cluster continue. An upload is read ahead between two elements instead (SpoolReader).
 
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Csv;
@@ -15,13 +15,18 @@ internal abstract class ImportSource(ImportFile file)
     /// <summary>Type of an edge for which nothing says another one.</summary>
     public const string DefaultType = "edge";
 
-    private readonly IgnoredParts _ignored = new();
+    private readonly IgnoredParts[] _ignoredByPass = [new(), new()];
+    private IgnoredParts _ignored = new();
 
     /// <summary>The file.</summary>
     public ImportFile File => file;
 
-    /// <summary>What has been skipped so far. It is complete after the nodes and the edges have each been read once.</summary>
-    public IEnumerable<IgnoredCount> Ignored => _ignored.Counts.Select(part => new IgnoredCount(file.Name, part.Key, part.Value));
+    /// <summary>What the latest reading of the nodes and the latest reading of the edges have skipped.</summary>
+    public IEnumerable<IgnoredCount> Ignored => _ignoredByPass.SelectMany(static parts => parts.Counts)
+        .GroupBy(static part => part.Key, (what, parts) => new IgnoredCount(file.Name, what, parts.Sum(static part => part.Value)));
+
+    /// <summary>Whether the ends of its edges become nodes if no file has any. It is known after the nodes have been read.</summary>
+    public bool ImpliesNodes { get; protected set; }
 
     /// <summary>Makes the reader for a file.</summary>
     public static ImportSource Of(ImportFile file) => file.Format switch
@@ -33,6 +38,13 @@ internal abstract class ImportSource(ImportFile file)
         _ => new EdgeListSource(file),
     };
 
+    /// <inheritdoc cref="FileSignature.Check"/>
+    public async Task CheckSignatureAsync(CancellationToken cancellation)
+    {
+        await File.RewindAsync(cancellation);
+        FileSignature.Check(File);
+    }
+
     /// <inheritdoc cref="ReadIndexes"/>
     public async Task<IndexDefinition[]> ReadIndexesAsync(CancellationToken cancellation)
     {
@@ -43,11 +55,20 @@ internal abstract class ImportSource(ImportFile file)
 
     /// <summary>Hands over each node.</summary>
     public Task ReadNodesAsync(Func<SourceNode, ValueTask> take, CancellationToken cancellation) =>
-        ReadAsync(ReadNodes(), take, cancellation);
+        ReadAsync(ReadNodes(), pass: 0, take, cancellation);
 
     /// <summary>Hands over each edge.</summary>
     public Task ReadEdgesAsync(Func<SourceEdge, ValueTask> take, CancellationToken cancellation) =>
-        ReadAsync(ReadEdges(), take, cancellation);
+        ReadAsync(ReadEdges(), pass: 1, take, cancellation);
+
+    /// <summary>Passes both ends of each edge to <paramref name="take"/>, as nodes with the property <c>id</c>.</summary>
+    public Task ReadEndsAsync(Func<SourceNode, ValueTask> take, CancellationToken cancellation) => ReadEdgesAsync(
+        async edge =>
+        {
+            await take(EndOf(edge.From, edge.Line));
+            await take(EndOf(edge.To, edge.Line));
+        },
+        cancellation);
 
     /// <summary>The indexes that the file defines.</summary>
     /// <exception cref="ImportException">The file is faulty.</exception>
@@ -80,9 +101,13 @@ internal abstract class ImportSource(ImportFile file)
         }
     }
 
-    private async Task ReadAsync<T>(IEnumerable<T?> elements, Func<T, ValueTask> take, CancellationToken cancellation)
+    private SourceNode EndOf(string id, long line) =>
+        new(id, LabelSet.Empty, Checked(line, () => PropertyMap.Of(("id", PropertyValue.From(id)))), line);
+
+    private async Task ReadAsync<T>(IEnumerable<T?> elements, int pass, Func<T, ValueTask> take, CancellationToken cancellation)
         where T : struct
     {
+        _ignoredByPass[pass] = _ignored = new IgnoredParts();
         await File.RewindAsync(cancellation);
         foreach (T? element in elements)
         {

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using System.Text.Json;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Importing;
@@ -9,6 +8,12 @@ namespace SimGraph.Transfer.Json;
 /// <summary>Reads the JSON lines of an exported graph, see docs/formats.md.</summary>
 internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
 {
+    private static readonly JsonDocumentOptions Options = new() { AllowDuplicateProperties = false };
+    private static readonly string[] HeaderMembers = ["format", "version", "nodes", "edges", "indexes"];
+    private static readonly string[] IndexMembers = ["index", "key"];
+    private static readonly string[] NodeMembers = ["node", "labels", "properties"];
+    private static readonly string[] EdgeMembers = ["edge", "from", "to", "type", "properties"];
+
     /// <inheritdoc/>
     protected override IEnumerable<IndexDefinition> ReadIndexes()
     {
@@ -50,9 +55,6 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
         }
     }
 
-    private static ReadOnlyMemory<byte> WithoutMark(ReadOnlyMemory<byte> line) =>
-        line.Span.StartsWith(Encoding.UTF8.Preamble) ? line[Encoding.UTF8.Preamble.Length..] : line;
-
     private static int OrderOf(GraphOperation operation) => operation switch
     {
         DefineIndex => 0,
@@ -60,18 +62,18 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
         _ => 2,
     };
 
-    /// <summary>Reads the lines behind the header; all of them if the file is to be whole.</summary>
+    /// <summary>Reads the lines after the header. The pass that reads them all checks their counts and reports ignored members.</summary>
     private IEnumerable<(GraphOperation Operation, ElementId Id, long Line)> ReadLines(bool isWhole)
     {
-        using Stream stream = new Utf8LinesStream(File.Open());
+        using Stream stream = new Utf8Stream(File);
         JsonLineReader lines = new(stream);
         ReadOnlyMemory<byte> first = Next(lines) ?? throw new ImportException(File.Name, 1, "the file is empty");
-        (long nodes, long edges, long indexes) = Parse(lines.Line, WithoutMark(first), GraphLine.ReadHeader);
+        (long nodes, long edges, long indexes) = Checked(lines.Line, () => ReadHeader(first, isWhole));
         long[] counts = new long[3];
         int order = 0;
         while (Next(lines) is { } line)
         {
-            (GraphOperation operation, ElementId id) = Parse(lines.Line, line, GraphLine.Read);
+            (GraphOperation operation, ElementId id) = Checked(lines.Line, () => ReadLine(line, isWhole));
             if (OrderOf(operation) < order)
             {
                 throw new ImportException(File.Name, lines.Line, "the lines are not in the order indexes, nodes, edges");
@@ -117,9 +119,54 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
         }
     }
 
-    private T Parse<T>(long number, ReadOnlyMemory<byte> line, Func<JsonElement, T> parse) => Checked(number, () =>
+    private (long Nodes, long Edges, long Indexes) ReadHeader(ReadOnlyMemory<byte> line, bool reportsIgnored)
     {
-        using JsonDocument document = JsonDocument.Parse(line);
-        return parse(document.RootElement);
-    });
+        if (line.Span.TrimStart(" \t"u8) is not [(byte)'{', ..])
+        {
+            throw new FormatException("the file does not begin with the header of JSON lines: for CSV, use format=csv or the name *.csv");
+        }
+
+        using JsonDocument document = JsonDocument.Parse(line, Options);
+        if (!document.RootElement.TryGetProperty("format", out _))
+        {
+            throw new FormatException(
+                $$"""the header is missing: begin the file with {"format":"{{GraphExport.Format}}","version":{{GraphExport.Version}},"""
+                    + "\"nodes\":N,\"edges\":N,\"indexes\":N}, where each N is the number of such lines");
+        }
+
+        CheckMembers(document.RootElement, HeaderMembers, reportsIgnored);
+        return GraphLine.ReadHeader(document.RootElement);
+    }
+
+    private (GraphOperation Operation, ElementId Id) ReadLine(ReadOnlyMemory<byte> line, bool reportsIgnored)
+    {
+        using JsonDocument document = JsonDocument.Parse(line, Options);
+        JsonElement root = document.RootElement;
+        string[] members = root.ValueKind != JsonValueKind.Object ? throw new FormatException("the line is not a JSON object")
+            : root.TryGetProperty("node", out _) ? NodeMembers
+            : root.TryGetProperty("edge", out _) ? EdgeMembers
+            : root.TryGetProperty("index", out _) ? IndexMembers
+            : throw new FormatException("the line has none of the members 'node', 'edge' and 'index'");
+        CheckMembers(root, members, reportsIgnored);
+        return GraphLine.Read(root);
+    }
+
+    private void CheckMembers(JsonElement line, string[] members, bool reportsIgnored)
+    {
+        foreach (string member in members)
+        {
+            if (!line.TryGetProperty(member, out _))
+            {
+                throw new FormatException($"the line lacks the member '{member}'");
+            }
+        }
+
+        if (reportsIgnored && line.GetPropertyCount() > members.Length)
+        {
+            foreach (JsonProperty unknown in line.EnumerateObject().Where(member => !members.Contains(member.Name)))
+            {
+                Ignore($"members named '{unknown.Name}'");
+            }
+        }
+    }
 }

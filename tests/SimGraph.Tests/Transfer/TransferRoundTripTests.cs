@@ -16,6 +16,7 @@ public sealed class TransferRoundTripTests
         "Person", "=1+1", "+1", "-1", "@here", "'=1", "''-", "'", "a;b", "a:b", ":", "[\"x\"]", "a,b", "say \"hi\"", "\"", " space ",
         "two\nlines", "two\r\nlines", "\r", "\t", "\u0001", "\uFEFFmark", "\uFFFF", "<&>]]>", "id", "labels", "label", "x:ID", "(simgraph)",
         "\uD83D\uDE00 é", "labelV", "labelE", "a::b", "directed",
+        "01234", "'01234", "x;=1+1", "x;'=1", ";\"-", "\n=", " =1", "true", "#x", "a\\:b", "a:ID{label:b", "x}",
     ];
 
     [Theory]
@@ -49,6 +50,45 @@ public sealed class TransferRoundTripTests
         Assert.Equal(
             ":ID(simgraph),:LABEL,'=key:string,a:string,b:long,c:string,d:string\r\n4096,'-label,'@x,'=1+1,-5,''=x,it's\r\n",
             await nodes.ReadToEndAsync(TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData("01234", "'01234")]
+    [InlineData("1e5", "'1e5")]
+    [InlineData("2026-12-18", "'2026-12-18")]
+    [InlineData("SEPT2", "'SEPT2")]
+    [InlineData("10:30 PM", "'10:30 PM")]
+    [InlineData("50 %", "'50 %")]
+    [InlineData("TRUE", "'TRUE")]
+    [InlineData(" =1", "' =1")]
+    [InlineData("x;=1+1", "\"x;'=1+1\"")]
+    [InlineData("x\n@y\t-z", "\"x\n'@y\t'-z\"")]
+    [InlineData("Marcus 2", "Marcus 2")]
+    [InlineData("E5", "E5")]
+    public async Task Exported_text_stays_text_in_a_spreadsheet(string text, string cell)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+        await store.ApplyAsync(new GraphCommand(new CreateNode(LabelSet.Empty, PropertyMap.Of(("a", PropertyValue.From(text))))), 1);
+
+        using StreamReader nodes = new((await TransferFiles.ExportAsync(store, FileFormat.Csv))[0].Open());
+
+        Assert.EndsWith(
+            $"\r\n4096,,{cell}\r\n", await nodes.ReadToEndAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_export_of_the_first_version_keeps_the_apostrophes_that_only_the_second_adds()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+
+        await TransferFiles.ImportAsync(
+            store, TransferFiles.Of("n.csv", ":ID(simgraph),:LABEL,a:string,b:string,c:string\r\n4096,,'01234,x;'=1,'=1\r\n"),
+            TransferFiles.Of("e.csv", ":START_ID(simgraph-2),:END_ID(simgraph-2),:TYPE\r\n4096,4096,'7\r\n"));
+
+        string[] lines = await TransferFiles.ContentAsync(store);
+        Assert.EndsWith(
+            """{"a":{"text":"\u002701234"},"b":{"text":"x;\u0027=1"},"c":{"text":"=1"}}}""", lines[1], StringComparison.Ordinal);
+        Assert.Equal("""edge 1 0 0,"type":"7","properties":{}}""", lines[2]);
     }
 
     [Fact]

@@ -88,6 +88,15 @@ public sealed class AuditExportTests
     }
 
     [Fact]
+    public async Task CSV_marks_a_formula_after_another_separator()
+    {
+        await using OpenedAudit log = await OpenedAudit.OpenAsync(new MemoryDisk());
+        await log.AppendAsync(Nasty with { Actor = "x;=1+1;y" });
+
+        Assert.Equal("x;'=1+1;y", ParseCsv(await ExportAsync(log, AuditExportFormat.Csv))[1][3]);
+    }
+
+    [Fact]
     public async Task CSV_marks_what_a_spreadsheet_takes_for_a_formula_and_nothing_else()
     {
         const string Formulas = "=+-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20";

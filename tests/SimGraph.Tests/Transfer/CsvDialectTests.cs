@@ -1,0 +1,220 @@
+using System.IO.Compression;
+using System.Text;
+using System.Text.Json;
+using SimGraph.Tests.Storage.Graph;
+using SimGraph.Transfer.Csv;
+using SimGraph.Transfer.Importing;
+using Xunit;
+
+namespace SimGraph.Tests.Transfer;
+
+/// <summary>Every cell of a CSV file or member of a JSON line is imported, counted as ignored, or refused with its cause.</summary>
+public sealed class CsvDialectTests
+{
+    private const string People = "id,name\n1,Ada\n2,Charles\n";
+    private const string Lines = """{"format":"simgraph-graph","version":1,"nodes":1,"edges":0,"indexes":0}""" + "\n";
+
+    [Theory]
+    [InlineData("Source,Target,Weight\n1,2,1.5\n", "0>1 edge Weight=float64:1.5")]
+    [InlineData("Id,Type,Source,Target,Label\n7,Undirected,1,2,x\n", "0>1 edge Id=7 Label=x Type=Undirected")]
+    [InlineData("source;target;type\n1;2;KNOWS\n", "0>1 KNOWS")]
+    [InlineData("~id,~from,~to,~label,weight:Double(single)\ne1,1,2,knows,0.5\n", "0>1 knows id=e1 weight=float64:0.5")]
+    [InlineData("\"_start\",\"_end\",\"_type\",\"since\"\n\"1\",\"2\",\"KNOWS\",\"\"\n", "0>1 KNOWS")]
+    [InlineData(":START_ID:int,:END_ID:int\n1,2\n", "0>1 edge")]
+    [InlineData(":START_ID{id-type:long},:END_ID{id-type:long}\n1,2\n", "0>1 edge")]
+    [InlineData("# Directed graph: a, b\n# Nodes: 2 Edges: 1\n# FromNodeId\tToNodeId\n1\t2\n", "0>1 edge")]
+    [InlineData("# FromNodeId ToNodeId\n1 2\n", "0>1 edge")]
+    [InlineData("% sym unweighted\n2 1 3\n", "1>0 edge weight=float64:3")]
+    [InlineData("node_1,node_2\n1,2\n", "0>1 edge")]
+    [InlineData(",src,dst\n0,1,2\n", "0>1 edge")]
+    public async Task Edge_files_of_other_programs_become_edges(string edges, string expected) =>
+        Assert.Equal(["id=1 name=Ada", "id=2 name=Charles", expected], (await ImportAsync(People, edges)).Elements);
+
+    [Theory]
+    [InlineData("id;Preis (EUR, netto)\n1;1,5\n", "Preis (EUR, netto)=1,5 id=1")]
+    [InlineData("Name;Preis (EUR, netto)\na;1,5\n", "Name=a Preis (EUR, netto)=1,5")]
+    [InlineData("Name, first;City\nAda;London\n", "City=London Name, first=Ada")]
+    [InlineData("a,b\tc\n1,2\t3\n", "a,b=1,2 c=3")]
+    [InlineData("sep=;\r\na,b;c\r\n1,2;3\r\n", "a,b=1,2 c=3")]
+    [InlineData("a|b\n1|2\n", "a=1 b=2")]
+    [InlineData("full name\nAda Lovelace\n", "full name=Ada Lovelace")]
+    [InlineData("id:ID(People){id-type:long},name\n7,Ada\n", "id=int64:7 name=Ada")]
+    [InlineData("id:ID{label:Person, id-type:long},name\n7,Ada\n", ":Person id=int64:7 name=Ada")]
+    [InlineData("~id,~label,tags:String(set)[],ok:Bool\nv1,a;b,x\\;y;z,true\n", ":a :b id=v1 ok=boolean:true tags=texts:[\"x;y\",\"z\"]")]
+    [InlineData("id, name, note\n1, \"Lovelace, Ada\" , \" x\"\n", "id=1 name=Lovelace, Ada note= x")]
+    [InlineData("id,name,note\n1, \"Ada\", x \n", "id=1 name=Ada note= x ")]
+    [InlineData("#,name\n1,Ada\n", "#=1 name=Ada")]
+    [InlineData("# exported, with a 5\" disk\ncolor,name\n#fff,white\n# the end, really\n", "color=#fff name=white")]
+    [InlineData("id,name,destination,source\n1,BA1,JFK,LHR\n", "destination=JFK id=1 name=BA1 source=LHR")]
+    public async Task Node_files_of_other_programs_are_read(string nodes, string expected) =>
+        Assert.Equal([expected], (await ImportAsync(nodes)).Elements);
+
+    [Theory]
+    [InlineData("", "2026-12-18 18:24:09", "18:24:09")]
+    [InlineData("", "2026-12-18 18:24:09+01", "17:24:09")]
+    [InlineData("", "2026-12-18 8:24:09 +0100", "07:24:09")]
+    [InlineData("", "2026-12-18 18:24:09 UTC", "18:24:09")]
+    [InlineData("", "2026-12-18T18:24+01:00[Europe/Berlin]", "17:24:00")]
+    [InlineData("", "2026-12-18", "00:00:00")]
+    [InlineData("{timezone:+02:00}", "2026-12-18 18:24:09", "16:24:09")]
+    [InlineData("{timezone:Europe/Berlin}", "2026-12-18 18:24:09Z", "18:24:09")]
+    public async Task Times_are_read_as_databases_write_them(string options, string cell, string expected) =>
+        Assert.Equal([$"at=timestamp:\"2026-12-18T{expected}.0000000Z\""], (await ImportAsync($"at:datetime{options}\n{cell}\n")).Elements);
+
+    [Fact]
+    public async Task A_table_of_APOC_has_nodes_and_edges()
+    {
+        const string Table =
+            """
+            "_id","_labels","name","_start","_end","_type","since"
+            "10",":User:Admin","Ada",,,,
+            "11",":User","",,,,
+            ,,,"10","11","KNOWS","1833"
+            """;
+
+        Assert.Equal([":Admin :User _id=10 name=Ada", ":User _id=11", "0>1 KNOWS since=1833"], (await ImportAsync(Table)).Elements);
+    }
+
+    [Fact]
+    public async Task Edge_lists_without_a_file_of_nodes_define_their_nodes()
+    {
+        (string[] elements, string[] ignored) = await ImportAsync("# a comment\n5\t1\n5\t2\n", "Source,Target\n2,9\n");
+
+        Assert.Equal(["id=5", "id=1", "id=2", "id=9", "0>1 edge", "0>2 edge", "2>3 edge"], elements);
+        Assert.Equal(["0.csv: 1 comment lines"], ignored);
+    }
+
+    [Fact]
+    public async Task Everything_that_is_skipped_is_counted_once()
+    {
+        (_, string[] ignored) = await ImportAsync(
+            "# first\n,id:ID,x:IGNORE,at:point{crs:WGS-84}\n0,1,a,\n# second\n1,2,b,\n2,3,,\n", "from,to\n# third\n1,2\n");
+
+        Assert.Equal(
+            [
+                "0.csv: 3 row numbers in the unnamed first column", "0.csv: 2 cells of columns marked :IGNORE", "0.csv: 2 comment lines",
+                "0.csv: 1 options of column 'at:point{crs:WGS-84}'", "1.csv: 1 comment lines",
+            ],
+            ignored);
+    }
+
+    [Fact]
+    public async Task Unknown_members_of_JSON_lines_are_counted()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+
+        ImportSummary summary = await TransferFiles.ImportAsync(
+            store, TransferFiles.Of("a.jsonl", Lines + """{"node":"1","labels":[],"properties":{},"name":"Ada"}"""));
+
+        Assert.Equal([new IgnoredCount("a.jsonl", "members named 'name'", 1)], summary.Ignored);
+    }
+
+    [Theory]
+    [InlineData("a.csv", "Name;Preis, netto\na;1,5\n", "line 1: the separator may be ',' or ';'")]
+    [InlineData("a.csv", "1,Ada\n2,Charles\n", "line 1: the first row begins with a number, so the header seems to be missing")]
+    [InlineData("a.csv", "Report\nid;name\n1;Ada\n", "line 2: the row has 2 cells, and the header 1: remove titles")]
+    [InlineData("a.csv", "# one\n\n# two\nid,n:int\n1,x\n", "line 5: property 'n'")]
+    [InlineData("a.csv", "id:ID{color:red}\n1\n", "line 1: column 'id:ID{color:red}': the option 'color:red' does not apply")]
+    [InlineData("a.csv", "at:datetime{timezone:Europe/Berlin}\n2026-12-18 18:24\n", "line 2: property 'at': the zone 'Europe/Berlin'")]
+    [InlineData("a.csv", "~id,~from,~to\ne,1,2\n", "line 2: there is no node '1': an edge can only refer to nodes in the files of")]
+    [InlineData("a.csv", "_id,_labels,_start,_end\n1,:A,1,1\n", "line 2: the row has the start of an edge, and the id")]
+    [InlineData("a.csv", "<?xml version='1.0'?><graphml/>", "line 1: the file is XML")]
+    [InlineData("a.csv", Lines, "line 1: the file is JSON")]
+    [InlineData("a.csv", "PK\u0003\u0004", "line 1: the file is a zip archive or a workbook")]
+    [InlineData("a.jsonl", People, "line 1: the file does not begin with the header of JSON lines")]
+    [InlineData("a.jsonl", """{"node":"1","labels":[],"properties":{}}""", "line 1: the header is missing")]
+    [InlineData("a.jsonl", Lines + """{"node":"1","properties":{}}""", "line 2: the line lacks the member 'labels'")]
+    [InlineData("a.jsonl", Lines + """{"node":"1","labels":["a"],"labels":[],"properties":{}}""", "line 2: Duplicate property 'labels'")]
+    public async Task A_refusal_names_its_cause(string name, string content, string message) =>
+        Assert.StartsWith($"{name}, {message}", await RefusalAsync(name, Encoding.UTF8.GetBytes(content)), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("a.csv")]
+    [InlineData("a.jsonl")]
+    [InlineData("a.graphml")]
+    public async Task Gzip_that_is_not_declared_is_named(string name)
+    {
+        using MemoryStream packed = new();
+        await using (GZipStream gzip = new(packed, CompressionLevel.Fastest))
+        {
+            gzip.Write("id\n1\n"u8);
+        }
+
+        Assert.Contains("compressed with gzip", await RefusalAsync(name, packed.ToArray()), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Broken_UTF_16_is_refused_instead_of_replaced() => Assert.Contains(
+        "byte order mark",
+        await RefusalAsync("a.csv", [0xFF, 0xFE, .. Encoding.Unicode.GetBytes("name\n"), 0x00, 0xD8, 0x41, 0x00]),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public async Task The_limit_of_columns_is_exact()
+    {
+        string widest = new(',', CsvHeader.ColumnsMax - 1);
+
+        Assert.Equal(["a=1"], (await ImportAsync($"a{widest}\n1{widest}\n")).Elements);
+        Assert.EndsWith(
+            "more than 16384 columns, which is the limit", await RefusalAsync("a.csv", Encoding.UTF8.GetBytes($"a{widest},\n1{widest},\n")),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_header_beyond_the_limit_is_refused_before_the_rest_is_read()
+    {
+        using CountingStream file = new(Encoding.UTF8.GetBytes($"a{new string(',', 8_000_000)}\n"));
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+
+        await Assert.ThrowsAsync<ImportException>(
+            () => TransferFiles.ImportAsync(store, TransferFiles.Of("a.csv", string.Empty) with { Open = file.Rewound }));
+
+        Assert.InRange(file.Position, 1, 2 * CsvLayout.SampleBytes);
+    }
+
+    private static async Task<string> RefusalAsync(string name, byte[] content)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+        ImportFile file = TransferFiles.Of(name, content);
+        return (await Assert.ThrowsAsync<ImportException>(() => TransferFiles.ImportAsync(store, file))).Message;
+    }
+
+    /// <summary>Imports CSV files, and returns a short line for each element and for each count of ignored parts.</summary>
+    private static async Task<(string[] Elements, string[] Ignored)> ImportAsync(params string[] files)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
+        ImportSummary summary = await TransferFiles.ImportAsync(
+            store, [.. files.Select(static (text, i) => TransferFiles.Of($"{i}.csv", text))]);
+        return (
+            [.. (await TransferFiles.ContentAsync(store)).Skip(1).Select(Describe)],
+            [.. summary.Ignored.Select(static part => $"{part.File}: {part.Count} {part.What}")]);
+    }
+
+    private static string Describe(string line)
+    {
+        string[] parts = line.Split(',', 2);
+        using JsonDocument document = JsonDocument.Parse($"{{{parts[1]}");
+        IEnumerable<string> start = parts[0].Split(' ') is ["edge", _, string from, string to]
+            ? [$"{from}>{to}", document.RootElement.GetProperty("type").GetString()!]
+            : document.RootElement.GetProperty("labels").EnumerateArray().Select(static label => $":{label}");
+        IEnumerable<string> properties =
+            from property in document.RootElement.GetProperty("properties").EnumerateObject()
+            let value = property.Value.EnumerateObject().Single()
+            select $"{property.Name}={(value.Name == "text" ? value.Value.GetString() : $"{value.Name}:{value.Value.GetRawText()}")}";
+        return string.Join(' ', start.Concat(properties));
+    }
+
+    /// <summary>Keeps its position after disposal.</summary>
+    private sealed class CountingStream(byte[] content) : MemoryStream(content)
+    {
+        public CountingStream Rewound()
+        {
+            Position = 0;
+            return this;
+        }
+
+        public override void Close()
+        {
+        }
+    }
+}
