@@ -106,14 +106,21 @@ internal static class CellValue
         ? value
         : throw new FormatException($"'{text}' is not an integer of 64 bits");
 
+    /// <summary>XML Schema, Python and R abbreviate infinity.</summary>
     private static double Number(string text) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
         ? double.IsInfinity(value) && text.Any(char.IsAsciiDigit)
             ? throw new FormatException($"'{text}' does not fit into 64 bits")
             : value
-        : throw new FormatException($"'{text}' is not a number; decimals have a point, as in 1.5, and thousands have nothing");
+        : text.Trim().ToUpperInvariant() switch
+        {
+            "INF" or "+INF" => double.PositiveInfinity,
+            "-INF" => double.NegativeInfinity,
+            _ => throw new FormatException($"'{text}' is not a number; decimals have a point, as in 1.5, and thousands have nothing"),
+        };
 
-    private static bool Boolean(string text) =>
-        bool.TryParse(text, out bool value) ? value : throw new FormatException($"'{text}' is neither true nor false");
+    private static bool Boolean(string text) => bool.TryParse(text, out bool value) ? value
+        : text.Trim() is ['0' or '1'] digit ? digit == "1"
+        : throw new FormatException($"'{text}' is neither true nor false");
 
     private static PropertyValue Json(string json)
     {

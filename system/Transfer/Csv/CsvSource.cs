@@ -9,6 +9,10 @@ namespace SimGraph.Transfer.Csv;
 internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
 {
     private readonly List<(string Key, PropertyValue Value)> _properties = [];
+    private CsvDialect _dialect;
+
+    /// <inheritdoc/>
+    public override bool DiffersFromFirstReader => _dialect != CsvDialect.Standard;
 
     /// <inheritdoc/>
     protected override IEnumerable<SourceNode?> ReadNodes() => ReadRows(wantsEdges: false, ReadNode);
@@ -22,6 +26,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         using Utf8Stream text = new(File);
         using CsvRows rows = Checked(1, () => new CsvRows(File.Name, text));
         CsvHeader header = rows.ReadHeader();
+        _dialect = header.Dialect;
         ImpliesNodes = header.Dialect == CsvDialect.EdgeList;
         if (!(wantsEdges ? header.HasEdges : header.HasNodes))
         {

@@ -39,15 +39,7 @@ internal sealed record GraphMlKey(string Id, string Name, CellKind Kind, bool Is
         : IsList ? ReadList(text)
         : ReadOne(text);
 
-    /// <summary>XML Schema, Python and R each have their own spellings.</summary>
-    private PropertyValue ReadOne(string text) => (Kind, text.Trim().ToUpperInvariant()) switch
-    {
-        (CellKind.Boolean, "1") => PropertyValue.From(true),
-        (CellKind.Boolean, "0") => PropertyValue.From(false),
-        (CellKind.Number, "INF" or "+INF") => PropertyValue.From(double.PositiveInfinity),
-        (CellKind.Number, "-INF") => PropertyValue.From(double.NegativeInfinity),
-        _ => CellValue.Read(Name, Kind, text.Trim()),
-    };
+    private PropertyValue ReadOne(string text) => CellValue.Read(Name, Kind, text.Trim());
 
     private PropertyValue ReadList(string text)
     {

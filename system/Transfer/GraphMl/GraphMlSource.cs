@@ -8,6 +8,9 @@ namespace SimGraph.Transfer.GraphMl;
 internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
 {
     /// <inheritdoc/>
+    public override bool DiffersFromFirstReader => true;
+
+    /// <inheritdoc/>
     protected override IEnumerable<SourceNode?> ReadNodes() => Read(ElementKind.Node, static reader => reader.ReadNode());
 
     /// <inheritdoc/>

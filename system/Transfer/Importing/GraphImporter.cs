@@ -47,6 +47,14 @@ internal sealed class GraphImporter(
             return await CompleteAsync(before: 0, commands: 0, wasDone: true);
         }
 
+        if (record.HasFirstReader && Array.Find(sources, static source => source.DiffersFromFirstReader) is { } changed)
+        {
+            throw new ImportException(
+                changed.File.Name, 1,
+                "an earlier release began this import and read the file differently: finish it with that release, or delete what it "
+                    + "imported and start again under another name");
+        }
+
         foreach (IndexDefinition index in plan.Indexes)
         {
             await IndexBuild.RunAsync(connections[0], index, cancellationToken);

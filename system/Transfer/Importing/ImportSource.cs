@@ -28,6 +28,9 @@ internal abstract class ImportSource(ImportFile file)
     /// <summary>Whether the ends of its edges become nodes if no file has any. It is known after the nodes have been read.</summary>
     public bool ImpliesNodes { get; protected set; }
 
+    /// <summary>Whether the first version of the readers found other content in the file, and so made other batches.</summary>
+    public virtual bool DiffersFromFirstReader => false;
+
     /// <summary>Makes the reader for a file.</summary>
     public static ImportSource Of(ImportFile file) => file.Format switch
     {

@@ -72,7 +72,7 @@ public sealed class HttpTransferTests
     [InlineData("br")]
     public void A_truncated_compressed_body_is_refused(string encoding) => HttpLab.Run(1, async lab =>
     {
-        byte[] body = Compress(encoding, string.Join('\n', Enumerable.Range(0, 100)));
+        byte[] body = Compress(encoding, "n\n" + string.Join('\n', Enumerable.Range(1, 99)));
         foreach (int length in (int[])[body.Length / 2, body.Length - 1, body.Length])
         {
             var upload = new MemoryExchange("POST", Import) { Body = body.AsMemory(0, length) };
