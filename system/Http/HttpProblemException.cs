@@ -30,7 +30,7 @@ internal sealed class HttpProblemException(int status, string code, string detai
     /// <summary>The methods that the path takes, if it does not take this one.</summary>
     public string? Allow { get; init; }
 
-    /// <summary>How a client shows who it is (RFC 9110, 11.6.1), if that is what is missing.</summary>
+    /// <summary>The credentials that the request needs (RFC 9110, 11.6.1), if they are missing or insufficient.</summary>
     public string? Challenge { get; init; }
 
     /// <summary>True when the same request may succeed a little later.</summary>

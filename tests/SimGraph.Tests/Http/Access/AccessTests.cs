@@ -74,6 +74,9 @@ public sealed class AccessTests
             MemoryExchange answer = await AskAsync(lab, "POST", "/nodes", "Bearer read-token");
             Assert.Equal("role-missing", answer.Code);
             Assert.Equal(
+                [new("WWW-Authenticate", "Bearer realm=\"simgraph\", error=\"insufficient_scope\", scope=\"write\"")],
+                answer.Head!.Headers);
+            Assert.Equal(
                 "POST /nodes needs a token with the role 'write'; that of 'owner-of-read' has 'read'",
                 answer.Json.GetProperty("detail").GetString());
             Assert.Equal("{\"nodes\":0}\n", (await AskAsync(lab, "GET", "/count", "Bearer read-token")).Text);
