@@ -151,37 +151,48 @@ public sealed class HttpService
     {
         ClientPool clients = _clients
             ?? throw new ArgumentException("HTTP options: Cluster is null, and a node passes requests on to its cluster");
+        var local = new LocalGraph(
+            () => LocalProgress.Of(parts.Node.Status), () => parts.Node.Graph, _platform.Clock, _options.RequestLimit);
         return new RouteTable(
             [
                 .. new NodeEndpoints(parts.Node, _gate, _audit).Routes,
                 .. new ProcessEndpoints(parts, _platform.Clock).Routes,
                 .. new WriteEndpoints(clients, _options.ForcedStepSize).Routes,
-                .. new ReadEndpoints(clients.AskAsync).Routes,
-                .. QueryRoutes(() => parts.Node.Status.AppliedIndex, () => parts.Node.Graph, parts.Changes),
-                .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
+                .. new ReadEndpoints((query, stop) => local.ForwardAsync(token => clients.AskAsync(query, token), stop)).Routes,
+                .. QueryRoutes(local, parts.Changes),
                 .. new AuditEndpoints(parts.Audit).Routes,
                 .. new ImportEndpoints(_platform, clients, _options).Routes,
             ],
             isOfReadReplica: false);
     }
 
-    private RouteTable RoutesOf(FollowerParts parts) => new(
-        [
-            .. new FollowerEndpoints(parts.Replica, _gate).Routes,
-            .. new ProcessEndpoints(parts, _platform.Clock).Routes,
-            .. new ReadEndpoints(async (query, cancellation) => (await parts.Replica.AskAsync(query, cancellation)).Answer).Routes,
-            .. QueryRoutes(() => parts.Replica.Status.Applied.Index, () => parts.Replica.Graph, parts.Changes),
-            .. new ChangeEndpoints(parts.Changes, _platform.Clock, _options.BeatInterval).Routes,
-        ],
-        isOfReadReplica: true);
+    private RouteTable RoutesOf(FollowerParts parts)
+    {
+        var local = new LocalGraph(
+            () => LocalProgress.Of(parts.Replica.Status), () => parts.Replica.Graph, _platform.Clock, _options.RequestLimit);
+        return new RouteTable(
+            [
+                .. new FollowerEndpoints(parts.Replica, _gate).Routes,
+                .. new ProcessEndpoints(parts, _platform.Clock).Routes,
+                .. new ReadEndpoints(AskAsync).Routes,
+                .. QueryRoutes(local, parts.Changes),
+            ],
+            isOfReadReplica: true);
 
-    private IEnumerable<Route> QueryRoutes(Func<ulong> appliedIndex, Func<GraphStore?> graph, ChangeFeed changes)
+        async Task<GraphAnswer> AskAsync(GraphQuery query, CancellationToken cancellation)
+        {
+            local.RequireState();
+            return (await parts.Replica.AskAsync(query, cancellation)).Answer;
+        }
+    }
+
+    private IEnumerable<Route> QueryRoutes(LocalGraph local, ChangeFeed changes)
     {
         var pool = new WorkerPool(_platform, _scope, _options.Workers);
-        var local = new LocalGraph(appliedIndex, graph, _platform.Clock);
         var queries = new GraphQueries(_scope, _options.Queries with { HiddenLabel = ImportRecord.Label }, changes);
         return new QueryEndpoints(local, queries, pool).Routes
-            .Concat(new ExportEndpoints(local, _platform.Clock, _options).Routes);
+            .Concat(new ExportEndpoints(local, _platform.Clock, _options).Routes)
+            .Concat(new ChangeEndpoints(local, changes, _platform.Clock, _options.BeatInterval).Routes);
     }
 
     private async Task AnswerAsync(ServedRequest request, CancellationToken stopping)

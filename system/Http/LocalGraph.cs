@@ -3,22 +3,112 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http;
 
-/// <summary>The state of this node or read replica, which may be older than that of the cluster.</summary>
-internal sealed class LocalGraph(Func<ulong> appliedIndex, Func<GraphStore?> graph, TimeProvider clock)
+/// <summary>
+/// The state of this node or read replica, which may be older than that of the cluster. Before the first entry is applied there is no
+/// state: the graph is empty then whatever the cluster holds, so reads are refused.
+/// </summary>
+internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?> graph, TimeProvider clock, TimeSpan requestLimit)
 {
     public const string AtLeast = "at-least";
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
 
+    // Long enough for the first election of a cluster that is starting.
+    private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(5);
+
+    private volatile bool _hasState;
+
+    // A state is never lost again, so most requests need not read the status.
+    private bool HasState
+    {
+        get
+        {
+            if (!_hasState && progress().Applied > 0)
+            {
+                _hasState = true;
+            }
+
+            return _hasState;
+        }
+    }
+
     /// <summary>Waits until it is as new as a request demands.</summary>
+    /// <exception cref="HttpProblemException">There is no state.</exception>
     public async Task<GraphStore> WaitAsync(HttpCall call, CancellationToken cancellation)
     {
         ulong index = (ulong)call.Number(AtLeast, 0, 0, long.MaxValue);
-        while (appliedIndex() < index)
+        if (index > 0 && !HasState)
+        {
+            await WaitForFirstStateAsync(cancellation);
+        }
+
+        RequireState();
+        while (progress().Applied < index)
         {
             await clock.DelayAsync(PollInterval, cancellation);
         }
 
-        return graph() ?? throw new HttpProblemException(503, "not-running", "this node does not run yet, or no more");
+        return graph() ?? throw NotRunning();
+    }
+
+    /// <exception cref="HttpProblemException">There is no state.</exception>
+    public void RequireState()
+    {
+        if (!HasState && progress() is { Applied: 0 } now)
+        {
+            throw graph() is null ? NotRunning() : NoState(now);
+        }
+    }
+
+    /// <summary>Passes a read on to the cluster. A node without a state waits only briefly for a leader.</summary>
+    public async Task<GraphAnswer> ForwardAsync(Func<CancellationToken, Task<GraphAnswer>> ask, CancellationToken cancellation)
+    {
+        if (HasState)
+        {
+            return await ask(cancellation);
+        }
+
+        if (progress() is { IsRefused: true } refused)
+        {
+            throw NoState(refused);
+        }
+
+        using (Deadline deadline = Deadline.After(clock, LeaderTimeout < requestLimit ? LeaderTimeout : requestLimit / 2, cancellation))
+        {
+            try
+            {
+                return await ask(deadline.Token);
+            }
+            catch (OperationCanceledException) when (deadline.Expired)
+            {
+                if (progress() is { Applied: 0, KnowsLeader: false } now)
+                {
+                    throw NoState(now);
+                }
+            }
+        }
+
+        return await ask(cancellation);
+    }
+
+    private static HttpProblemException NotRunning() => new(503, "not-running", "this node does not run yet, or no more");
+
+    private static HttpProblemException NoState(LocalProgress now) => new(503, "no-state", now.Reason);
+
+    private async Task WaitForFirstStateAsync(CancellationToken cancellation)
+    {
+        using Deadline deadline = Deadline.After(clock, requestLimit, cancellation);
+        try
+        {
+            while (progress() is { Applied: 0, IsRefused: false })
+            {
+                await clock.DelayAsync(PollInterval, deadline.Token);
+            }
+        }
+        catch (OperationCanceledException) when (!HasState)
+        {
+            // The reason for the missing state is more useful than the time limit.
+            RequireState();
+        }
     }
 }

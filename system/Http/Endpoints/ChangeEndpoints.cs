@@ -11,7 +11,7 @@ namespace SimGraph.Http.Endpoints;
 /// What this node applies to the graph from now on, until the client or the node leaves. A client that is too slow is told what he has
 /// missed; one that hears nothing for long is told that there was nothing.
 /// </summary>
-internal sealed class ChangeEndpoints(ChangeFeed changes, TimeProvider clock, TimeSpan beatInterval)
+internal sealed class ChangeEndpoints(LocalGraph graph, ChangeFeed changes, TimeProvider clock, TimeSpan beatInterval)
 {
     // The feed has a queue for each subscriber, and knows what to tell when it is full: here few wait.
     private const int NoticesMax = 16;
@@ -20,6 +20,7 @@ internal sealed class ChangeEndpoints(ChangeFeed changes, TimeProvider clock, Ti
 
     private async Task FollowAsync(HttpCall call)
     {
+        graph.RequireState();
         var notices = new Mailbox<ChangeNotice>(NoticesMax);
         await using Subscription subscription = changes.Subscribe(
             "http", async (notice, stopping) => await notices.PostAsync(notice, stopping));

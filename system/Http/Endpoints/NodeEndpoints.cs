@@ -35,6 +35,10 @@ internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAu
         {
             reasons.Add("the node knows no leader");
         }
+        else if (status.AppliedIndex == 0)
+        {
+            reasons.Add("the node has applied nothing yet");
+        }
 
         if (audit is { HasFailed: true })
         {

@@ -41,7 +41,7 @@ internal sealed class PublishedStatus(NodeId self)
     }
 
     /// <summary>What was published last, with the present lengths of queues, and lags as of now.</summary>
-    public ReplicaStatus Read(int queuedEvents, long queuedBytes, TimeSpan now)
+    public ReplicaStatus Read(int queuedEvents, long queuedBytes, string? refusal, TimeSpan now)
     {
         lock (_gate)
         {
@@ -61,6 +61,7 @@ internal sealed class PublishedStatus(NodeId self)
                 WaitingRequests = _waitingRequests,
                 QueuedEvents = queuedEvents,
                 QueuedBytes = queuedBytes,
+                Refusal = refusal,
                 Followers = _lags.Read(now),
             };
         }

@@ -184,14 +184,15 @@ public sealed record ReplicaOptions
 
     /// <summary>
     /// Within which time a stop has ended, or has said what is still alive, whatever peers and disk do: it waits for a start, or another
-    /// stop, as long as that may take to close everything. 71 s.
+    /// stop, as long as that may take to close everything. 71 s, or 111 s with discovery.
     /// </summary>
     public TimeSpan StopBound => 2 * CloseBound;
 
     /// <summary>
-    /// The loop, clients, connections, peers, a state that was being received, log, state machine, and what is left, one after the other.
+    /// The loop, clients, discovery (whose stop takes up to two limits), connections, peers, a state that was being received, log, state
+    /// machine, and what is left, one after the other.
     /// </summary>
-    internal TimeSpan CloseBound => (7 * StopLimit) + DrainLimit;
+    internal TimeSpan CloseBound => ((Discovery is null ? 7 : 9) * StopLimit) + DrainLimit;
 
     internal const int HeartbeatTicks = 2;
 

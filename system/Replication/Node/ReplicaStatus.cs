@@ -48,6 +48,9 @@ public sealed record ReplicaStatus
     /// <summary>Bytes that wait to be sent to peers.</summary>
     public long QueuedBytes { get; init; }
 
+    /// <summary>Why another node refuses connections from this one; null if none does.</summary>
+    public string? Refusal { get; init; }
+
     /// <summary>How far each other voter and learner is behind, in ascending order; empty unless this node leads.</summary>
     public IReadOnlyList<FollowerLag> Followers { get; init; } = [];
 }

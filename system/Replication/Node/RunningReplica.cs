@@ -133,7 +133,7 @@ internal sealed class RunningReplica
     /// <summary>What the node looks like now.</summary>
     public ReplicaStatus ReadStatus()
     {
-        return _status.Read(_inbox.Count, _peers.QueuedBytes, _platform.Clock.Elapsed());
+        return _status.Read(_inbox.Count, _peers.QueuedBytes, _peers.Refusal, _platform.Clock.Elapsed());
     }
 
     /// <summary>Ends what runs and closes what is open, each within its limit. May be called again when it failed.</summary>
@@ -254,8 +254,14 @@ internal sealed class RunningReplica
         }
         finally
         {
-            await _loop!.EndAsync();
-            _loopEnded.Set();
+            try
+            {
+                await _loop!.EndAsync();
+            }
+            finally
+            {
+                _loopEnded.Set();
+            }
         }
     }
 

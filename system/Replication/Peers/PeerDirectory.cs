@@ -35,6 +35,9 @@ internal sealed class PeerDirectory(
     /// <summary>Those that there are now.</summary>
     public PeerSender[] Senders => _senders;
 
+    /// <summary>Why one of the peers refuses this node; null if none does.</summary>
+    public string? Refusal => Array.Find(Senders, static sender => sender.Refusal is not null)?.Refusal;
+
     /// <summary>Bytes that wait to be sent.</summary>
     public long QueuedBytes
     {

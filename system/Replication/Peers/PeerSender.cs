@@ -54,7 +54,7 @@ internal sealed partial class PeerSender
     private NetworkAddress? _reachedAt;
     private bool _connectedBefore;
     private int _failedAttempts;
-    private string? _refusal;
+    private volatile string? _refusal;
 
     public PeerSender(
         IPlatform platform, ReplicaOptions options, NodeId peer, NetworkAddress? address, PeerDirectory directory, FolderGuard folders,
@@ -77,6 +77,9 @@ internal sealed partial class PeerSender
         _transferIds = platform.Random.Get($"repl.transfer.{peer.Value}");
         _outbox = new Outbox(platform.Probes.Buggify("repl.small-outbox") ? SmallOutboxBytes : options.OutboxBytesMax);
     }
+
+    /// <summary>Why the peer has refused this node; null if it has not, or has accepted it since.</summary>
+    public string? Refusal => _refusal;
 
     /// <summary>Whom it sends to.</summary>
     public NodeId Peer { get; }

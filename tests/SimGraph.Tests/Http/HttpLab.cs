@@ -58,7 +58,7 @@ internal sealed class HttpLab
     };
 
     /// <summary>
-    /// Runs a story when a leader is known to all; it must end without a violation, and nothing may be left when the nodes have stopped.
+    /// Runs a story when all nodes are ready; it must end without a violation, and nothing may be left when the nodes have stopped.
     /// </summary>
     public static RunResult Run(
         int size, Func<HttpLab, Task> story, Func<HttpOptions, HttpOptions>? configure = null, AccessTokens? tokens = null)
@@ -68,10 +68,11 @@ internal sealed class HttpLab
             var lab = new HttpLab(world, harness, size) { Tokens = tokens };
             for (int index = 0; index < size; index++)
             {
+                lab.Machines[index] = world.AddMachine($"n{index + 1}", StrictMachines.Options);
                 lab.Boot(index, (configure ?? (static options => options))(Options(size)));
             }
 
-            await lab.UntilAsync(() => lab.Nodes.All(static node => node is { Status.Leader: not null }));
+            await lab.UntilAsync(() => lab.Nodes.All(static node => node is { Status: { Leader: not null, AppliedIndex: > 0 } }));
             await story(lab);
             world.Network.HealAll();
             foreach (Machine machine in lab.Machines.Where(static machine => machine.IsOn))
@@ -113,9 +114,16 @@ internal sealed class HttpLab
 
     public Task DelayAsync(TimeSpan delay) => _harness.Clock.DelayAsync(delay, CancellationToken.None);
 
+    /// <summary>Starts a node whose machine is off, and waits until it runs.</summary>
+    public async Task RestartAsync(int node)
+    {
+        ReplicaNode before = Nodes[node - 1];
+        Boot(node - 1, Options(Machines.Length));
+        await UntilAsync(() => Nodes[node - 1] != before && Nodes[node - 1].Status.Membership is not null);
+    }
+
     private void Boot(int index, HttpOptions options)
     {
-        Machines[index] = World.AddMachine($"n{index + 1}", StrictMachines.Options);
         Machines[index].Boot(async (platform, stop) =>
         {
             await using var changes = new ChangeFeed(

@@ -22,6 +22,7 @@ internal sealed partial class FollowLoop
 
         _isTrusted = true;
         _obstacles = 0;
+        published.ShowObstacle(null);
         _answersHeardAt = Now;
         await ReportAsync(cancellationToken);
     }
@@ -38,6 +39,7 @@ internal sealed partial class FollowLoop
 
         platform.Probes.Reachable("fanout.source-refused");
         FanoutLog.SourceNotFollowed(logger, options.Name, link.Source.PublishAddress, obstacle);
+        published.ShowObstacle($"{link.Source.PublishAddress} cannot be followed: {obstacle}");
         _link = null;
         await link.CloseAsync();
         _obstacles++;

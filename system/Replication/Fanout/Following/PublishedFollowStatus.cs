@@ -52,6 +52,14 @@ internal sealed class PublishedFollowStatus
         }
     }
 
+    public void ShowObstacle(string? obstacle)
+    {
+        lock (_gate)
+        {
+            _status = _status with { Obstacle = obstacle };
+        }
+    }
+
     public void Gap()
     {
         lock (_gate)

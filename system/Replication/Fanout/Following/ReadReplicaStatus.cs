@@ -19,6 +19,9 @@ public sealed record ReadReplicaStatus
     /// <summary>What that member thinks of it; none before it has answered.</summary>
     public ReplicaHealth Health { get; init; }
 
+    /// <summary>Why the last member that it tried cannot be followed; null once it follows one.</summary>
+    public string? Obstacle { get; init; }
+
     /// <summary>How often it turned from a silent member to the next.</summary>
     public long SourceChanges { get; init; }
 

@@ -43,6 +43,7 @@ public sealed class OtherClusterTests
             Exception? silence = await Record.ExceptionAsync(async () => await router.ReceiveAsync(patience.Token));
             Assert.Equal(isAsked, silence is null);
             Assert.Equal(isAsked ? 9ul : 0, replica.Status.Known);
+            Assert.Equal(!isAsked, replica.Status.Obstacle?.Contains($"'{cluster}'", StringComparison.Ordinal) ?? false);
             await replica.StopAsync();
             await client.StopAsync(Worlds.StopLimit);
         });

@@ -1,0 +1,27 @@
+using SimGraph.Replication.Fanout.Following;
+using SimGraph.Replication.Node;
+
+namespace SimGraph.Http;
+
+/// <summary>How far the state of this node or read replica is.</summary>
+/// <param name="Applied">Index of the last applied entry; 0 while there is no state.</param>
+/// <param name="Reason">Why there is no state, if there is none.</param>
+/// <param name="KnowsLeader">Whether this is a node that is in contact with a leader.</param>
+/// <param name="IsRefused">Whether the cluster refuses this node, so that waiting for a state is of no use.</param>
+internal readonly record struct LocalProgress(ulong Applied, string Reason = "", bool KnowsLeader = false, bool IsRefused = false)
+{
+    public static LocalProgress Of(ReplicaStatus status) => status switch
+    {
+        { AppliedIndex: > 0 } => new(status.AppliedIndex),
+        { Leader: not null } => new(0, "this node has not received the state from the leader yet", KnowsLeader: true),
+        { Refusal: { } refusal } => new(0, $"this node has no state, and the cluster refuses it: {refusal}", IsRefused: true),
+        _ => new(0, "this node has applied nothing yet, and knows no leader: it has no contact with a quorum of its cluster"),
+    };
+
+    public static LocalProgress Of(ReadReplicaStatus status) => status switch
+    {
+        { Applied.Index: > 0 } => new(status.Applied.Index),
+        { Obstacle: { } obstacle } => new(0, $"this read replica has no copy of the state: {obstacle}"),
+        _ => new(0, "this read replica has not received a copy of the state from a member yet"),
+    };
+}
