@@ -3,6 +3,7 @@
 
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Replication.Backup;
+using SimGraph.Replication.Backup.Files;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
@@ -39,6 +40,13 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     public string LastRefusal { get; private set; } = "nothing";
 
     public void Boot() => machine.Boot(RunAsync);
+
+    /// <summary>Rewrites the manifest of a backup as older programs wrote it.</summary>
+    public static async Task RemoveUidAsync(IPlatform platform, string folder, CancellationToken cancellationToken)
+    {
+        var files = new BackupFolder(platform.Disk, folder);
+        await files.PublishAsync(await files.LoadAsync(cancellationToken) with { ClusterUid = 0 }, cancellationToken);
+    }
 
     /// <summary>Looks at a folder: a backup in it must be whole and go as far as was acknowledged.</summary>
     public async Task CheckAsync(IPlatform platform, int folder, CancellationToken cancellationToken)
@@ -144,8 +152,15 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
             BackupSummary taken = await taker.TakeAsync(stop);
             world.Count("backup.taken");
             Acknowledge(taken);
+            return;
         }
-        else if (IsEnding || random.Next(100) >= plan.FollowPercent)
+
+        if (random.Next(100) < plan.OldManifestPercent)
+        {
+            await RemoveUidAsync(platform, folder, stop);
+        }
+
+        if (IsEnding || random.Next(100) >= plan.FollowPercent)
         {
             BackupSummary continued = await taker.ContinueAsync(stop);
             world.Count("backup.continued");

@@ -35,4 +35,10 @@ public sealed record BackupPlan
 
     /// <summary>Members of the cluster that is restored and started in the end.</summary>
     public int NewMembers { get; init; } = 3;
+
+    /// <summary>Share of continuations that find a manifest without the cluster's UID, as older programs wrote it, in percent.</summary>
+    public int OldManifestPercent { get; init; }
+
+    /// <summary>Whether the operator founds the cluster again under its name, and tries to continue the backups from that one.</summary>
+    public bool IsFoundedAgain { get; init; }
 }

@@ -32,6 +32,8 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
             Indexes = 1 + Draw("indexes", 3),
             RestoreEndsAt = Draw("restore-ends", 20),
             NewMembers = 1 + (2 * Draw("new-members", 2)),
+            OldManifestPercent = Draw("old-manifests", 3) == 1 ? 30 : 0,
+            IsFoundedAgain = Draw("founded-again", 2) == 1,
         };
         return profile == Profiles.Performance ? plan : plan with
         {

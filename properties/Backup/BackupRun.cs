@@ -1,6 +1,7 @@
 // One run of the backup scenario. While the cluster's script plays, a machine takes backups, continues and follows them; its disk fails,
-// and it crashes at any moment. Once everything has healed, the backup must come to the newest entry. Then each backup is restored to
-// several indexes and compared with what the cluster's members had there.
+// and it crashes at any moment. Once everything has healed, the backup must come to the newest entry. A cluster that is founded again
+// under the same name must not continue it. Then each backup is restored to several indexes and compared with what the cluster's members
+// had there.
 
 using SimGraph.Properties.Cluster;
 using SimGraph.Runtime;
@@ -54,6 +55,11 @@ internal sealed class BackupRun : ClusterPhases
         await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
 
         Enter("restore");
+        if (_plan.IsFoundedAgain)
+        {
+            await _keeper.Machine.Boot(new RefoundedCluster(World, _keeper, Cluster.Client.ClusterId).RunAsync).Exited;
+        }
+
         var restorer = new BackupRestorer(World, _keeper, _plan, Cluster.Commits);
         await InterruptRestoreAsync(restorer);
         _keeper.Machine.Boot(restorer.RestoreAsync);

@@ -1,21 +1,50 @@
 using System.CommandLine;
+using Microsoft.Extensions.Logging.Abstractions;
 using SimGraph.Replication.Backup;
+using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime.Production;
 
 namespace SimGraph.Server;
 
-/// <summary>Reads every byte of a backup and says whether it is whole.</summary>
+/// <summary>Reads every byte of a backup, and restores it into a temporary folder.</summary>
 internal sealed class VerifyBackupCommand : Command
 {
     private readonly Option<string> _folder = new("--folder") { Description = "Folder of the backup.", Required = true };
 
     public VerifyBackupCommand()
-        : base("verify-backup", "Read all of a backup and check it.")
+        : base("verify-backup", "Check a backup by restoring it into a temporary folder.")
     {
         Options.Add(_folder);
         SetAction((parsed, cancellationToken) => JobProcess.RunAsync(
-            async (_, token) => Console.WriteLine(
-                $"whole: {BackupJob.Describe(await BackupVerification.VerifyAsync(new FileSystemDisk(parsed.GetValue(_folder)!), string.Empty, token))}"),
-            cancellationToken));
+            (_, token) => RunAsync(parsed.GetValue(_folder)!, token), cancellationToken));
+    }
+
+    private static async Task RunAsync(string folder, CancellationToken cancellationToken)
+    {
+        DirectoryInfo temporary = CreateTemporaryFolder();
+        try
+        {
+            BackupSummary backup = await BackupVerification.VerifyRestoreAsync(
+                BackupJob.Platform(temporary.FullName, NullLoggerFactory.Instance), new FileSystemDisk(folder), string.Empty,
+                new StateMachineOptions(), cancellationToken);
+            Console.WriteLine($"whole: {BackupJob.Describe(backup)}");
+        }
+        finally
+        {
+            temporary.Delete(recursive: true);
+        }
+    }
+
+    private static DirectoryInfo CreateTemporaryFolder()
+    {
+        try
+        {
+            return Directory.CreateTempSubdirectory("simgraph-verify-");
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new BackupException(
+                $"the trial restore cannot create a folder in '{Path.GetTempPath()}': set TMPDIR to a writable folder", exception);
+        }
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using SimGraph.Replication.StateMachine;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
@@ -47,6 +48,12 @@ public sealed record BackupOptions
     /// <summary>Largest answer accepted. 4 MiB.</summary>
     public int FramePayloadMax { get; init; } = FrameFormat.DefaultPayloadMax;
 
+    /// <summary>
+    /// The state machine for the trial restore that checks a member when the backup or the member has no cluster UID. It must remember as
+    /// many sessions as the cluster does. The folder of its tree is ignored.
+    /// </summary>
+    public StateMachineOptions State { get; init; } = new();
+
     /// <summary>Simulated backups are small, and would never fill the usual buffer.</summary>
     internal int BufferBytes { get; init; } = Files.BackupFileWriter.DefaultBufferBytes;
 
@@ -54,6 +61,7 @@ public sealed record BackupOptions
     /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
     public void Validate()
     {
+        State.Validate();
         Require(!Addresses.IsDefaultOrEmpty, "Addresses is empty: name at least one member");
         Require(!string.IsNullOrEmpty(ClusterId), "ClusterId is empty");
         Require(

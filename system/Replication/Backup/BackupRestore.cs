@@ -103,7 +103,7 @@ public static class BackupRestore
         var scope = new TaskScope(platform.Tasks, $"restore-{node.Value}");
         try
         {
-            (LogPosition position, UInt128 digest) = await RestoreStateAsync(
+            (LogPosition position, UInt128 digest, _) = await RestoreStateAsync(
                 platform, scope, reader, Below(options.State, folder), index, cancellationToken);
             var membership = new LogEntry(position.Index + 1, position.Term + 1, LogEntryKind.Membership, options.NewMembership.Encode());
             await WriteLogAsync(platform, scope, DiskPath.Join(folder, options.LogDirectory), position, membership, cancellationToken);
@@ -121,7 +121,8 @@ public static class BackupRestore
     private static StateMachineOptions Below(StateMachineOptions state, string folder) =>
         state with { Tree = state.Tree with { Folder = DiskPath.Join(folder, state.Tree.Folder) } };
 
-    private static async Task<(LogPosition Position, UInt128 Digest)> RestoreStateAsync(
+    /// <summary>Builds the state at an index in an empty tree, and compares it with the digests that the cluster reported.</summary>
+    internal static async Task<RestoredState> RestoreStateAsync(
         IPlatform platform, TaskScope scope, BackupReader reader, StateMachineOptions options, ulong index,
         CancellationToken cancellationToken)
     {
@@ -138,7 +139,7 @@ public static class BackupRestore
             }
 
             await machine.FlushAsync(cancellationToken);
-            return (machine.Applied, machine.Digest);
+            return new RestoredState(machine.Applied, machine.Digest, machine.Membership?.Cluster ?? default);
         }
         finally
         {
@@ -185,7 +186,7 @@ public static class BackupRestore
             throw new BackupException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"the state that was restored at {machine.Applied} has digest {machine.Digest:x32}; the cluster's had {expected:x32}: the "
-                    + $"backup is damaged, or SessionsMax is not what it was"));
+                    + $"backup is damaged, was continued from another cluster with the same name, or SessionsMax is not what it was"));
         }
     }
 

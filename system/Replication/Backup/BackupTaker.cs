@@ -1,12 +1,13 @@
 // Takes backups of a running cluster, through the client protocol, from whichever member serves it. A base comes from one member over one
 // connection, and begins anew when that breaks; entries come from any member, since they are asked for behind an index and a term, and by
-// log matching no member can answer with those of another history.
+// log matching no member of the cluster can answer with those of another history. SourceCheck refuses members of other clusters.
 //
 // Concurrency model: a call uses the caller's task and has none of its own; one call at a time for a folder. Fault model: members refuse,
 // stop, fall silent, cut their logs; the disk fails at any call, or the process ends: the folder then holds what its last manifest says,
 // or, without one, no backup.
 
 using Microsoft.Extensions.Logging;
+using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Backup.Files;
 using SimGraph.Replication.Backup.Taking;
 using SimGraph.Replication.Backup.Wire;
@@ -88,7 +89,8 @@ public sealed class BackupTaker
             try
             {
                 await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, rotation.Next(), cancellationToken);
-                EntriesOutcome outcome = await PullAsync(source, archive, int.MaxValue, cancellationToken);
+                EntriesOutcome outcome = await CheckAsync(source, archive, cancellationToken)
+                    ?? await PullAsync(source, archive, int.MaxValue, cancellationToken);
                 if (outcome != EntriesOutcome.Cut)
                 {
                     return (await PublishAsync(archive, manifest, cancellationToken)).Summarize();
@@ -131,8 +133,9 @@ public sealed class BackupTaker
             try
             {
                 await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, rotation.Next(), cancellationToken);
-                while (await PullAsync(source, archive, AnswersPerChunk, cancellationToken) is var outcome
-                    && outcome != EntriesOutcome.Cut)
+                EntriesOutcome outcome = await CheckAsync(source, archive, cancellationToken)
+                    ?? await PullAsync(source, archive, AnswersPerChunk, cancellationToken);
+                while (outcome != EntriesOutcome.Cut)
                 {
                     cuts = 0;
                     rotation.Succeeded();
@@ -141,6 +144,8 @@ public sealed class BackupTaker
                     {
                         await _platform.Clock.DelayAsync(_options.FollowInterval, cancellationToken);
                     }
+
+                    outcome = await PullAsync(source, archive, AnswersPerChunk, cancellationToken);
                 }
 
                 if (++cuts >= _options.Addresses.Length)
@@ -156,6 +161,9 @@ public sealed class BackupTaker
             }
         }
     }
+
+    private Task<EntriesOutcome?> CheckAsync(BackupSource source, EntryArchive archive, CancellationToken cancellationToken) =>
+        new SourceCheck(_platform, _folder, _options.State, archive).RunAsync(source, cancellationToken);
 
     private async Task<BackupManifest> LoadAsync(CancellationToken cancellationToken)
     {
@@ -175,6 +183,12 @@ public sealed class BackupTaker
     private async Task<BackupManifest> CopyAsync(BackupSource source, CancellationToken cancellationToken)
     {
         FrozenAnswer frozen = await source.FreezeAsync(cancellationToken);
+        if (frozen.Position.Index == 0)
+        {
+            // The cluster may have data all the same: it may refuse this member, or the member has restarted without a quorum.
+            throw new SourceFailedException($"{source.Address} has applied nothing yet, so it has no state to back up");
+        }
+
         ulong id = (ulong)_platform.Random.Get("backup.id").NextInt64(1, long.MaxValue);
         var header = new BackupFileHeader(BackupFileKind.Base, id, frozen.Position);
         await using BackupFileWriter state = await BackupFileWriter.CreateAsync(
@@ -182,6 +196,8 @@ public sealed class BackupTaker
         var manifest = new BackupManifest(id, _options.ClusterId, frozen.Position, frozen.Digest, default, frozen.Digest, []);
         await using var archive = new EntryArchive(_folder, manifest, _options.FileBytesMax);
         await CopyStateAsync(source, state, archive, cancellationToken);
+        ClusterUid cluster = await source.ReleaseAsync(cancellationToken);
+        archive.Confirm(cluster.Value);
         await PullAsync(source, archive, int.MaxValue, cancellationToken);
         await state.FlushAsync(cancellationToken);
         manifest = await archive.FlushAsync(cancellationToken) with { BaseFile = new BackupFileRecord(state.Length, state.Hash) };
@@ -217,7 +233,6 @@ public sealed class BackupTaker
                     $"{source.Address}: the state arrived as {length} bytes, and not as the {chunk.StateLength} bytes that were sent");
             }
 
-            await source.ReleaseAsync(cancellationToken);
             return;
         }
     }
@@ -231,14 +246,9 @@ public sealed class BackupTaker
         for (int answers = 0; answers < answersMax; answers++)
         {
             EntriesAnswer answer = await source.ReadEntriesAsync(archive.End, cancellationToken);
-            switch (answer.Outcome)
+            if (answer.Outcome == EntriesOutcome.Cut)
             {
-                case EntriesOutcome.AnotherHistory:
-                    throw new BackupException(
-                        $"{source.Address} has another entry at {archive.End.Index} than the backup, of which entry {archive.End} is the "
-                            + "last: it is not the cluster that the backup is from");
-                case EntriesOutcome.Cut:
-                    return EntriesOutcome.Cut;
+                return EntriesOutcome.Cut;
             }
 
             await archive.AddAsync(answer, cancellationToken);
@@ -259,7 +269,7 @@ public sealed class BackupTaker
 
     private async Task<BackupManifest> PublishAsync(EntryArchive archive, BackupManifest before, CancellationToken cancellationToken)
     {
-        if (!archive.HasNews)
+        if (!archive.HasNews || archive.IsUnconfirmed)
         {
             return before;
         }

@@ -233,7 +233,7 @@ internal sealed class InboundServer
         else
         {
             reader.PayloadMax = _options.RequestBytesMax + ClientRequest.HeaderLength;
-            var backups = new BackupRequestHandler(_options, _inbox, inbound, _backups);
+            var backups = new BackupRequestHandler(_options, _inbox, inbound, _backups, _folders);
             var client = new InboundClient(_inbox, inbound, reader, backups, _scope, _options.DefaultAcknowledgement);
             await client.ServeAsync(cancellationToken);
         }

@@ -9,7 +9,12 @@ internal static class CheckedFile
 
     /// <summary>Checks the frame, and returns a reader of the fields.</summary>
     /// <exception cref="ProtocolException">Another kind of file, another version, or damaged.</exception>
-    public static WireReader Open(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> magic, uint version, string what)
+    public static WireReader Open(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> magic, uint version, string what) =>
+        Open(bytes, magic, version, what, out _);
+
+    /// <summary>The same for a file of any version from 1 to <paramref name="newest"/>.</summary>
+    /// <exception cref="ProtocolException">Another kind of file, another version, or damaged.</exception>
+    public static WireReader Open(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> magic, uint newest, string what, out uint version)
     {
         if (bytes.Length < LengthLeast || !bytes.StartsWith(magic))
         {
@@ -23,8 +28,9 @@ internal static class CheckedFile
         }
 
         var reader = new WireReader(covered[magic.Length..], what);
-        uint found = reader.ReadUInt32();
-        return found == version ? reader : throw new ProtocolException($"{what}: version {found}; this program reads version {version}");
+        version = reader.ReadUInt32();
+        return version >= 1 && version <= newest ? reader
+            : throw new ProtocolException($"{what}: version {version}; this program reads up to version {newest}");
     }
 
     /// <summary>Begins such a file; the fields follow.</summary>

@@ -26,6 +26,9 @@ internal sealed class BackupFolder(IDisk disk, string folder)
     /// <summary>The folder's path, for people.</summary>
     public string Shown => folder.Length == 0 ? "." : folder;
 
+    /// <summary>Path of the folder for the temporary files of a trial restore.</summary>
+    public string TrialPath => DiskPath.Join(folder, "trial");
+
     /// <summary>Path of the file with the base state.</summary>
     public string BasePath(ulong index) => DiskPath.Join(folder, NameOf(BasePrefix, index));
 

@@ -21,9 +21,13 @@ internal sealed record BackupManifest(
     /// <summary>Most files with entries.</summary>
     public const int FilesMax = 100_000;
 
-    private const uint Version = 1;
+    private const uint VersionWithoutUid = 1;
+    private const uint Version = 2;
     private const string What = "backup manifest";
     private const int EntryFileBytes = 6 * sizeof(ulong);
+
+    /// <summary>The unique id of the cluster; 0 if no member has reported it.</summary>
+    public ulong ClusterUid { get; init; }
 
     /// <summary>The last entry.</summary>
     public LogPosition End => Files.Count > 0 ? Files[^1].Last : Base;
@@ -36,9 +40,10 @@ internal sealed record BackupManifest(
     /// <exception cref="FormatException">Not a manifest of a known version, or damaged.</exception>
     public static BackupManifest Decode(ReadOnlySpan<byte> bytes)
     {
-        WireReader reader = CheckedFile.Open(bytes, Magic, Version, What);
+        WireReader reader = CheckedFile.Open(bytes, Magic, Version, What, out uint version);
         ulong id = reader.ReadUInt64();
         string cluster = reader.ReadText(HandshakeRequest.ClusterIdBytesMax);
+        ulong uid = version == VersionWithoutUid ? 0 : reader.ReadUInt64();
         LogPosition position = reader.ReadPosition();
         UInt128 digest = reader.ReadUInt128();
         BackupFileRecord file = ReadFile(ref reader);
@@ -46,16 +51,21 @@ internal sealed record BackupManifest(
         UInt128 end = reader.ReadUInt128();
         EntryFileRecord[] files = ReadFiles(ref reader, position);
         reader.End();
-        return cluster.Length > 0 && (knowsEnd || end == 0)
-            ? new BackupManifest(id, cluster, position, digest, file, knowsEnd ? end : null, files)
+        return cluster.Length > 0 && (uid != 0 || version == VersionWithoutUid) && (knowsEnd || end == 0)
+            ? new BackupManifest(id, cluster, position, digest, file, knowsEnd ? end : null, files) { ClusterUid = uid }
             : throw new ProtocolException($"{What}: no cluster, or a digest that is none");
     }
 
     public byte[] Encode()
     {
-        FrameWriter writer = CheckedFile.Begin(Magic, Version);
+        FrameWriter writer = CheckedFile.Begin(Magic, ClusterUid == 0 ? VersionWithoutUid : Version);
         writer.WriteUInt64(Id);
         writer.WriteText(ClusterId);
+        if (ClusterUid != 0)
+        {
+            writer.WriteUInt64(ClusterUid);
+        }
+
         WritePosition(writer, Base);
         writer.WriteUInt128(BaseDigest);
         WriteFile(writer, BaseFile);

@@ -4,6 +4,7 @@
 // silent for so long is reset.
 
 using SimGraph.Replication.Backup.Wire;
+using SimGraph.Replication.Folder;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.Wire;
@@ -12,7 +13,7 @@ namespace SimGraph.Replication.Backup.Serving;
 
 /// <summary>One connection's backup. Used by the task that reads the connection.</summary>
 internal sealed class BackupRequestHandler(
-    ReplicaOptions options, ReplicaInbox inbox, InboundConnection inbound, BackupSlots slots) : IAsyncDisposable
+    ReplicaOptions options, ReplicaInbox inbox, InboundConnection inbound, BackupSlots slots, FolderGuard folders) : IAsyncDisposable
 {
     private FrozenReader? _frozen;
 
@@ -56,7 +57,7 @@ internal sealed class BackupRequestHandler(
                 break;
             default:
                 await ReleaseAsync();
-                link.Reply(id, ResponseStatus.Done, default);
+                link.Reply(id, ResponseStatus.Done, new ReleaseAnswer(folders.Claim.Cluster).Encode());
                 break;
         }
     }

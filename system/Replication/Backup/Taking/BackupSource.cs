@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Backup.Wire;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Wire;
@@ -64,19 +65,30 @@ internal sealed class BackupSource : IAsyncDisposable
             : throw new SourceFailedException($"{Address} sent chunk {chunk.Number} where chunk {number} was asked for");
     }
 
-    /// <summary>Reads committed entries behind a position.</summary>
+    /// <summary>Reads committed entries after a position.</summary>
+    /// <exception cref="BackupException">The member has another entry at that position.</exception>
     /// <exception cref="SourceFailedException">No answer comes.</exception>
     public Task<EntriesAnswer> ReadEntriesAsync(LogPosition previous, CancellationToken cancellationToken) =>
         AskAsync(
-            new BackupRequest(BackupAction.Entries, Previous: previous), body => EntriesAnswer.Decode(body, previous), cancellationToken);
+            new BackupRequest(BackupAction.Entries, Previous: previous), body => RequireSameHistory(body, previous), cancellationToken);
 
-    /// <summary>The frozen state is wanted no more.</summary>
+    /// <summary>Releases the frozen state, if there is one.</summary>
+    /// <returns>The UID of the member's cluster; the default value if the member does not report one.</returns>
     /// <exception cref="SourceFailedException">No answer comes.</exception>
-    public Task ReleaseAsync(CancellationToken cancellationToken) =>
-        AskAsync(new BackupRequest(BackupAction.Release), static _ => true, cancellationToken);
+    public Task<ClusterUid> ReleaseAsync(CancellationToken cancellationToken) =>
+        AskAsync(new BackupRequest(BackupAction.Release), static body => ReleaseAnswer.Decode(body.Span).Cluster, cancellationToken);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await _connection.CloseAsync();
+
+    private EntriesAnswer RequireSameHistory(ReadOnlyMemory<byte> body, LogPosition previous)
+    {
+        var answer = EntriesAnswer.Decode(body, previous);
+        return answer.Outcome != EntriesOutcome.AnotherHistory ? answer
+            : throw new BackupException(
+                $"{Address} has another entry at {previous.Index} than the backup, of which entry {previous} is the last: it is not the "
+                    + "cluster that the backup is from");
+    }
 
     private async Task<TAnswer> AskAsync<TAnswer>(
         BackupRequest request, Func<ReadOnlyMemory<byte>, TAnswer> decode, CancellationToken cancellationToken)

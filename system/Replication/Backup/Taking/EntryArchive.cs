@@ -18,13 +18,36 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
     private readonly List<EntryFileRecord> _ended = [.. before.Files];
     private BackupFileWriter? _writer;
     private LogPosition _previous;
-    private UInt128? _endDigest = before.EndDigest;
 
     /// <summary>The last entry, durable or not.</summary>
     public LogPosition End { get; private set; } = before.End;
 
     /// <summary>True if there is something that no manifest names yet.</summary>
     public bool HasNews { get; private set; }
+
+    /// <summary>The digest of the state at <see cref="End"/>, if a member has reported it.</summary>
+    public UInt128? EndDigest { get; private set; } = before.EndDigest;
+
+    /// <summary>The unique id of the cluster; 0 if it is not known.</summary>
+    public ulong ClusterUid { get; private set; } = before.ClusterUid;
+
+    /// <summary>True while the archive may contain data of another cluster. It must not be published then.</summary>
+    public bool IsUnconfirmed { get; private set; }
+
+    /// <summary>The next answers come from a member that may belong to another cluster.</summary>
+    public void Suspect() => IsUnconfirmed = true;
+
+    /// <summary>All entries are from one cluster.</summary>
+    /// <param name="clusterUid">The unique id of that cluster; 0 if it is not known.</param>
+    public void Confirm(ulong clusterUid)
+    {
+        IsUnconfirmed = false;
+        if (ClusterUid == 0 && clusterUid != 0)
+        {
+            ClusterUid = clusterUid;
+            HasNews = true;
+        }
+    }
 
     /// <summary>Adds what a member answered.</summary>
     /// <exception cref="BackupException">There are too many files.</exception>
@@ -45,13 +68,13 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
             await _writer.AppendAsync(_head, entry.Payload, cancellationToken);
             End = new LogPosition(entry.Index, entry.Term);
             HasNews = true;
-            _endDigest = null;
+            EndDigest = null;
         }
 
         if (answer.Applied == End)
         {
-            HasNews |= _endDigest is null;
-            _endDigest = answer.Digest;
+            HasNews |= EndDigest is null;
+            EndDigest = answer.Digest;
         }
     }
 
@@ -66,8 +89,9 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
             files.Add(Record(writer));
         }
 
-        HasNews = false;
-        return before with { Files = files, EndDigest = _endDigest };
+        // Unconfirmed entries are flushed only for a trial restore, and still have to be published.
+        HasNews &= IsUnconfirmed;
+        return before with { Files = files, EndDigest = EndDigest, ClusterUid = ClusterUid };
     }
 
     /// <inheritdoc/>

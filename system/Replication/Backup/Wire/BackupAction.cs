@@ -12,6 +12,6 @@ internal enum BackupAction : byte
     /// <summary>Committed entries behind a position.</summary>
     Entries = 2,
 
-    /// <summary>Let the frozen state go.</summary>
+    /// <summary>Release the frozen state, if there is one, and report the UID of the cluster.</summary>
     Release = 3,
 }

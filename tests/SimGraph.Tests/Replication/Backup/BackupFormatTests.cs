@@ -44,6 +44,27 @@ public sealed class BackupFormatTests
     }
 
     [Fact]
+    public async Task A_manifest_of_version_2_stays_readable_and_is_still_written_the_same()
+    {
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 7, behind: 9);
+        BackupManifest manifest = await sample.Files.LoadAsync(Cancellation) with { ClusterUid = 0x1122334455667788 };
+        string golden = Path.Combine(RepositoryFiles.Golden, "backup-v2-backup.manifest.bin");
+        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        {
+            await File.WriteAllBytesAsync(golden, manifest.Encode(), Cancellation);
+        }
+
+        byte[] bytes = await File.ReadAllBytesAsync(golden, Cancellation);
+        BackupManifest read = BackupManifest.Decode(bytes);
+        Assert.Equal((manifest.ClusterUid, manifest.Summarize()), (read.ClusterUid, read.Summarize()));
+        Assert.Equal(bytes, manifest.Encode());
+        AssertEveryChangeIsRefused(bytes, static damaged => BackupManifest.Decode(damaged));
+    }
+
+    [Fact]
+    public void An_older_member_reports_no_cluster() => Assert.False(ReleaseAnswer.Decode([]).Cluster.IsKnown);
+
+    [Fact]
     public async Task The_mark_of_a_restore_of_version_1_stays_readable()
     {
         string golden = Path.Combine(RepositoryFiles.Golden, "restored-v1.bin");
@@ -123,7 +144,7 @@ public sealed class BackupFormatTests
         foreach (Action decode in (Action[])
         [
             () => BackupManifest.Decode(bytes), () => RestoreMark.Decode(bytes), () => BackupRequest.Decode(bytes),
-            () => FrozenAnswer.Decode(bytes),
+            () => FrozenAnswer.Decode(bytes), () => ReleaseAnswer.Decode(bytes),
             () => ChunkAnswer.Decode(bytes), () => EntriesAnswer.Decode(bytes, new LogPosition(3, 1)), () => new PairOrder().Check(bytes),
         ])
         {

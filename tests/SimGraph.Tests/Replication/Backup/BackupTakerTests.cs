@@ -163,9 +163,16 @@ public sealed class BackupTakerTests : IAsyncDisposable
 
     private async Task<GraphClient> StartAsync()
     {
+        ProgressObserver[] progress = [new(), new(), new()];
         for (int node = 1; node <= 3; node++)
         {
-            await _cluster.StartAsync(node);
+            await _cluster.StartAsync(node, progress[node - 1]);
+        }
+
+        // A member serves a backup only when it has a state.
+        foreach (ProgressObserver node in progress)
+        {
+            await node.WhenAppliedAsync(1);
         }
 
         return _cluster.Client();
