@@ -3,7 +3,8 @@ namespace SimGraph.Server;
 /// <summary>The message on standard error that explains an exit code.</summary>
 internal static class ExitMessage
 {
-    private static readonly TimeSpan ReaderLimit = TimeSpan.FromSeconds(1);
+    // The limit also covers the start of the writing thread, which can take more than a second on a busy machine.
+    private static readonly TimeSpan ReaderLimit = TimeSpan.FromSeconds(10);
 
     /// <summary>Writes the message, but does not wait for a reader that has stalled.</summary>
     public static async Task WriteAsync(string message)

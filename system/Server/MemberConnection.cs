@@ -76,20 +76,11 @@ internal sealed class MemberConnection
         }
         catch (Exception exception) when (exception is TimeoutException || (exception is OperationCanceledException && deadline.Expired))
         {
-            throw new TimeoutException(Explain(limit, waiting, tls is not null), exception);
+            throw new TimeoutException(waiting.ExplainTimeout(limit, usesTls: tls is not null), exception);
         }
         finally
         {
             await administrator.StopAsync();
         }
-    }
-
-    private static string Explain(TimeSpan limit, WaitingReport waiting, bool usesTls)
-    {
-        // A node that expects TLS says nothing that a client without it could understand.
-        string hint = !usesTls && waiting.HasMetHandshake
-            ? "; if the cluster uses TLS, give --tls-certificate, --tls-key and --tls-authority"
-            : string.Empty;
-        return $"not done within {limit.TotalSeconds:0.###} s: {waiting.Last ?? "no member answered"}{hint}";
     }
 }

@@ -3,28 +3,34 @@ namespace SimGraph.Server;
 /// <summary>
 /// Tells on standard error what an operation waits for: when that changes, and no more often than the operator can read.
 /// </summary>
-internal sealed class WaitingReport(TimeProvider clock) : IProgress<string>
+internal sealed class WaitingReport(TimeProvider clock, TextWriter? error = null) : IProgress<string>
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
     private long _toldAt;
     private string? _told;
+    private string? _last;
+    private bool _hasMetHandshake;
 
-    /// <summary>What it waited for last; null if it never did.</summary>
-    public string? Last { get; private set; }
-
-    /// <summary>Whether a handshake failed at any of the addresses.</summary>
-    public bool HasMetHandshake { get; private set; }
+    /// <summary>The message for an operation whose time limit has expired.</summary>
+    public string ExplainTimeout(TimeSpan limit, bool usesTls)
+    {
+        // A node that expects TLS says nothing that a client without it could understand.
+        string hint = !usesTls && _hasMetHandshake
+            ? "; if the cluster uses TLS, give --tls-certificate, --tls-key and --tls-authority"
+            : string.Empty;
+        return $"not done within {limit.TotalSeconds:0.###} s: {_last ?? "no member answered"}{hint}";
+    }
 
     /// <inheritdoc/>
     public void Report(string value)
     {
-        Last = value;
-        HasMetHandshake |= value.Contains("handshake", StringComparison.Ordinal);
+        _last = value;
+        _hasMetHandshake |= value.Contains("handshake", StringComparison.Ordinal);
         if (value != _told && (_told is null || clock.GetElapsedTime(_toldAt) >= Pause))
         {
             _told = value;
             _toldAt = clock.GetTimestamp();
-            Console.Error.WriteLine($"waiting: {value}");
+            (error ?? Console.Error).WriteLine($"waiting: {value}");
         }
     }
 }
