@@ -17,6 +17,9 @@ internal sealed record RealClusterOptions
     /// <summary>Kills in a round; after each round the history of its keys is judged.</summary>
     public int KillsPerRound { get; init; } = 10;
 
+    /// <summary>After its faults, a round continues until it has so many acknowledged writes and so many answered reads.</summary>
+    public int AnswersPerRoundMin { get; init; }
+
     /// <summary>Clients that work at the same time.</summary>
     public int Clients { get; init; } = 6;
 

@@ -110,6 +110,8 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
         var round = new Round(_rounds.Count + 1, nodes, options.OperationsPerKeyMax);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         long began = Stopwatch.GetTimestamp();
+        long writesMin = _counts.AcknowledgedWrites + options.AnswersPerRoundMin;
+        long readsMin = _counts.AnsweredReads + options.AnswersPerRoundMin;
         Task[] working = [.. clients[..^1].Select(client => Task.Run(() => client.WorkAsync(round, stop.Token), CancellationToken.None))];
         try
         {
@@ -121,6 +123,12 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
                 {
                     await failed;
                 }
+            }
+
+            while ((_counts.AcknowledgedWrites < writesMin || _counts.AnsweredReads < readsMin)
+                && !working.Any(static client => client.IsFaulted))
+            {
+                await nemesis.RecoveryAsync(Stopwatch.GetTimestamp(), "at the end of a round", cancellationToken);
             }
         }
         finally

@@ -15,7 +15,7 @@ public sealed class CauseCommandTests
     public void It_says_what_is_needed_and_what_sealed_it()
     {
         string seed = ErrandScenario.FailingSeed.ToString(CultureInfo.InvariantCulture);
-        CommandRun run = CommandRun.Of(Scenarios, "cause", seed, "--scenario", "errands");
+        CommandRun run = CommandRun.Of(Scenarios, "cause", seed, "--scenario", "errands", "--time", RealTime.NoLimitArgument);
         Assert.Equal((0, string.Empty), (run.ExitCode, run.Error));
         Assert.Contains(
             "needed      Road.Holes at its default: nothing fails, nor with 16 other seeds", run.Out, StringComparison.Ordinal);

@@ -189,9 +189,9 @@ public abstract class ClockConformance
     {
         var first = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         TimerCallback record = name => first.TrySetResult((string)name!);
-        await using ITimer late = platform.Clock.CreateTimer(record, "late", TimeSpan.FromSeconds(20), Timeout.InfiniteTimeSpan);
+        await using ITimer late = platform.Clock.CreateTimer(record, "late", Never, Timeout.InfiniteTimeSpan);
         await using ITimer early = platform.Clock.CreateTimer(record, "early", Soon, Timeout.InfiniteTimeSpan);
-        await using ITimer later = platform.Clock.CreateTimer(record, "later", TimeSpan.FromSeconds(30), Timeout.InfiniteTimeSpan);
+        await using ITimer later = platform.Clock.CreateTimer(record, "later", 2 * Never, Timeout.InfiniteTimeSpan);
         Assert.Equal("early", await first.Task);
     });
 

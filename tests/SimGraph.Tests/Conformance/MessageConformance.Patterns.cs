@@ -93,7 +93,7 @@ public abstract partial class MessageConformance
             Assert.Equal(SendOutcome.Queued, await SendAsync(publisher, new Message(Bytes(Number(i)), bulk)));
         }
 
-        List<Message> received = await DrainAsync(client, subscriber);
+        List<Message> received = await DrainAsync(client, subscriber, expected: 10);
         int[] numbers = [.. received.Select(message => int.Parse(Texts(message)[0], System.Globalization.CultureInfo.InvariantCulture))];
         Assert.InRange(numbers.Length, 10, Sent - 1);
         Assert.Equal(numbers.Order().Distinct(), numbers);
@@ -187,10 +187,10 @@ public abstract partial class MessageConformance
         }
 
         await SendAsync(other, Text("other"));
-        string[] atFirst = [.. (await DrainAsync(server, first)).Select(message => Texts(message)[0])];
+        string[] atFirst = [.. (await DrainAsync(server, first, expected: 6)).Select(message => Texts(message)[0])];
         Assert.Equal(5, atFirst.Count(text => text == "push"));
         Assert.Single(atFirst, "other");
-        Assert.Equal(5, (await DrainAsync(server, second)).Count);
+        Assert.Equal(5, (await DrainAsync(server, second, expected: 5)).Count);
     });
 
     [Theory]
@@ -205,21 +205,23 @@ public abstract partial class MessageConformance
         await sender.ConnectAsync(await BindAsync(server, receiver), CancellationToken.None);
         ReadOnlyMemory<byte> bulk = new byte[LargeMessageBytes];
         int sent = 0;
-        while (true)
+        for (SendOutcome outcome = SendOutcome.Queued; outcome != SendOutcome.Full; sent += outcome == SendOutcome.Queued ? 1 : 0)
         {
+            Assert.True(sent < 5_000, "the queue has no bound");
+            var message = new Message(Bytes(Number(sent)), bulk);
             using var patience = Deadline.After(client.Clock, TimeSpan.FromMilliseconds(300), CancellationToken.None);
             try
             {
-                await sender.SendAsync(new Message(Bytes(Number(sent)), bulk), patience.Token);
-                sent++;
+                outcome = await sender.SendAsync(message, patience.Token);
+                Assert.Equal(SendOutcome.Queued, outcome);
             }
             catch (OperationCanceledException)
             {
-                break;
+                // On a slow machine a send can also wait because the buffers are still filling.
+                outcome = await sender.TrySendAsync(message, CancellationToken.None);
             }
         }
 
-        Assert.Equal(SendOutcome.Full, await sender.TrySendAsync(new Message(Bytes("no"), bulk), CancellationToken.None));
         ValueTask<SendOutcome> waiting = SendAsync(sender, new Message(Bytes(Number(sent)), bulk));
         for (int i = 0; i <= sent; i++)
         {

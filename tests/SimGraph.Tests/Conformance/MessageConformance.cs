@@ -82,10 +82,15 @@ public abstract partial class MessageConformance
         return outcome;
     }
 
-    /// <summary>What arrives until nothing has for a while.</summary>
-    private static async Task<List<Message>> DrainAsync(IPlatform platform, IMessageSocket socket)
+    /// <summary>The expected number of messages, however long they take, and what else arrives until nothing has for a while.</summary>
+    private static async Task<List<Message>> DrainAsync(IPlatform platform, IMessageSocket socket, int expected)
     {
         var received = new List<Message>();
+        while (received.Count < expected)
+        {
+            received.Add(await ReceiveAsync(socket));
+        }
+
         while (true)
         {
             using var deadline = Deadline.After(platform.Clock, TimeSpan.FromMilliseconds(500), CancellationToken.None);

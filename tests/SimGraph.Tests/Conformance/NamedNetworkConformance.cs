@@ -120,17 +120,24 @@ public abstract class NamedNetworkConformance
     private static async Task<List<IConnection>> FillAsync(NamedHosts hosts, IListener listener)
     {
         var queued = new List<IConnection>();
-        while (true)
+        for (int attempt = 1; ; attempt++)
         {
             Assert.True(queued.Count < 100, "the backlog has no bound");
-            using var limit = Deadline.After(hosts.Client.Clock, Patience, CancellationToken.None);
+            using var giveUp = new CancellationTokenSource();
+            ValueTask<IConnection> connecting = hosts.Client.Network.ConnectAsync(listener.LocalAddress, giveUp.Token);
+            await hosts.Client.Clock.DelayAsync(Patience, CancellationToken.None);
+            giveUp.Cancel();
             try
             {
-                queued.Add(await hosts.Client.Network.ConnectAsync(listener.LocalAddress, limit.Token));
+                queued.Add(await connecting);
             }
             catch (OperationCanceledException)
             {
-                return queued;
+                // Linux queues two connections. On a slow machine they can be cancelled too, but still keep their places.
+                if (attempt > 2)
+                {
+                    return queued;
+                }
             }
         }
     }

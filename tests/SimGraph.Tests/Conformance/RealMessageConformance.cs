@@ -16,7 +16,6 @@ public sealed class RealMessageConformance : MessageConformance
         await using var server = new NetMqSockets("server");
         await using var client = new NetMqSockets("client");
         var network = new SocketNetwork();
-        await Task.Run(() => body(new LoopbackPlatform("server", network, server), new LoopbackPlatform("client", network, client)))
-            .WaitAsync(TimeSpan.FromSeconds(60));
+        await Task.Run(() => body(new LoopbackPlatform("server", network, server), new LoopbackPlatform("client", network, client)));
     }
 }

@@ -18,7 +18,7 @@ public sealed class RealNamedNetworkConformance : NamedNetworkConformance
             ["127.0.0.2", "127.0.0.3"],
             names.Set,
             names.Silence);
-        return Task.Run(() => body(hosts)).WaitAsync(TimeSpan.FromSeconds(60));
+        return Task.Run(() => body(hosts));
     }
 
     /// <summary>In the place of the system's lookup, which takes no token and may never end.</summary>

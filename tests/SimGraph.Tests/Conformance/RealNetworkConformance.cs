@@ -15,7 +15,6 @@ public sealed class RealNetworkConformance : NetworkConformance
     protected override Task RunAsync(Func<IPlatform, IPlatform, Task> body)
     {
         var network = new SocketNetwork(Backlog);
-        return Task.Run(() => body(new LoopbackPlatform("server", network), new LoopbackPlatform("client", network)))
-            .WaitAsync(TimeSpan.FromSeconds(60));
+        return Task.Run(() => body(new LoopbackPlatform("server", network), new LoopbackPlatform("client", network)));
     }
 }

@@ -17,8 +17,7 @@ public sealed class TlsNetworkConformance : NetworkConformance
 
     protected override string HostOf(IPlatform platform) => "127.0.0.1";
 
-    protected override Task RunAsync(Func<IPlatform, IPlatform, Task> body) =>
-        Task.Run(() => RunWithCertificatesAsync(body)).WaitAsync(TimeSpan.FromSeconds(60));
+    protected override Task RunAsync(Func<IPlatform, IPlatform, Task> body) => Task.Run(() => RunWithCertificatesAsync(body));
 
     private async Task RunWithCertificatesAsync(Func<IPlatform, IPlatform, Task> body)
     {

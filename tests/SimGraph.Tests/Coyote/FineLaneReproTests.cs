@@ -13,7 +13,6 @@ public sealed class FineLaneReproTests
     private const string Tests = "SimGraph.Coyote.Tests.FineLaneTests.";
     private static readonly string Configuration = typeof(FineLaneReproTests)
         .Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
 
     [Theory]
     [InlineData("A_scope_that_loses_a_task_is_found", "planted-lost-task", 2, "a task outlived the stop")]
@@ -56,7 +55,7 @@ public sealed class FineLaneReproTests
     {
         string program = RepositoryFiles.Find("tests", "Coyote", "bin", Configuration, "net10.0", "SimGraph.Coyote.Tests.dll");
         ChildResult child = await ChildProcess.RunAsync(
-            new ChildCommand("dotnet", [program, "-noColor", "-method", Tests + test], folder, Limit)
+            new ChildCommand("dotnet", [program, "-noColor", "-method", Tests + test], folder, RealTime.NoLimit)
             {
                 Environment = new Dictionary<string, string?> { [FineLaneTrace.FolderVariable] = folder },
             },

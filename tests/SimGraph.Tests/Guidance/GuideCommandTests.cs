@@ -19,7 +19,8 @@ public sealed class GuideCommandTests
 
         string artifact = Assert.Single(Directory.GetFiles(folder.Path, "*-guided.simgraph"));
         Assert.Contains("Came back: stairs.top", CommandRun.Of(Scenarios, "repro", artifact, "--no-events").Out, StringComparison.Ordinal);
-        Assert.Equal(0, CommandRun.Of(Scenarios, "shrink", artifact, "--artifacts", folder.Path).ExitCode);
+        CommandRun shrunk = CommandRun.Of(Scenarios, "shrink", artifact, "--artifacts", folder.Path, "--time", RealTime.NoLimitArgument);
+        Assert.Equal(0, shrunk.ExitCode);
         Assert.Single(Directory.GetFiles(folder.Path, "*-shrunk.simgraph"));
     }
 

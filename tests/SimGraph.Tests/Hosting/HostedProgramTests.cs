@@ -20,6 +20,8 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     private const ulong Seed = 7;
     private static readonly string Configuration = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
+    private static readonly HostedPlan Unlimited = new() { RunLimit = RealTime.NoLimit };
+
     private static readonly string Programs =
         RepositoryFiles.Find("tests", "HostedPrograms", "bin", Configuration, "net10.0", "SimGraph.HostedPrograms.dll");
 
@@ -133,7 +135,8 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
 
         var plan = (HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan));
         Assert.NotEqual(NetworkFaultOptions.None, plan.Network);
-        ShrinkReport shrunk = new Shrinker(recorded, FailingCase.Of(Seed, plan), new ShrinkOptions()).Run(CancellationToken.None)!;
+        var options = new ShrinkOptions { Time = RealTime.NoLimit };
+        ShrinkReport shrunk = new Shrinker(recorded, FailingCase.Of(Seed, plan), options).Run(CancellationToken.None)!;
         var smallest = (HostedPlan)shrunk.Smallest.Plan;
         Assert.Equal(NetworkFaultOptions.None, smallest.Network);
         Assert.Equal(plan.Machines, smallest.Machines);
@@ -147,7 +150,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [InlineData("nothing", null)]
     public void What_a_program_leaves_when_it_has_stopped_is_reported(string leak, string? report)
     {
-        var plan = new HostedPlan { Machines = [$"service={Programs} leak {leak}", $"m={Programs} package"], ChecksLeaks = true };
+        HostedPlan plan = Unlimited with { Machines = [$"service={Programs} leak {leak}", $"m={Programs} package"], ChecksLeaks = true };
         var request = new ScenarioRequest { Seed = Seed, Profile = Profiles.Performance };
         Violation? found = new HostedScenario(plan) { Runtime = fixture.Runtime }.Run(request).Result.Violation;
         Assert.Equal(report is null ? null : "hosted.leak", found?.Name);
@@ -160,7 +163,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [InlineData("race locked", true, false)]
     public void A_data_race_needs_switches_between_accesses(string program, bool findsRaces, bool isFound)
     {
-        var plan = new HostedPlan { Machines = [$"m={Programs} {program}"], FindsRaces = findsRaces };
+        HostedPlan plan = Unlimited with { Machines = [$"m={Programs} {program}"], FindsRaces = findsRaces };
         var options = new ExplorerOptions { Seeds = 20, Profile = Profiles.Performance };
         using var pool = new WarmPool(static _ => { });
         CampaignReport report = new Explorer(new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool }, options)
@@ -183,14 +186,16 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [Fact]
     public async Task A_test_gets_an_exception_that_says_how_to_see_it_again()
     {
-        HostedWorld world = new HostedWorld { Runtime = fixture.Runtime }.Add("m", new HostedProgram(Programs, "exit", "3"));
+        HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoLimit }
+            .Add("m", new HostedProgram(Programs, "exit", "3"));
         HostedViolationException violation = await Assert.ThrowsAsync<HostedViolationException>(
             () => world.ExploreAsync(seeds: 3, fromSeed: Seed, TestContext.Current.CancellationToken));
         Assert.Equal("hosted.exit-code", violation.Violation);
         Assert.Contains("What happened:", violation.Message, StringComparison.Ordinal);
         string again = $"simgraph host --seed {violation.Seed} --profile swarm --machine \"m={Programs} exit 3\"";
         Assert.Contains(again, violation.Message, StringComparison.Ordinal);
-        world = new HostedWorld { Runtime = fixture.Runtime }.Add("m", new HostedProgram(Programs, "threads"));
+        world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoLimit }
+            .Add("m", new HostedProgram(Programs, "threads"));
         Assert.Contains("counted 1 of 4", await world.RunAsync(Seed, TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
 
@@ -198,7 +203,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     public void Network_faults_spare_connections_within_a_machine()
     {
         var always = new NetworkFaultOptions { ConnectRefusedPartsPerMillion = 1_000_000, ResetPartsPerMillion = 1_000_000 };
-        var plan = new HostedPlan { Machines = [$"m={Programs} loopback"], Network = always };
+        HostedPlan plan = Unlimited with { Machines = [$"m={Programs} loopback"], Network = always };
         Assert.Null(ScenarioOf([.. plan.Machines]).Run(new ScenarioRequest { Seed = Seed }, plan).Result.Violation);
     }
 
@@ -210,7 +215,11 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     {
         var reports = new List<string>();
         using var pool = new WarmPool(reports.Add);
-        var scenario = new HostedScenario(new() { Machines = [$"m={Programs} {program}"] }) { Runtime = fixture.Runtime, Warm = pool };
+        var scenario = new HostedScenario(Unlimited with { Machines = [$"m={Programs} {program}"] })
+        {
+            Runtime = fixture.Runtime,
+            Warm = pool,
+        };
         var options = new ExplorerOptions { Seeds = seeds, Jobs = 1 };
         Assert.Empty(new Explorer(scenario, options).Run(TestContext.Current.CancellationToken).Violations);
         Assert.True(reports.Count == differences, string.Concat(reports));
@@ -239,9 +248,9 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     {
         var reports = new List<string>();
         using var pool = new WarmPool(reports.Add);
-        var plan = new HostedPlan { Machines = [$"m={Programs} coin"] };
+        HostedPlan plan = Unlimited with { Machines = [$"m={Programs} coin"] };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool, ForwardsChoices = true };
-        var options = new CauseOptions { Jobs = 1, Time = TimeSpan.FromMinutes(10) };
+        var options = new CauseOptions { Jobs = 1, Time = RealTime.NoLimit };
         CauseReport? report = new CauseSearch(scenario, FailingCase.Of(Seed, plan), options).Run(TestContext.Current.CancellationToken);
         Assert.Equal("random.hosted", report?.Sealed?.Choice.Site);
         Assert.Equal(1u, report!.Sealed!.Choice.Value % 2);
@@ -279,8 +288,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
 
     private HostedScenario ScenarioOf(params string[] machines) => ScenarioOf(print: null, machines);
 
-    private HostedScenario ScenarioOf(Action<string>? print, params string[] machines) => new(
-        new HostedPlan { Machines = machines, RunLimit = TimeSpan.FromMinutes(2) })
+    private HostedScenario ScenarioOf(Action<string>? print, params string[] machines) => new(Unlimited with { Machines = machines })
     {
         Runtime = fixture.Runtime,
         Print = print,

@@ -84,18 +84,10 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
     /// <summary>Returns what the program writes to both of its outputs.</summary>
     private async Task<string> RunAsync(string? startupHook)
     {
-        CancellationToken cancellation = TestContext.Current.CancellationToken;
-        string program = Path.Join(AppContext.BaseDirectory, "simgraph-storage-writer.dll");
-        var start = new ProcessStartInfo(fixture.Runtime.Dotnet, ["exec", program])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
+        ProcessStartInfo start = TestProcess.Dotnet("simgraph-storage-writer.dll");
+        start.FileName = fixture.Runtime.Dotnet;
         start.Environment["DOTNET_STARTUP_HOOKS"] = startupHook;
-        using Process process = Process.Start(start)!;
-        Task<string> errors = process.StandardError.ReadToEndAsync(cancellation);
-        string said = await process.StandardOutput.ReadToEndAsync(cancellation) + await errors;
-        await process.WaitForExitAsync(cancellation);
-        return said;
+        (_, string output, string errors) = await TestProcess.RunAsync(start);
+        return output + errors;
     }
 }

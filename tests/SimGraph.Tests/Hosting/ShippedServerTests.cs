@@ -21,7 +21,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
     public void The_cluster_stays_linearizable_after_wrong_starts_a_second_start_and_a_storage_outage()
     {
         var cluster = new ShippedCluster(Path.GetDirectoryName(RepositoryFiles.Find("SimGraph.sln"))!, Configuration);
-        var scenario = new ShippedScenario(cluster, ShippedScenario.DefaultRunLimit) { Runtime = fixture.Runtime };
+        var scenario = new ShippedScenario(cluster, RealTime.NoLimit) { Runtime = fixture.Runtime };
         ServiceFault[] faults =
         [
             new(ServiceFaultKind.SecondStart, Service: 2, TimeSpan.FromSeconds(8.1), TimeSpan.FromSeconds(1)),
@@ -31,7 +31,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
         ServicePlan wrongStarts = cluster.Plan(ShippedCluster.NodesMin, IncidentKind.WrongStarts).Services!;
         plan = plan with
         {
-            RunLimit = ShippedScenario.DefaultRunLimit,
+            RunLimit = RealTime.NoLimit,
             Network = NetworkFaultOptions.Lite,
             Services = plan.Services! with { Setup = wrongStarts.Setup, Faults = faults },
         };

@@ -10,10 +10,11 @@ public sealed class ShopSampleTests(PatchingFixture fixture)
     private static readonly string Configuration = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
     [Fact]
-    public Task The_fixed_shop_sells_what_it_has_even_if_it_crashes() => new HostedWorld { Runtime = fixture.Runtime }
-        .Add("shop", Sample("Shop", "--urls", "http://0.0.0.0:80", "--fixed=true"), isUnreliable: true)
-        .Add("me", Sample("ShopClient", "shop", "20000"))
-        .ExploreAsync(seeds: 10, fromSeed: 1, TestContext.Current.CancellationToken);
+    public Task The_fixed_shop_sells_what_it_has_even_if_it_crashes() =>
+        new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoLimit }
+            .Add("shop", Sample("Shop", "--urls", "http://0.0.0.0:80", "--fixed=true"), isUnreliable: true)
+            .Add("me", Sample("ShopClient", "shop", "20000"))
+            .ExploreAsync(seeds: 10, fromSeed: 1, TestContext.Current.CancellationToken);
 
     private static HostedProgram Sample(string name, params string[] arguments) =>
         new(RepositoryFiles.Find("simulation", "samples", name, "bin", Configuration, "net10.0", $"{name}.dll"), arguments);

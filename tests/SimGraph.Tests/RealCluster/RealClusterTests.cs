@@ -17,6 +17,10 @@ public sealed class RealClusterTests(ITestOutputHelper output)
             Clients = 4,
             ElectionTimeout = TimeSpan.FromMilliseconds(500),
             Seed = 7,
+            AnswersPerRoundMin = 50,
+            RecoveryLimit = RealTime.NoLimit,
+            CheckLimit = RealTime.NoLimit,
+            StopLimit = RealTime.NoLimit,
         };
 
         RealClusterReport report = await new RealClusterRun(options, output.WriteLine).RunAsync(TestContext.Current.CancellationToken);

@@ -17,6 +17,12 @@ namespace SimGraph.Tests.Replication;
 /// <summary>Nodes in this process, over real sockets and in a temporary folder.</summary>
 internal sealed class LoopbackCluster : IAsyncDisposable
 {
+    private const int FirstPort = 12_000;
+    private const int PortCount = 20_000;
+
+    private static readonly object PortGate = new();
+    private static int s_portOffset = Random.Shared.Next(PortCount);
+
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;
     private readonly SortedDictionary<int, ReplicaNode> _nodes = [];
     private readonly List<GraphClient> _clients = [];
@@ -56,6 +62,8 @@ internal sealed class LoopbackCluster : IAsyncDisposable
         LeaseDriftBound = LeaseDriftBound,
         HeartbeatInterval = TimeSpan.FromMilliseconds(50),
         ElectionTimeout = TimeSpan.FromMilliseconds(300),
+        AcknowledgeAllLimit = RealTime.NoLimit,
+        StopLimit = RealTime.NoLimit,
         FlushEntries = 10,
         SnapshotChunkBytes = 100,
     };
@@ -108,6 +116,7 @@ internal sealed class LoopbackCluster : IAsyncDisposable
     {
         Addresses = [.. Members.Values],
         ClusterId = clusterId,
+        OperationLimit = RealTime.NoLimit,
     };
 
     /// <summary>
@@ -145,33 +154,38 @@ internal sealed class LoopbackCluster : IAsyncDisposable
 
     /// <summary>
     /// Ports that nobody listens at. Below the range from which the kernel serves outgoing connections, or one of those could take a port
-    /// before its node does.
+    /// before its node does. No two tests get the same port, however long a node takes to start.
     /// </summary>
     public static List<int> FreePorts(int count)
     {
-        const int First = 12_000;
-        const int Last = 32_000;
-        var listeners = new List<TcpListener>();
-        for (int port = Random.Shared.Next(First, Last); listeners.Count < count; port = port < Last ? port + 1 : First)
+        var ports = new List<int>();
+        lock (PortGate)
         {
-            var listener = new TcpListener(IPAddress.Loopback, port);
-            try
+            while (ports.Count < count)
             {
-                listener.Start();
-                listeners.Add(listener);
+                int port = FirstPort + (s_portOffset++ % PortCount);
+                if (IsFree(port))
+                {
+                    ports.Add(port);
+                }
             }
-            catch (SocketException)
-            {
-                listener.Dispose();
-            }
-        }
-
-        List<int> ports = [.. listeners.Select(listener => ((IPEndPoint)listener.LocalEndpoint).Port)];
-        foreach (TcpListener listener in listeners)
-        {
-            listener.Dispose();
         }
 
         return ports;
+    }
+
+    private static bool IsFree(int port)
+    {
+        // The socket does not listen: a child process that another test is starting holds a copy of it until its exec.
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
     }
 }

@@ -45,7 +45,7 @@ public sealed class SlowStateTests
         Task<ElementId> other = CreateAsync(cluster.Client(), cancellation);
         try
         {
-            await committed.WaitAsync(TimeSpan.FromSeconds(30), cancellation);
+            await committed.WaitAsync(cancellation);
             Assert.False(needsRead.IsCompleted);
         }
         finally

@@ -30,17 +30,15 @@ public sealed class BootTimeClockTests
     {
         Assert.SkipUnless(
             OperatingSystem.IsLinux() && await RunSuspendedAsync("true") == 0, "this system lets nobody make a time namespace");
-        string host = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
         string test = $"{typeof(BootTimeClockTests).FullName}.{nameof(Monotonic_time_is_the_time_since_the_boot_with_all_suspensions)}";
-        Assert.Equal(0, await RunSuspendedAsync(host, "exec", typeof(BootTimeClockTests).Assembly.Location, "-method", test));
+        ProcessStartInfo run = TestProcess.Dotnet(typeof(BootTimeClockTests).Assembly.Location, "-method", test);
+        Assert.Equal(0, await RunSuspendedAsync([run.FileName, .. run.ArgumentList]));
     }
 
     private static async Task<int> RunSuspendedAsync(params string[] command)
     {
-        using var process = Process.Start(
-            "unshare", ["--user", "--map-root-user", "--time", "--boottime", SuspendedSeconds, "--fork", .. command]);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        return process.ExitCode;
+        string[] arguments = ["--user", "--map-root-user", "--time", "--boottime", SuspendedSeconds, "--fork", .. command];
+        return (await TestProcess.RunAsync(new ProcessStartInfo("unshare", arguments))).ExitCode;
     }
 
     private static TimeSpan SinceBoot() =>

@@ -35,21 +35,11 @@ public sealed class FileSystemLockTests : IDisposable
         var disk = new FileSystemDisk(_folder);
 
         // One process: flock becomes the shell, and the shell becomes cat, which reads until it is killed.
-        using Process other = Process.Start(new ProcessStartInfo(
-            Program, ["--no-fork", "--nonblock", Path.Join(_folder, "lock"), "/bin/sh", "-c", "echo locked; exec cat"])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-        })!;
-        try
+        string[] arguments = ["--no-fork", "--nonblock", Path.Join(_folder, "lock"), "/bin/sh", "-c", "echo locked; exec cat"];
+        using (var other = new TestProcess(new ProcessStartInfo(Program, arguments)))
         {
             Assert.Equal("locked", await other.StandardOutput.ReadLineAsync(cancelled));
             await DiskExpectations.FailsWithAsync(DiskError.InUse, async () => await disk.LockAsync("lock", cancelled));
-        }
-        finally
-        {
-            other.Kill();
-            await other.WaitForExitAsync(cancelled);
         }
 
         await using IAsyncDisposable held = await disk.LockAsync("lock", cancelled);

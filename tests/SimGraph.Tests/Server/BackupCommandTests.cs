@@ -32,7 +32,7 @@ public sealed class BackupCommandTests : IDisposable
             var client = new GraphClient(
                 new ProductionPlatform(
                     "client", new SocketNetwork(), new FileSystemDisk(Path.Combine(_directory, "client")), NullLoggerFactory.Instance),
-                new ClientOptions { Addresses = [addresses[0]] });
+                new ClientOptions { Addresses = [addresses[0]], OperationLimit = RealTime.NoLimit });
             await client.WriteAsync(new GraphCommand(new CreateNode(LabelSet.Of("kept"), PropertyMap.Empty)), Cancellation);
             await client.StopAsync();
             await ServerCommandLine.AssertRunsAsync(0, "any index from", "backup", "--from", $"{addresses[0]}", "--folder", backup);

@@ -81,7 +81,9 @@ public sealed class DiscoveryServerTests : IDisposable
             Path.Combine(_directory, $"node-{node}"),
             [.. voters, .. seeds, "--listen", $"{address}", "--discovery-listen", $"{_addresses[node - 1]}"]);
         _servers[node] = server;
-        await server.Listens;
+
+        // Discovery listens before the node has started.
+        await server.SaysAsync(static line => line.Contains(", state at entry ", StringComparison.Ordinal));
     }
 
     /// <summary>The leader can only say so once every voter has it.</summary>
@@ -90,7 +92,7 @@ public sealed class DiscoveryServerTests : IDisposable
         var client = new GraphClient(
             new ProductionPlatform(
                 "client", new SocketNetwork(), new FileSystemDisk(Path.Combine(_directory, "client")), NullLoggerFactory.Instance),
-            new ClientOptions { Addresses = [], Seeds = new StaticSeedSource(Seeds) });
+            new ClientOptions { Addresses = [], Seeds = new StaticSeedSource(Seeds), OperationLimit = RealTime.NoLimit });
         Assert.True((await client.WriteAsync(Command, WriteAcknowledgement.All, Cancellation)).IsReplicated);
         await client.StopAsync();
     }

@@ -51,17 +51,13 @@ public sealed class ExampleApplicationTests : IDisposable
         await replica.SaysAsync(static line => line.Contains("is Healthy", StringComparison.Ordinal));
 
         string script = RepositoryFiles.Find("system", "Server", "examples", "bookshop.py");
-        using Process python = Process.Start(new ProcessStartInfo("python3", [script, $"http://{http[0]}", $"http://{http[1]}"])
-        {
-            Environment = { ["WRITE_TOKEN"] = "w", ["READ_TOKEN"] = "r", ["no_proxy"] = "127.0.0.1" },
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
-        Task<string> errors = python.StandardError.ReadToEndAsync(Cancellation);
-        string output = await python.StandardOutput.ReadToEndAsync(Cancellation);
-        await python.WaitForExitAsync(Cancellation);
+        (int exitCode, string output, string errors) = await TestProcess.RunAsync(
+            new ProcessStartInfo("python3", [script, $"http://{http[0]}", $"http://{http[1]}"])
+            {
+                Environment = { ["WRITE_TOKEN"] = "w", ["READ_TOKEN"] = "r", ["no_proxy"] = "127.0.0.1" },
+            });
 
-        Assert.True(python.ExitCode == 0, output + await errors);
+        Assert.True(exitCode == 0, output + errors);
         Assert.Equal(Expected, output, ignoreLineEndingDifferences: true);
         Assert.Equal(0, await replica.TerminateAsync(Cancellation));
         Assert.Equal(0, await server.TerminateAsync(Cancellation));

@@ -1,7 +1,6 @@
 // What clients do that HttpClient does not, at a server as a user starts it.
 
 using System.Collections.Immutable;
-using System.Diagnostics;
 using System.Net.Sockets;
 using System.Text;
 using SimGraph.Cluster.Consensus;
@@ -87,11 +86,10 @@ public sealed class HttpConnectionTests : IDisposable
         TcpClient follower = await SendAsync("GET /changes HTTP/1.1\r\nHost: a\r\n\r\n");
         await follower.GetStream().ReadExactlyAsync(new byte[1], Cancellation);
 
-        long begun = Stopwatch.GetTimestamp();
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
 
-        // The limit for requests that are being answered is ten seconds, and there is none.
-        Assert.InRange(Stopwatch.GetElapsedTime(begun), TimeSpan.Zero, TimeSpan.FromSeconds(9));
+        // The server logs this warning if it has waited for a request until its limit.
+        Assert.DoesNotContain("HTTP requests did not end within", server.Output, StringComparison.Ordinal);
         Assert.Contains("\"stopping\"", await ReadAsync(follower), StringComparison.Ordinal);
     }
 

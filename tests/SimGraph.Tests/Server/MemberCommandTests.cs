@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production.Tls;
+using SimGraph.Server;
 using SimGraph.Tests.Replication;
 using SimGraph.Tests.Runtime.Tls;
 using Xunit;
@@ -11,6 +12,7 @@ namespace SimGraph.Tests.Server;
 /// <summary>The commands that change the members of a cluster, as an operator types them.</summary>
 public sealed class MemberCommandTests : IDisposable
 {
+    private static readonly string[] NoLimit = ["--time-limit", RealTime.NoLimitArgument];
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;
     private readonly NetworkAddress[] _addresses =
         [.. LoopbackCluster.FreePorts(6).Select(static port => new NetworkAddress("127.0.0.1", port))];
@@ -59,7 +61,7 @@ public sealed class MemberCommandTests : IDisposable
         _servers[3].Kill();
         _servers[3].Dispose();
         Directory.Delete(Folder(3), recursive: true);
-        using (var interrupted = new ServerProcess(["member", "replace", "--id", "3", "--from", $"{_addresses[0]}"]))
+        using (var interrupted = new ServerProcess(["member", "replace", "--id", "3", "--from", $"{_addresses[0]}", .. NoLimit]))
         {
             await interrupted.SaysAsync(static line => line.Contains("node 3 has not caught up", StringComparison.Ordinal));
             Assert.Equal(130, await interrupted.TerminateAsync(Cancellation));
@@ -69,7 +71,7 @@ public sealed class MemberCommandTests : IDisposable
         await StartAsync(3, founders: 3);
         await RunsAsync(0, "node 3 is a voter", "replace", "--id", "3");
         await RunsAsync(0, "node 1 is removed", "remove", "--id", "1");
-        await RunsAsync(0, $"3   voter", "list");
+        await AssertIsVoterAsync(3);
     }
 
     [Fact]
@@ -80,7 +82,7 @@ public sealed class MemberCommandTests : IDisposable
             await StartAsync(node, founders: 3);
         }
 
-        await RunsAsync(0, $"3   voter", "list");
+        await AssertIsVoterAsync(3);
         foreach (ServerProcess server in _servers.Values)
         {
             Assert.Equal(0, await server.TerminateAsync(Cancellation));
@@ -92,7 +94,7 @@ public sealed class MemberCommandTests : IDisposable
             await StartAsync(node, founders: 3, firstAddress: 3, "--member", "4=127.0.0.1:1", "--dial", "5=127.0.0.1:1");
         }
 
-        string[] from = ["--from", $"{_addresses[3]}"];
+        string[] from = ["--from", $"{_addresses[3]}", .. NoLimit];
         await ServerCommandLine.AssertRunsAsync(0, $"2   ", ["member", "list", .. from]);
         string[] differences =
         [
@@ -118,18 +120,44 @@ public sealed class MemberCommandTests : IDisposable
         string[] tls = ["--tls-certificate", files.CertificatePath, "--tls-key", files.KeyPath, "--tls-authority", files.AuthorityPath];
         await StartAsync(1, founders: 1, tls);
         await RunsAsync(0, "leader", ["list", .. tls]);
-        await RunsAsync(6, "if the cluster uses TLS, give --tls-certificate", "list", "--time-limit", "5s");
-        await RunsAsync(6, "refused the handshake: another cluster", ["list", "--cluster", "another", "--time-limit", "5s", .. tls]);
+        string withoutTls = await WaitsAsync("handshake", "--from", $"{_addresses[0]}");
+        Assert.Contains("if the cluster uses TLS, give --tls-certificate", ExplainTimeout(withoutTls, usesTls: false));
+        string[] another = ["--from", $"{_addresses[0]}", "--cluster", "another", .. tls];
+        string refused = await WaitsAsync("refused the handshake: another cluster", [.. another, "--from", $"{_addresses[1]}"]);
+        Assert.Equal($"not done within 5 s: {refused}", ExplainTimeout(refused, usesTls: true));
         await ServerCommandLine.AssertRunsAsync(
-            6,
-            "no member accepts a client of cluster 'another'",
-            ["member", "list", "--from", $"{_addresses[0]}", "--cluster", "another", .. tls]);
+            6, "no member accepts a client of cluster 'another'", ["member", "list", .. another, .. NoLimit]);
+        string absent = await WaitsAsync("nobody listens there", "--from", $"{_addresses[2]}");
+        Assert.Equal($"not done within 5 s: {absent}", ExplainTimeout(absent, usesTls: false));
         await ServerCommandLine.AssertRunsAsync(
-            6, "nobody listens there", "member", "list", "--from", $"{_addresses[2]}", "--time-limit", "1s");
-        await RunsAsync(1, "not a length of time", "list", "--time-limit", "5");
+            6, "not done within 1 s: ", "member", "list", "--from", $"{_addresses[2]}", "--time-limit", "1s");
+        await ServerCommandLine.AssertRunsAsync(
+            1, "not a length of time", "member", "list", "--from", $"{_addresses[0]}", "--time-limit", "5");
         await RunsAsync(1, "'0' is not a node number", "remove", "--id", "0");
         await RunsAsync(1, "nobody can be reached at port 0", "add", "--id", "2", "--address", "here:0");
     }
+
+    /// <summary>Runs <c>member list</c> until it reports that it waits for a reason, and returns the whole reason.</summary>
+    private static async Task<string> WaitsAsync(string reason, params string[] args)
+    {
+        const string Prefix = "waiting: ";
+        bool IsWanted(string line) => line.StartsWith(Prefix, StringComparison.Ordinal) && line.Contains(reason, StringComparison.Ordinal);
+        using var command = new ServerProcess(["member", "list", .. args, .. NoLimit]);
+        await command.SaysAsync(IsWanted);
+        return command.Output.Split('\n').First(IsWanted)[Prefix.Length..];
+    }
+
+    /// <summary>The last message of a command whose time limit expires while it waits for a reason.</summary>
+    private static string ExplainTimeout(string reason, bool usesTls)
+    {
+        var waiting = new WaitingReport(TimeProvider.System, TextWriter.Null);
+        waiting.Report(reason);
+        return waiting.ExplainTimeout(TimeSpan.FromSeconds(5), usesTls);
+    }
+
+    /// <summary>Any voter can be the leader.</summary>
+    private async Task AssertIsVoterAsync(int node) =>
+        Assert.Matches($"(?m)^{node} +(voter|leader) ", await RunsAsync(0, "leader", "list"));
 
     private string Folder(int node) => Path.Combine(_directory, $"node-{node}");
 
@@ -144,6 +172,6 @@ public sealed class MemberCommandTests : IDisposable
         await _servers[node].Listens;
     }
 
-    private Task RunsAsync(int exitCode, string says, params string[] args) => ServerCommandLine.AssertRunsAsync(
-        exitCode, says, ["member", .. args, "--from", $"{_addresses[0]}", "--from", $"{_addresses[1]}"]);
+    private Task<string> RunsAsync(int exitCode, string says, params string[] args) => ServerCommandLine.AssertRunsAsync(
+        exitCode, says, ["member", .. args, "--from", $"{_addresses[0]}", "--from", $"{_addresses[1]}", .. NoLimit]);
 }

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Xunit;
 
 namespace SimGraph.Tests.Server;
 
@@ -30,7 +31,7 @@ internal sealed class MockCollector : IAsyncDisposable
     /// <summary>Path, Authorization header and body of the next request that contains the text.</summary>
     public Task<string> NextAsync(string text) =>
         _wanted.GetOrAdd(text, static _ => new(TaskCreationOptions.RunContinuationsAsynchronously)).Task
-            .WaitAsync(TimeSpan.FromMinutes(1));
+            .WaitAsync(TestContext.Current.CancellationToken);
 
     public ValueTask DisposeAsync() => _application.DisposeAsync();
 

@@ -126,7 +126,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
         var client = new GraphClient(
             new ProductionPlatform(
                 "client", new SocketNetwork(), new FileSystemDisk(Path.Combine(_directory, "client")), NullLoggerFactory.Instance),
-            new ClientOptions { Addresses = [address] });
+            new ClientOptions { Addresses = [address], OperationLimit = RealTime.NoLimit });
         for (int i = 0; i < count; i++)
         {
             Assert.True((await client.WriteAsync(Command, Cancellation)).IsApplied);

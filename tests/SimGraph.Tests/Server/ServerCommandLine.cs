@@ -6,22 +6,28 @@ namespace SimGraph.Tests.Server;
 /// <summary>Runs the server's program until it ends by itself.</summary>
 internal static class ServerCommandLine
 {
-    /// <summary>It must end with that exit code, and say that among other things.</summary>
-    public static async Task AssertRunsAsync(int exitCode, string says, params string[] args)
+    /// <summary>The command that starts the server's program.</summary>
+    public static ProcessStartInfo Of(params IEnumerable<string> args)
     {
-        CancellationToken cancellation = TestContext.Current.CancellationToken;
-        var start = new ProcessStartInfo(
-            Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
-            ["exec", Path.Combine(AppContext.BaseDirectory, "simgraph-server.dll"), .. args])
+        ProcessStartInfo start = TestProcess.Dotnet("simgraph-server.dll", args);
+
+        // A test must not report to the collector of the machine that runs it, and the server refuses the settings of test runs.
+        foreach (string name in start.Environment.Keys.Where(static name => name.Split('_')[0] is "OTEL" or "SIMGRAPH").ToList())
         {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using Process process = Process.Start(start)!;
-        Task<string> errors = process.StandardError.ReadToEndAsync(cancellation);
-        string said = await process.StandardOutput.ReadToEndAsync(cancellation) + await errors;
-        await process.WaitForExitAsync(cancellation);
-        Assert.Contains(says, said, StringComparison.Ordinal);
-        Assert.Equal(exitCode, process.ExitCode);
+            start.Environment.Remove(name);
+        }
+
+        return start;
+    }
+
+    /// <summary>It must end with that exit code, and say that among other things. Returns all that it said.</summary>
+    public static async Task<string> AssertRunsAsync(int exitCode, string says, params string[] args)
+    {
+        (int actual, string output, string error) = await TestProcess.RunAsync(Of(args));
+        string said = output + error;
+        Assert.True(
+            actual == exitCode && said.Contains(says, StringComparison.Ordinal),
+            $"expected exit code {exitCode} and '{says}', but got {actual} and:\n{said}");
+        return said;
     }
 }

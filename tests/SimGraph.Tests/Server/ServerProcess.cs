@@ -11,8 +11,7 @@ namespace SimGraph.Tests.Server;
 internal sealed class ServerProcess : IDisposable
 {
     private const string LeadsText = " is Leader in term ";
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
-    private readonly Process _process;
+    private readonly TestProcess _process;
     private readonly object _gate = new();
     private readonly List<string> _output = [];
     private readonly List<(Func<string, bool> Wanted, TaskCompletionSource Said)> _waiting = [];
@@ -39,25 +38,13 @@ internal sealed class ServerProcess : IDisposable
     /// <param name="arguments">The whole command line.</param>
     public ServerProcess(IReadOnlyDictionary<string, string> variables, params string[] arguments)
     {
-        string[] args = ["exec", Path.Combine(AppContext.BaseDirectory, "simgraph-server.dll"), .. arguments];
-        var start = new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", args)
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-
-        // A test must not report to the collector of the machine that runs it, and the server refuses the settings of test runs.
-        foreach (string name in start.Environment.Keys.Where(static name => name.Split('_')[0] is "OTEL" or "SIMGRAPH").ToList())
-        {
-            start.Environment.Remove(name);
-        }
-
+        ProcessStartInfo start = ServerCommandLine.Of(arguments);
         foreach ((string name, string value) in variables)
         {
             start.Environment[name] = value;
         }
 
-        _process = Process.Start(start) ?? throw new InvalidOperationException("the server does not start");
+        _process = new TestProcess(start);
         _process.OutputDataReceived += (_, line) => Read(line.Data);
         _process.ErrorDataReceived += (_, line) => Read(line.Data);
         _process.BeginOutputReadLine();
@@ -115,8 +102,7 @@ internal sealed class ServerProcess : IDisposable
             }
         }
 
-        Assert.True(await EndsInTimeAsync(said.Task), $"node {Node.Value} does not say what it should:\n{Output}");
-        await said.Task;
+        await ExplainCancellationAsync(said.Task.WaitAsync(TestContext.Current.CancellationToken), "does not say what it should");
     }
 
     /// <summary>kill -9.</summary>
@@ -129,33 +115,23 @@ internal sealed class ServerProcess : IDisposable
     /// <summary>SIGTERM; returns the exit code.</summary>
     public async Task<int> TerminateAsync(CancellationToken cancellationToken)
     {
-        using Process kill = Process.Start("sh", ["-c", $"kill -TERM {_process.Id}"]);
-        await kill.WaitForExitAsync(cancellationToken);
-        Assert.True(await EndsInTimeAsync(_process.WaitForExitAsync(cancellationToken)), $"node {Node.Value} does not stop:\n{Output}");
+        await _process.SignalAsync("TERM");
+        await ExplainCancellationAsync(_process.WaitForExitAsync(cancellationToken), "does not stop");
         return _process.ExitCode;
     }
 
-    private static async Task<bool> EndsInTimeAsync(Task task)
+    public void Dispose() => _process.Dispose();
+
+    private async Task ExplainCancellationAsync(Task waiting, string problem)
     {
         try
         {
-            await task.WaitAsync(Limit);
-            return true;
+            await waiting;
         }
-        catch (TimeoutException)
+        catch (OperationCanceledException)
         {
-            return false;
+            Assert.Fail($"node {Node.Value} {problem}:\n{Output}");
         }
-    }
-
-    public void Dispose()
-    {
-        if (!_process.HasExited)
-        {
-            Kill();
-        }
-
-        _process.Dispose();
     }
 
     private void Read(string? line)

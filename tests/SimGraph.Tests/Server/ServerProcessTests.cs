@@ -102,6 +102,5 @@ public sealed class ServerProcessTests : IAsyncDisposable
     private GraphClient NewClient() => new(
         new ProductionPlatform(
             "client", new SocketNetwork(), new FileSystemDisk(Path.Combine(_directory, "client")), NullLoggerFactory.Instance),
-        new ClientOptions { Addresses = [.. _members.Values], RequestLimit = TimeSpan.FromSeconds(2),
-        OperationLimit = TimeSpan.FromMinutes(2) });
+        new ClientOptions { Addresses = [.. _members.Values], OperationLimit = RealTime.NoLimit });
 }

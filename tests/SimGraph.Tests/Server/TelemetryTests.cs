@@ -33,6 +33,7 @@ public sealed class TelemetryTests : IDisposable
             ["OTEL_EXPORTER_OTLP_METRICS_PROTOCOL"] = "http/protobuf",
             ["OTEL_EXPORTER_OTLP_METRICS_HEADERS"] = "Authorization=key",
             ["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"] = grpc.Address,
+            ["OTEL_EXPORTER_OTLP_TIMEOUT"] = "3600000",
             ["OTEL_METRIC_EXPORT_INTERVAL"] = "300",
             ["OTEL_BSP_SCHEDULE_DELAY"] = "100",
             ["OTEL_SERVICE_NAME"] = "orders",

@@ -39,7 +39,9 @@ public sealed class TlsServerTests : IDisposable
             node, ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(node, address), Path.Combine(_directory, "data"),
             Arguments(files));
         await server.Listens;
-        var client = new GraphClient(Platform(await OpenAsync(_authority.Issue("client"))), new ClientOptions { Addresses = [address] });
+        var client = new GraphClient(
+            Platform(await OpenAsync(_authority.Issue("client"))),
+            new ClientOptions { Addresses = [address], OperationLimit = RealTime.NoLimit });
         Assert.True((await client.WriteAsync(Command, Cancellation)).IsApplied);
         await client.StopAsync();
 

@@ -16,7 +16,9 @@ public sealed class ShrinkCommandTests
         using var folder = new TemporaryFolder();
         string test = Path.Join(folder.Path, "Bug-1.cs");
         string seed = ErrandScenario.FailingSeed.ToString(CultureInfo.InvariantCulture);
-        CommandRun shrunk = CommandRun.Of(Scenarios, "shrink", seed, "--scenario", "errands", "--artifacts", folder.Path, "--test", test);
+        CommandRun shrunk = CommandRun.Of(
+            Scenarios, "shrink", seed, "--scenario", "errands", "--artifacts", folder.Path, "--test", test,
+            "--time", RealTime.NoLimitArgument);
         string artifact = Path.Join(
             folder.Path, $"errands-swarm-{RunArtifact.Load(Directory.GetFiles(folder.Path, "*.simgraph").Single()).Seed}-shrunk.simgraph");
 
@@ -30,7 +32,7 @@ public sealed class ShrinkCommandTests
         Assert.Equal(2, repro.ExitCode);
         Assert.Contains("Came back: errand.broken", repro.Out, StringComparison.Ordinal);
 
-        CommandRun again = CommandRun.Of(Scenarios, "shrink", artifact, "--artifacts", folder.Path);
+        CommandRun again = CommandRun.Of(Scenarios, "shrink", artifact, "--artifacts", folder.Path, "--time", RealTime.NoLimitArgument);
         Assert.Equal(0, again.ExitCode);
         Assert.Contains(", 0 kept", again.Out, StringComparison.Ordinal);
     }

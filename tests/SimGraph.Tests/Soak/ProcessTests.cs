@@ -26,15 +26,12 @@ public sealed class ProcessTests
         Assert.SkipWhen(OperatingSystem.IsWindows(), "a process cannot be sent an interrupt there");
         Assert.SkipWhen(
             signal == "INT" && IgnoresInterrupt(), "this process was started in the background, so its children ignore SIGINT");
-        using Process process = Start(["run", "--scenario", "mailboxes", "--time", "1h", "--artifacts", "unused"]);
+        using TestProcess process = Start(["run", "--scenario", "mailboxes", "--time", "1h", "--artifacts", "unused"]);
         Assert.NotNull(await process.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken));
-        using Process kill = Process.Start("sh", ["-c", $"kill -{signal} {process.Id}"]);
-        await kill.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.Equal(0, kill.ExitCode);
-        string rest = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
+        await process.SignalAsync(signal);
+        (int exitCode, string rest, _) = await process.ReadToExitAsync();
         Assert.Contains("Interrupted", rest, StringComparison.Ordinal);
-        Assert.Equal(130, process.ExitCode);
+        Assert.Equal(130, exitCode);
     }
 
     [Fact]
@@ -71,25 +68,20 @@ public sealed class ProcessTests
     private static async Task<(int ExitCode, string Out)> RunAsync(
         string[] args, string? folder = null, Dictionary<string, string>? environment = null)
     {
-        using Process process = Start(args, folder, environment);
-        string output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        return (process.ExitCode, output);
+        using TestProcess process = Start(args, folder, environment);
+        (int exitCode, string output, _) = await process.ReadToExitAsync();
+        return (exitCode, output);
     }
 
-    private static Process Start(string[] args, string? folder = null, Dictionary<string, string>? environment = null)
+    private static TestProcess Start(string[] args, string? folder = null, Dictionary<string, string>? environment = null)
     {
-        string program = Path.Combine(AppContext.BaseDirectory, "simgraph.dll");
-        var start = new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", ["exec", program, .. args])
-        {
-            RedirectStandardOutput = true,
-            WorkingDirectory = folder ?? Path.GetTempPath(),
-        };
+        ProcessStartInfo start = TestProcess.Dotnet("simgraph.dll", args);
+        start.WorkingDirectory = folder ?? Path.GetTempPath();
         foreach ((string name, string value) in environment ?? [])
         {
             start.Environment[name] = value;
         }
 
-        return Process.Start(start) ?? throw new InvalidOperationException("the program does not start");
+        return new TestProcess(start);
     }
 }

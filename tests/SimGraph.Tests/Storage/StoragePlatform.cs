@@ -22,7 +22,7 @@ internal sealed class StoragePlatform : IPlatform, IProbes
     public StoragePlatform(IDisk disk, TimeProvider? clock = null)
     {
         Disk = disk;
-        Clock = clock ?? TimeProvider.System;
+        Clock = clock ?? new ClockWithoutLongTimers();
         Tasks = new PoolTaskHost(Clock, NullLogger.Instance);
     }
 
@@ -59,7 +59,7 @@ internal sealed class StoragePlatform : IPlatform, IProbes
         }
     }
 
-    /// <summary>Ends when the probe was reached so many times; fails if that takes a minute.</summary>
+    /// <summary>Ends when the probe was reached so many times.</summary>
     public Task WhenReachedAsync(string name, int count)
     {
         lock (_gate)
@@ -71,7 +71,7 @@ internal sealed class StoragePlatform : IPlatform, IProbes
 
             var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _waiting.Add((name, count, done));
-            return done.Task.WaitAsync(TimeSpan.FromMinutes(1));
+            return done.Task.WaitAsync(TestContext.Current.CancellationToken);
         }
     }
 

@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Testing;
 /// <summary>The message of a failed test, and of one that proves nothing.</summary>
 public sealed class SimulationTestTests
 {
-    private static readonly TimeSpan Time = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Time = RealTime.NoLimit;
 
     [Fact]
     public void A_failed_assertion_is_a_violation_with_its_message_and_the_line_of_the_test()

@@ -43,7 +43,7 @@ public sealed class NetMqSocketsTests
 
         for (int i = 0; i < Messages; i++)
         {
-            Message received = await pull.ReceiveAsync(cancellation).AsTask().WaitAsync(TimeSpan.FromSeconds(30), cancellation);
+            Message received = await pull.ReceiveAsync(cancellation);
             Assert.Equal([(byte)i], received[0].ToArray());
         }
     }

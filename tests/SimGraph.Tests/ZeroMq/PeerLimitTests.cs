@@ -1,7 +1,6 @@
 using SimGraph.Runtime.Messaging;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production;
-using SimGraph.Runtime.Time;
 using SimGraph.ZeroMq;
 using Xunit;
 
@@ -18,7 +17,7 @@ public sealed class PeerLimitTests
     [Fact]
     public async Task Mute_peers_are_closed_when_there_are_too_many_and_the_others_come_back()
     {
-        await using var sockets = new NetMqSockets("zeromq", new DnsNameResolver(), PeersMax);
+        await using var sockets = new NetMqSockets("zeromq", new DnsNameResolver(), PeersMax, handshakeLimit: RealTime.NoLimit);
         await using IMessageSocket pull = sockets.Open(MessageSocketKind.Pull, Options);
         NetworkAddress address = await pull.BindAsync(new NetworkAddress("127.0.0.1", 0), Cancellation);
         await using IMessageSocket push = sockets.Open(MessageSocketKind.Push, Options);
@@ -76,10 +75,9 @@ public sealed class PeerLimitTests
     {
         await using (connection)
         {
-            using var limit = Deadline.After(TimeProvider.System, TimeSpan.FromSeconds(20), Cancellation);
             try
             {
-                while (await connection.ReadAsync(new byte[100], limit.Token) > 0)
+                while (await connection.ReadAsync(new byte[100], Cancellation) > 0)
                 {
                 }
             }

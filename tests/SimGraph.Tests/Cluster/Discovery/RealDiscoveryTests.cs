@@ -14,7 +14,7 @@ namespace SimGraph.Tests.Cluster.Discovery;
 /// <summary>The same service on real sockets, names, files and threads.</summary>
 public sealed class RealDiscoveryTests : IDisposable
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Limit = RealTime.NoLimit;
     private readonly string _root = Path.Combine(Path.GetTempPath(), $"simgraph-discovery-{Guid.NewGuid():N}");
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

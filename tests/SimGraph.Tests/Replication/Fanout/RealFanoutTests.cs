@@ -43,7 +43,7 @@ public sealed class RealFanoutTests
                 PublishAddress = addresses[(3 * node) - 3],
                 ControlAddress = addresses[(3 * node) - 2],
                 ForwardAddress = addresses[(3 * node) - 1],
-                Cluster = new ClientOptions { Addresses = [.. cluster.Members.Values] },
+                Cluster = new ClientOptions { Addresses = [.. cluster.Members.Values], OperationLimit = RealTime.NoLimit },
                 BeatInterval = TimeSpan.FromMilliseconds(100),
                 ChunkBytes = 200,
             });
@@ -118,7 +118,7 @@ public sealed class RealFanoutTests
 
                 _wanted = index;
                 _reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-                return _reached.Task.WaitAsync(TimeSpan.FromSeconds(60), cancellationToken);
+                return _reached.Task.WaitAsync(cancellationToken);
             }
         }
 

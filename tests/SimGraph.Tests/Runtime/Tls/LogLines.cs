@@ -6,8 +6,6 @@ namespace SimGraph.Tests.Runtime.Tls;
 /// <summary>Remembers what is logged, and lets a test wait for it.</summary>
 internal sealed class LogLines : ILoggerFactory, ILogger
 {
-    // How long a test that has failed already may take.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
     private readonly object _gate = new();
     private readonly List<string> _lines = [];
     private readonly List<(string Part, TaskCompletionSource<string> Found)> _waiting = [];
@@ -31,9 +29,9 @@ internal sealed class LogLines : ILoggerFactory, ILogger
     {
         try
         {
-            return await found.WaitAsync(Patience, TestContext.Current.CancellationToken);
+            return await found.WaitAsync(TestContext.Current.CancellationToken);
         }
-        catch (TimeoutException)
+        catch (OperationCanceledException)
         {
             lock (_gate)
             {

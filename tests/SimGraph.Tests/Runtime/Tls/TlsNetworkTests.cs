@@ -109,19 +109,23 @@ public sealed class TlsNetworkTests : IDisposable
     }
 
     [Fact]
-    public async Task A_handshake_that_stalls_ends_in_time_and_holds_up_nobody()
+    public async Task A_handshake_that_stalls_does_not_delay_others()
     {
-        TlsOptions options = _authority.Issue("server") with
-        {
-            HandshakeLimit = TimeSpan.FromMilliseconds(500),
-            PendingConnectionsMax = 2,
-        };
-        TlsNetwork server = await OpenAsync(options);
+        TlsNetwork server = await OpenAsync(_authority.Issue("server") with { PendingConnectionsMax = 2 });
         await using IListener listener = await server.ListenAsync(Anywhere, Cancellation);
         await using IConnection silent = await new SocketNetwork().ConnectAsync(listener.LocalAddress, Cancellation);
         TlsNetwork client = await OpenAsync(_authority.Issue("client"));
         await using IConnection near = await client.ConnectAsync(listener.LocalAddress, Cancellation);
         await using IConnection far = await listener.AcceptAsync(Cancellation);
+        Assert.Equal(near.LocalAddress.Port, far.RemoteAddress.Port);
+    }
+
+    [Fact]
+    public async Task A_handshake_that_stalls_ends_at_its_limit()
+    {
+        TlsNetwork server = await OpenAsync(_authority.Issue("server") with { HandshakeLimit = TimeSpan.FromMilliseconds(500) });
+        await using IListener listener = await server.ListenAsync(Anywhere, Cancellation);
+        await using IConnection silent = await new SocketNetwork().ConnectAsync(listener.LocalAddress, Cancellation);
         Assert.Equal(0, await silent.ReadAsync(new byte[1], Cancellation));
         Assert.Contains("within 0.5 s", await _log.WhenAsync("Refused"), StringComparison.Ordinal);
 
@@ -135,7 +139,7 @@ public sealed class TlsNetworkTests : IDisposable
     [Fact]
     public async Task Disposing_a_listener_ends_the_handshakes_that_are_under_way()
     {
-        TlsNetwork server = await OpenAsync(_authority.Issue("server") with { HandshakeLimit = TimeSpan.FromHours(1) });
+        TlsNetwork server = await OpenAsync(_authority.Issue("server"));
         IListener listener = await server.ListenAsync(Anywhere, Cancellation);
         await using IConnection silent = await new SocketNetwork().ConnectAsync(listener.LocalAddress, Cancellation);
         await listener.DisposeAsync();

@@ -12,7 +12,7 @@ public sealed class FleetTests
         await server.StartAsync();
         using var project = new SoakProject();
         string[] campaign =
-            ["--postgres", server.ConnectionString, "--campaign", "night", "--seeds", "210", "--lease", "3s", "--time", "4m"];
+            ["--postgres", server.ConnectionString, "--campaign", "night", "--seeds", "210", "--lease", "3s", "--time", "9h"];
 
         // It dies in its first block, whose seeds are not stored: while it builds the planted defect.
         project.Write("3.defect", "lost");

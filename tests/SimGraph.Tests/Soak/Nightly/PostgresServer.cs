@@ -20,14 +20,14 @@ internal sealed class PostgresServer : IAsyncDisposable
     {
         Assert.SkipWhen(Programs is null, "PostgreSQL is not installed; .ci/run installs it");
         await RunAsync("initdb", "--no-sync", "--no-locale", "--encoding=UTF8", "--auth=trust", "--username=test");
-        await RunAsync("pg_ctl", "start", "--log", Path.Join(_folder, "log"), "-o", $"-F -h '' -k '{_folder}'");
+        await RunAsync("pg_ctl", "start", "--timeout=43200", "--log", Path.Join(_folder, "log"), "-o", $"-F -h '' -k '{_folder}'");
     }
 
     public async ValueTask DisposeAsync()
     {
         if (File.Exists(Path.Join(_folder, "postmaster.pid")))
         {
-            await RunAsync("pg_ctl", "stop", "--mode=immediate");
+            await RunAsync("pg_ctl", "stop", "--timeout=43200", "--mode=immediate");
         }
 
         if (Directory.Exists(_folder))
@@ -42,7 +42,7 @@ internal sealed class PostgresServer : IAsyncDisposable
         string[] user = Environment.IsPrivilegedProcess ? ["runuser", "-u", "nobody", "--"] : [];
         string[] line = [.. user, Path.Join(Programs, program), "-D", _folder, .. arguments];
         ChildResult result = await ChildProcess.RunAsync(
-            new ChildCommand(line[0], line[1..], Path.GetTempPath(), TimeSpan.FromMinutes(2)), CancellationToken.None);
+            new ChildCommand(line[0], line[1..], Path.GetTempPath(), RealTime.NoLimit), CancellationToken.None);
         Assert.True(result.Succeeded, result.Explanation);
     }
 }

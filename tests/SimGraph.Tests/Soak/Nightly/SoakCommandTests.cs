@@ -60,7 +60,7 @@ public sealed class SoakCommandTests : IDisposable
         await _project.CommitAsync("plant", "echo lost > 2.defect");
         await _project.CommitAsync("break the build", "touch unbuildable");
         await _project.CommitAsync("change the seeds", "rm unbuildable && mv 2.defect 1.defect");
-        Assert.Matches(@"First bad commit: \w+ \(plant\)", await _project.SoakAsync(2, "--bisect", "5m", "--build", SoakProject.Build));
+        Assert.Matches(@"First bad commit: \w+ \(plant\)", await _project.SoakAsync(2, "--bisect", "9h", "--build", SoakProject.Build));
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class SoakCommandTests : IDisposable
         await _project.CommitAsync("plant", "echo lost > 1.defect");
         Assert.Matches(
             @"(?s)First bad commit: \w+ \(plant\).*repro \S+explore\.simgraph",
-            await _project.SoakAsync(2, "--method", "explore", "--bisect", "5m", "--build", SoakProject.Build));
+            await _project.SoakAsync(2, "--method", "explore", "--bisect", "9h", "--build", SoakProject.Build));
         Assert.Contains("explore, seeds from 1: 1 runs, violations: test.lost", await _project.SoakAsync(2));
     }
 

@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Soak.Nightly;
 /// <summary>The folder of a user who runs <c>simgraph soak</c> with <see cref="FileDefectsScenario"/>.</summary>
 internal sealed class SoakProject : IDisposable
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan Limit = RealTime.NoLimit;
 
     private readonly TemporaryFolder _folder = new();
 

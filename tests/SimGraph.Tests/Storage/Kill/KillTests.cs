@@ -4,7 +4,6 @@
 
 using System.Buffers.Binary;
 using System.Globalization;
-using Microsoft.Extensions.Logging.Abstractions;
 using SimGraph.Runtime.Production;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Audit;
@@ -25,23 +24,20 @@ public sealed class KillTests(ITestOutputHelper output)
     public async Task After_200_kills_nothing_acknowledged_is_missing_and_nothing_is_left_behind()
     {
         Lane[] lanes = await Task.WhenAll(Enumerable.Range(0, Lanes).Select(lane => Task.Run(() => LiveAsync(new Random(lane)))));
-        foreach (Lane lane in lanes)
-        {
-            output.WriteLine(lane.ToString());
-
-            // A test whose processes die before they have written anything proves nothing.
-            Assert.True(
-                lane.Wal > KillsInLane && lane.KeyValue > KillsInLane && lane.Audit > KillsInLane && lane.Busy > KillsInLane / 2,
-                lane.ToString());
-        }
+        Array.ForEach(lanes, lane => output.WriteLine(lane.ToString()));
     }
 
     private static async Task<Lane> LiveAsync(Random random)
     {
         using var folder = new TemporaryFolder();
         var total = new Lane(0, 0, 0, 0);
-        for (int kill = 0; kill < KillsInLane; kill++)
+
+        // Processes that die before they have written anything prove nothing. How much each component writes depends on the scheduler,
+        // so the kills continue until all have written enough.
+        for (int kill = 0; kill < KillsInLane || !total.HasWrittenEnough; kill++)
         {
+            Assert.True(kill < 10 * KillsInLane, $"a component does not write: {total}");
+
             // Some die while they open, most in the middle of it all.
             int lines = random.Next(5) == 0 ? random.Next(5) : random.Next(5, 150);
             WriterProcess life = await WriterProcess.RunAsync(folder.Path, lines);
@@ -56,12 +52,11 @@ public sealed class KillTests(ITestOutputHelper output)
         return total;
     }
 
-    private static ProductionPlatform Platform(string folder) =>
-        new("check", new SocketNetwork(), new FileSystemDisk(folder), NullLoggerFactory.Instance);
+    private static StoragePlatform Platform(string folder) => new(new FileSystemDisk(folder));
 
     private static async Task<ulong> CheckWalAsync(string folder, ulong acknowledged)
     {
-        ProductionPlatform platform = Platform(folder);
+        StoragePlatform platform = Platform(folder);
         await using var scope = new TaskScope(platform.Tasks, "check");
         WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, scope, WalWriting.Options, CancellationToken.None);
         ulong next = log.Recovered.Start.Index;
@@ -79,7 +74,7 @@ public sealed class KillTests(ITestOutputHelper output)
 
     private static async Task<ulong> CheckKeyValueAsync(string folder, ulong acknowledged)
     {
-        ProductionPlatform platform = Platform(folder);
+        StoragePlatform platform = Platform(folder);
         await using var scope = new TaskScope(platform.Tasks, "check");
         KeyValueStore store = await KeyValueStore.OpenAsync(platform, scope, KeyValueWriting.Options, CancellationToken.None);
         LsmValue found = await store.GetAsync(KeyValueWriting.LastKey, at: null, CancellationToken.None);
@@ -109,7 +104,7 @@ public sealed class KillTests(ITestOutputHelper output)
 
     private static async Task<ulong> CheckAuditAsync(string folder, ulong acknowledged)
     {
-        ProductionPlatform platform = Platform(folder);
+        StoragePlatform platform = Platform(folder);
         await using var scope = new TaskScope(platform.Tasks, "check");
         AuditLog log = await AuditLog.OpenAsync(platform, scope, AuditWriting.Options, CancellationToken.None);
         AuditVerification found = await log.VerifyAsync(CancellationToken.None);
@@ -142,5 +137,8 @@ public sealed class KillTests(ITestOutputHelper output)
         }
     }
 
-    private sealed record Lane(ulong Wal, ulong KeyValue, ulong Audit, int Busy);
+    private sealed record Lane(ulong Wal, ulong KeyValue, ulong Audit, int Busy)
+    {
+        public bool HasWrittenEnough => Wal > KillsInLane && KeyValue > KillsInLane && Audit > KillsInLane && Busy > KillsInLane / 2;
+    }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 
 namespace SimGraph.Tests.Storage.Kill;
@@ -18,14 +17,7 @@ internal sealed class WriterProcess
     public static async Task<WriterProcess> RunAsync(string folder, int linesUntilDeath)
     {
         var life = new WriterProcess();
-        var start = new ProcessStartInfo(
-            Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
-            ["exec", Path.Combine(AppContext.BaseDirectory, "simgraph-storage-writer.dll"), folder])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using Process process = Process.Start(start) ?? throw new InvalidOperationException("the writer does not start");
+        using var process = new TestProcess(TestProcess.Dotnet("simgraph-storage-writer.dll", folder));
         Task<string> errors = process.StandardError.ReadToEndAsync();
         bool killed = false;
         string rest = string.Empty;

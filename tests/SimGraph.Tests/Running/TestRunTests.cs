@@ -1,0 +1,87 @@
+using System.Diagnostics;
+using System.Globalization;
+using SimGraph.Tests.Simulation;
+using Xunit;
+
+namespace SimGraph.Tests.Running;
+
+/// <summary>Runs the explicit tests of this class in a second test process, and checks what they do to it.</summary>
+public sealed class TestRunTests
+{
+    [Fact]
+    public async Task Tests_that_hang_fail_one_by_one_and_the_run_ends_with_a_summary()
+    {
+        ProcessStartInfo start = TestRun(nameof(Hangs));
+        start.Environment["TEST_LIMIT_MINUTES"] = "0";
+        (int exitCode, string output, _) = await TestProcess.RunAsync(start);
+        Assert.Contains("Hangs(blocksThread: True) has not ended within 0 s", output, StringComparison.Ordinal);
+        Assert.Contains("Hangs(blocksThread: False) has not ended within 0 s", output, StringComparison.Ordinal);
+        Assert.Contains("Total: 2, Errors: 0, Failed: 2,", output, StringComparison.Ordinal);
+        Assert.Equal(1, exitCode);
+    }
+
+    [Theory]
+    [InlineData("true", 0)]
+    [InlineData("kill -KILL $PPID", 137)]
+    public async Task No_child_and_no_daemon_outlives_the_test_process(string lastCommand, int expectedExitCode)
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux lists the environment of other processes");
+        using var folder = new TemporaryFolder();
+        ProcessStartInfo start = TestRun(nameof(Leaves_processes));
+        start.Environment["PROCESS_IDS"] = Path.Combine(folder.Path, "ids");
+        start.Environment["LAST_COMMAND"] = lastCommand;
+
+        // The reaper inherits standard error, so this returns after the reaper has finished.
+        (int exitCode, string output, _) = await TestProcess.RunAsync(start);
+        Assert.True(exitCode == expectedExitCode, $"exit code {exitCode}:\n{output}");
+        string[] ids = await File.ReadAllLinesAsync(Path.Combine(folder.Path, "ids"), TestContext.Current.CancellationToken);
+        Assert.Equal(2, ids.Length);
+        Assert.DoesNotContain(ids, static id => IsRunning(int.Parse(id, CultureInfo.InvariantCulture)));
+    }
+
+    [Theory]
+    [InlineData("0.00 5.00 5.00 1/200 300", 1)]
+    [InlineData("2.00 0.00 0.00 1/200 300", 1)]
+    [InlineData("10.00 0.00 0.00 1/200 300", 0.2)]
+    public void The_time_limit_counts_only_the_share_of_a_core_that_a_test_gets(string loadAverages, double share) =>
+        Assert.Equal(share, TimeLimitedTestRunner.CoreShare(loadAverages, cores: 2));
+
+    [Theory(Explicit = true)]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Hangs(bool blocksThread)
+    {
+        using var never = new SemaphoreSlim(0);
+        Assert.True(blocksThread ? Block(never) : await never.WaitAsync(Timeout.Infinite, CancellationToken.None));
+
+        static bool Block(SemaphoreSlim semaphore) => semaphore.Wait(Timeout.Infinite, CancellationToken.None);
+    }
+
+    [Fact(Explicit = true)]
+    public async Task Leaves_processes()
+    {
+        const string Script = """
+            exec >"$PROCESS_IDS" 2>&1
+            sleep 3600 & echo $!
+            setsid sleep 3600 & echo $!
+            eval "$LAST_COMMAND"
+            """;
+        Assert.Equal(0, (await TestProcess.RunAsync(new ProcessStartInfo("sh", ["-c", Script]))).ExitCode);
+    }
+
+    private static ProcessStartInfo TestRun(string method) => TestProcess.Dotnet(
+        typeof(TestRunTests).Assembly.Location, "-noColor", "-explicit", "only", "-method", $"{typeof(TestRunTests).FullName}.{method}");
+
+    /// <summary>A process that has ended has no command line, even before its parent collects the exit code.</summary>
+    private static bool IsRunning(int id)
+    {
+        try
+        {
+            return File.ReadAllText($"/proc/{id}/cmdline").Length > 0;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+}
