@@ -19,7 +19,16 @@ internal sealed class HttpServiceStops : StopSubject
     // Scans of a graph that grows for the whole run would take most of its time. Later writes change a node.
     private const int NodesMax = 40;
 
-    private static readonly HttpOptions Options = HttpLab.Options(1);
+    private static readonly HttpOptions Options = new()
+    {
+        Cluster = ClusterAround.Client(1),
+        RequestLimit = TimeSpan.FromSeconds(3),
+        DrainLimit = TimeSpan.FromSeconds(1),
+        StopLimit = TimeSpan.FromSeconds(1),
+        ClientsMax = 2,
+        Workers = new() { Workers = 2 },
+        Queries = new() { PageSize = 4, Stream = new() { Capacity = 4 } },
+    };
 
     private static readonly (string Method, string Target)[] Requests =
     [

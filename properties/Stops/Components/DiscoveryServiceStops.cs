@@ -1,9 +1,9 @@
+using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
 using SimGraph.Replication.Discovery;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
-using SimGraph.Tests.Cluster.Discovery;
 
 namespace SimGraph.Tests.Stops.Components;
 
@@ -12,7 +12,7 @@ internal sealed class DiscoveryServiceStops : StopSubject
 {
     public override string Name => "DiscoveryService";
 
-    public override TimeSpan Bound => 2 * DiscoveryServiceTests.Options(3, "n3").StopLimit;
+    public override TimeSpan Bound => 2 * Options(3).StopLimit;
 
     public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults];
 
@@ -46,9 +46,17 @@ internal sealed class DiscoveryServiceStops : StopSubject
 
     public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(lab, Create(platform, 3));
 
+    private static DiscoveryOptions Options(int id) => new()
+    {
+        Self = new NodeId(id),
+        ClusterId = "test",
+        Address = new NetworkAddress($"n{id}", 7001),
+        ListenAddress = new NetworkAddress($"n{id}", 9200),
+    };
+
     private static DiscoveryService Create(IPlatform platform, int id) => new(
         platform,
-        DiscoveryServiceTests.Options(id, $"n{id}"),
+        Options(id),
         new StaticSeedSource([new NetworkAddress("n1", 9200), new NetworkAddress("n2", 9200)]));
 
     private sealed class Component(StopLab lab, DiscoveryService service) : StopComponent
