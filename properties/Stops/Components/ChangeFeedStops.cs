@@ -17,6 +17,9 @@ internal sealed class ChangeFeedStops : StopSubject
 
     public override TimeSpan Bound => Options.StopLimit;
 
+    // An operation that began just before the stop still makes its own pauses: three of at most 0.8 ms.
+    public override TimeSpan AnswerLimit => TimeSpan.FromMicroseconds(3 * 800);
+
     public override IReadOnlyList<StopFault> Faults => [];
 
     public override IReadOnlyList<string> States => ["idle", "telling"];
