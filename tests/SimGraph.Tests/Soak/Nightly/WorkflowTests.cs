@@ -1,0 +1,14 @@
+using System.Text.RegularExpressions;
+using Xunit;
+
+namespace SimGraph.Tests.Soak.Nightly;
+
+public sealed class WorkflowTests
+{
+    /// <summary>A service refuses a second artifact of one name, so a job with a fixed name cannot be rerun.</summary>
+    [Theory]
+    [InlineData(".ci/azure-pipelines.yml", @"publish: .* artifact: (.*)", "$(System.JobAttempt)")]
+    [InlineData(".github/workflows/simulation.yml", @"upload-artifact[^{]*\{ name: (.*)", "${{ github.run_attempt }}")]
+    public void Each_attempt_publishes_an_artifact_of_its_own(string file, string name, string attempt) =>
+        Assert.Contains(attempt, Assert.Single(Regex.Matches(File.ReadAllText(RepositoryFiles.Find(file)), name)).Groups[1].Value);
+}
