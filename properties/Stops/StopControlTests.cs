@@ -37,6 +37,14 @@ public sealed class StopControlTests
         Assert.Contains(found, violation?.Message ?? string.Empty, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void FsCheck_finds_a_task_that_outlives_its_stop_and_shrinks_the_plan()
+    {
+        var subject = new Subject(Promise.TasksEnd);
+        string? failure = Record.Exception(() => StopProperties.Check([subject], subject.Name))?.Message;
+        Assert.Matches("(?s)alive are.*shrunk by FsCheck.*Variant = 0.*Stops = 1", failure);
+    }
+
     private enum Promise
     {
         None,
@@ -53,7 +61,7 @@ public sealed class StopControlTests
 
     private sealed class Subject(Promise broken) : StopSubject
     {
-        public override string Name => "control";
+        public override string Name => $"planted {broken}";
 
         public override TimeSpan Bound => StopControlTests.Bound;
 

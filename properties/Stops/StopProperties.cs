@@ -1,14 +1,15 @@
 using FsCheck;
 using FsCheck.Fluent;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Nightly.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Stops;
 
 /// <summary>
 /// No component outlives its stop: whatever it was doing, whatever its peers and its disk were doing, however many called for it. The
-/// table of docs/architecture.md has a row for each. SIMGRAPH_STOPS_SEED and SIMGRAPH_STOPS_FACTOR change the stops and multiply them, for
-/// nightly runs.
+/// table of docs/architecture.md has a row for each. SIMGRAPH_STOPS_SEED and SIMGRAPH_STOPS_FACTOR change the stops and multiply them.
+/// <c>simgraph soak</c> brings seeds of its own.
 /// </summary>
 internal static class StopProperties
 {
@@ -20,21 +21,56 @@ internal static class StopProperties
     {
         StopSubject subject = subjects.Single(one => one.Name == component);
         var met = new SortedDictionary<string, long>(StringComparer.Ordinal);
-        FsCheck.Check.One(
-            Config.QuickThrowOnFailure.WithQuietOnSuccess(true)
-                .WithMaxTest(StopsEach * NightlySettings.Read("SIMGRAPH_STOPS_FACTOR", 1))
-                .WithReplay((ulong)NightlySettings.Read("SIMGRAPH_STOPS_SEED", 20_260_101), 1),
-            Prop.ForAll(StopPlan.Among(subject.Faults), plan =>
-            {
-                RunResult result = StopRun.Run(subject, plan);
-                Assert.True(result.Violation is null, $"{component}, {plan}: {result.Violation}");
-                foreach ((string state, long count) in result.Counters)
-                {
-                    met[state] = met.GetValueOrDefault(state) + count;
-                }
-            }));
+        if (SuiteExploration.Current is { } session)
+        {
+            session.Serve(component, seed => Explore(subject, seed, StopsEach, met));
+            return;
+        }
+
+        SuiteBatch batch = Explore(
+            subject, (ulong)NightlySettings.Read("SIMGRAPH_STOPS_SEED", 20_260_101),
+            StopsEach * NightlySettings.Read("SIMGRAPH_STOPS_FACTOR", 1), met);
+        Assert.True(batch.Failure is null, $"{component}: {batch.Failure?.Message}");
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{component}: {string.Join(", ", met.Select(state => $"{state.Value} {state.Key}"))}");
         Assert.All(subject.States, state => Assert.True(met.ContainsKey(state), $"no stop met it {state}"));
+    }
+
+    // Adds to the counters the states in which the stops met the component.
+    private static SuiteBatch Explore(StopSubject subject, ulong seed, int plans, SortedDictionary<string, long> met)
+    {
+        var batch = new SuiteBatch(0, TimeSpan.Zero, Failure: null);
+        bool Holds(StopPlan plan)
+        {
+            RunResult result = StopRun.Run(subject, plan);
+
+            // After a failure FsCheck shrinks the plan: those runs do not count, and the last one that fails is the smallest.
+            batch = batch.Failure is null ? new SuiteBatch(batch.Runs + 1, batch.VirtualTime + result.VirtualTime, Failure: null) : batch;
+            if (result.Violation is { } violation)
+            {
+                string message = $"{violation.Message}\nThe plan, shrunk by FsCheck: {plan}";
+                batch = batch with { Failure = new SuiteFailure(message, (int)violation.Class, ViolationSignature.Of(violation)) };
+            }
+
+            foreach ((string state, long count) in result.Counters)
+            {
+                met[state] = met.GetValueOrDefault(state) + count;
+            }
+
+            return result.Violation is null;
+        }
+
+        try
+        {
+            FsCheck.Check.One(
+                Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(plans).WithReplay(seed, 1),
+                Prop.ForAll(StopPlan.Among(subject.Faults), Holds));
+        }
+        catch (Exception) when (batch.Failure is not null)
+        {
+            // FsCheck throws a plain exception for a falsified property, which the batch describes.
+        }
+
+        return batch;
     }
 }

@@ -3,6 +3,7 @@ using System.Globalization;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.FineLane;
+using SimGraph.Soak.Nightly.Suites;
 
 namespace SimGraph.Soak.Commands;
 
@@ -21,6 +22,7 @@ internal static class ReproCommand
         new("simgraph repro 42 --until 1200 --break --no-events", "break into the debugger there"),
         new("simgraph repro 42 --twice --no-events", "check that it is deterministic"),
         new("simgraph repro 42 --no-events --history 42.txt", "the history of its clients, for `simgraph check`"),
+        new("simgraph repro 101 --scenario stops/AuditLog", "repeat stop plans or Coyote schedules that `soak` has explored"),
         new("simgraph repro artifacts/cluster-swarm-42.simgraph", "replay a recording"),
         new(
             "simgraph repro tests/Coyote/bin/Debug/net10.0/fine-lane-traces/wal-failed-flush.trace",
@@ -46,7 +48,9 @@ internal static class ReproCommand
             string profileName = parsed.GetRequiredValue(profile);
             if (ulong.TryParse(wanted, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
             {
-                return new Repro(what.Of(parsed).Wanted, options, terminal).OfSeed(seed, profileName);
+                return parsed.GetValue(what.Assembly) is null && SuiteChoice.Parse(parsed.GetRequiredValue(what.Scenario)) is { } test
+                    ? await SuiteRepro.RunAsync(test, seed, terminal)
+                    : new Repro(what.Of(parsed).Wanted, options, terminal).OfSeed(seed, profileName);
             }
 
             if (wanted.EndsWith(CoyoteRun.TraceEnding, StringComparison.Ordinal))

@@ -4,6 +4,7 @@ using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly;
+using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.UserScenarios;
 
@@ -17,6 +18,9 @@ internal sealed class SoakArguments
 
     /// <summary>A session of this length has time to build other commits.</summary>
     private static readonly TimeSpan Night = TimeSpan.FromHours(1);
+
+    /// <summary>A shorter session is not worth building the suites.</summary>
+    private static readonly TimeSpan SuitesTimeMin = TimeSpan.FromMinutes(1);
 
     private readonly Option<TimeSpan> _time = Parsing.TimeOption(TimeSpan.FromMinutes(10), "For how long, such as 5m or 8h.");
     private readonly Option<int?> _jobs = CampaignArguments.Jobs();
@@ -48,7 +52,8 @@ internal sealed class SoakArguments
 
     private readonly Option<string[]> _scenario = new("--scenario")
     {
-        Description = "Explore only this scenario. Repeat it for more.",
+        Description = "Explore only this scenario. Repeat it for more. A checkout of SimGraph also has the suites coyote, coyote-memory "
+            + "and stops, which are included if --time is 1m or more; stops/AuditLog is one test.",
         HelpName = "NAME",
     };
 
@@ -109,7 +114,8 @@ internal sealed class SoakArguments
     public IReadOnlyList<IScenario> ScenariosOf(ParseResult parsed, IReadOnlyList<IScenario> own)
     {
         IReadOnlyList<IScenario> all = parsed.GetValue(_assembly) is { } path ? ScenarioAssembly.Load(path) : own;
-        return parsed.GetValue(_scenario) is { Length: > 0 } names ? [.. all.Intersect(names.Select(name => Parsing.Find(all, name)))]
+        return parsed.GetValue(_scenario) is { Length: > 0 } names
+            ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => Parsing.Find(all, name)))]
             : [.. all.Except(InterleavingScenarios.Broken)];
     }
 
@@ -136,6 +142,7 @@ internal sealed class SoakArguments
         {
             Time = parsed.GetValue(_time),
             Methods = methods.Length > 0 ? methods : isNight && !isFleet ? Variant.Methods : [Variant.Run],
+            Suites = SuitesOf(parsed, isFleet),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
             FirstSeed = first,
             LastSeed = first + (1UL << SeedBits) - 1,
@@ -150,6 +157,23 @@ internal sealed class SoakArguments
             Planted = parsed.GetValue(_planted) ?? (plantsOwn ? Checkout.TryFind(Environment.CurrentDirectory)?.PlantedFolder : null),
             Build = parsed.GetValue(_build) ?? $"dotnet build -c Release{(assembly is null ? " soak -p:RunAnalyzers=false" : "")}",
         };
+    }
+
+    private SuiteChoice? SuiteOf(ParseResult parsed, string name) => parsed.GetValue(_assembly) is null ? SuiteChoice.Parse(name) : null;
+
+    private SuiteChoice[] SuitesOf(ParseResult parsed, bool isFleet)
+    {
+        if (parsed.GetValue(_scenario) is { Length: > 0 } names)
+        {
+            SuiteChoice[] named = [.. names.Select(name => SuiteOf(parsed, name)).OfType<SuiteChoice>()];
+            return isFleet && named.Length > 0 ? throw new UsageException($"--postgres does not support {named[0]}; use --shard") : named;
+        }
+
+        return !isFleet && parsed.GetValue(_assembly) is null && parsed.GetValue(_time) >= SuitesTimeMin
+            && Checkout.TryFind(Environment.CurrentDirectory) is { } checkout
+            ? [.. TestSuite.All.Where(suite => TestProgram.FolderOf(checkout, suite.Program) is not null)
+                .Select(static suite => new SuiteChoice(suite, Test: null))]
+            : [];
     }
 
     // Far from the seeds of the nights, and the same when the job is repeated.

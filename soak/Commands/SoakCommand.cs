@@ -18,7 +18,7 @@ internal static class SoakCommand
     private const string Description =
         """
         Explores all scenarios in turns, and remembers what it finds: failures are reported as new, known or fixed, over all
-        sessions that share the file of --state.
+        sessions that share the file of --state. In a checkout of SimGraph it also explores Coyote schedules and stop plans.
         The same command continues a killed session. Exit codes as of `run`; with --change only new failures count.
         """;
 
@@ -26,6 +26,7 @@ internal static class SoakCommand
     [
         new("simgraph soak --time 8h --html night.html", "a night"),
         new("simgraph soak --change --time 5m --markdown summary.md", "a pull request: fails only if a failure is new"),
+        new("simgraph soak --scenario coyote --scenario stops", "only new Coyote schedules and FsCheck stop plans"),
         new("simgraph soak --merge other.db --time 1s", "take over what another machine has found"),
         new("simgraph soak --postgres Host=db --campaign 42 --seeds 100000 --time 8h", "on each machine of a fleet"),
     ];
@@ -75,13 +76,20 @@ internal static class SoakCommand
     private static async Task<SoakReport> RunAsync(
         IReadOnlyList<IScenario> scenarios, SoakDatabase database, SoakOptions options, FleetOptions? fleet, Terminal terminal)
     {
-        string work = $"{options.Revision} {string.Join(' ', scenarios.Select(static scenario => scenario.Name))}";
+        IEnumerable<string> names = scenarios.Select(static one => one.Name).Concat(options.Suites.Select(static one => $"{one}"));
+        string work = $"{options.Revision} {string.Join(' ', names)}";
         SoakState state = fleet is null ? SoakState.BeginOrResume(database, options.Revision, $"{work} {options.FirstSeed} {options.Time}")
             : new SoakState(database, FleetSchedule.IdOf(fleet, work));
+        if (options.IsChange)
+        {
+            state.MarkAsChange();
+        }
+
         await using var session = new SoakSession(scenarios, state, options, terminal);
         bool isComplete = true;
         try
         {
+            state.History.Ancestry = await Ancestry.LoadAsync([options.Revision, .. state.History.Revisions()], terminal.Interrupted);
             if (fleet is null)
             {
                 await LocalSchedule.RunAsync(session, state, options, terminal);

@@ -3,6 +3,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.FineLane;
 using SimGraph.Soak.FineLane.Zoom;
+using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
@@ -37,7 +38,7 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
             throw new UsageException($"{path}: a damaged file of calls: {exception.Message}");
         }
 
-        FineLaneProgram program = OwnProgram();
+        TestProgram program = OwnProgram();
         await BuildAsync(program, options, terminal);
         WriteCalls(file, path, terminal);
         return await new ZoomReplay(program, terminal).RunAsync(path, file, options.Schedules);
@@ -46,7 +47,7 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
     private async Task<int> OfRunAsync(IScenario scenario, Func<ScenarioRequest, ScenarioOutcome> run, ulong seed, string profile)
     {
         // What is missing shows before the run is made, which may take long.
-        FineLaneProgram program = OwnProgram();
+        TestProgram program = OwnProgram();
         string path = options.Output
             ?? Path.Combine(
                 "artifacts",
@@ -164,13 +165,9 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
         }
     }
 
-    private static FineLaneProgram OwnProgram() => FineLaneProgram.Of(ZoomReplay.Program, BuildConfiguration);
+    private static TestProgram OwnProgram() => TestProgram.Of(ZoomReplay.Program, TestProgram.OwnConfiguration);
 
-    private static string BuildConfiguration =>
-        typeof(ZoomRun).Assembly.GetCustomAttributes(typeof(System.Reflection.AssemblyConfigurationAttribute), inherit: false) is [
-            System.Reflection.AssemblyConfigurationAttribute { Configuration: { Length: > 0 } name }] ? name : "Release";
-
-    private static async Task BuildAsync(FineLaneProgram program, ZoomOptions options, Terminal terminal)
+    private static async Task BuildAsync(TestProgram program, ZoomOptions options, Terminal terminal)
     {
         if (options.Build)
         {

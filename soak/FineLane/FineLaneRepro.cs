@@ -14,7 +14,7 @@ internal sealed class FineLaneRepro(Terminal terminal)
     public async Task<int> RunAsync(string path, FineLaneTrace trace)
     {
         terminal.Out.WriteLine($"{trace.Name}, the fine lane, {trace.Test}, {trace.Configuration} build of {trace.Program}");
-        string program = FineLaneProgram.Of(trace.Program, trace.Configuration).Find();
+        string program = TestProgram.Of(trace.Program, trace.Configuration).Find();
         string verdict = Path.GetTempFileName();
         try
         {
@@ -57,13 +57,15 @@ internal sealed class FineLaneRepro(Terminal terminal)
         return WriteBug(terminal, trace.Name, bug);
     }
 
+    /// <summary>The class of a bug that Coyote reports.</summary>
+    public static ViolationClass ClassOf(string bug) =>
+        bug.Contains("liveness", StringComparison.OrdinalIgnoreCase) || bug.StartsWith("Deadlock", StringComparison.Ordinal)
+            ? ViolationClass.Liveness : ViolationClass.Safety;
+
     /// <summary>Writes what failed in the fine lane; returns the exit code for it.</summary>
     public static int WriteBug(Terminal terminal, string name, string bug)
     {
-        ViolationClass kind = bug.Contains("liveness", StringComparison.OrdinalIgnoreCase)
-            || bug.StartsWith("Deadlock", StringComparison.Ordinal)
-            ? ViolationClass.Liveness
-            : ViolationClass.Safety;
+        ViolationClass kind = ClassOf(bug);
         terminal.Out.WriteLine($"{kind.ToString().ToUpperInvariant()} {name}");
         foreach (string line in bug.Split('\n'))
         {

@@ -8,7 +8,7 @@ using SimGraph.Soak.Rendering;
 namespace SimGraph.Soak.FineLane;
 
 /// <summary>Runs the schedules of a zoom and says what came of them.</summary>
-internal sealed class ZoomReplay(FineLaneProgram program, Terminal terminal)
+internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
 {
     /// <summary>The test program that knows how.</summary>
     public const string Program = "SimGraph.Coyote.Tests";

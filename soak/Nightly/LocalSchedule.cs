@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Nightly;
 
-/// <summary>A session on one machine: known failures, the planted defect, and then all scenarios in turns until the time is up.</summary>
+/// <summary>A session on one machine: known failures, the planted defect, and then scenarios and suites until the time is up.</summary>
 internal static class LocalSchedule
 {
     private const int TurnsPerSubjectMin = 3;
@@ -21,29 +22,45 @@ internal static class LocalSchedule
             terminal.Out.WriteLine($"Continuing a session after {Quantity.Time(before)} of {Quantity.Time(options.Time)}");
         }
 
+        // Builds do not count as time of the session.
+        var suites = new SuiteSchedule(session, state, options);
+        await suites.PrepareAsync(terminal);
         var clock = Stopwatch.StartNew();
         foreach (Turn repetition in session.Repetitions())
         {
             await session.RunTurnAsync(state.Turns, repetition, cancellation);
         }
 
+        await suites.RepeatFailuresAsync(cancellation);
         await session.RunCanaryAsync(cancellation);
 
         // Sessions that are short or often killed must not always explore the same first scenarios.
         var order = new TurnOrder(session.Subjects.OrderBy(state.History.TurnsOf));
-        long share = options.Time.Ticks / TurnsPerSubjectMin / session.Subjects.Count();
+        int subjects = session.Subjects.Count();
         do
         {
-            Subject subject = order.Next();
-            (string scenario, string profile, _) = subject;
             TimeSpan begun = clock.Elapsed;
-            var turn = new Turn(scenario, profile, state.History.NextSeed(scenario, profile, options.FirstSeed, options.LastSeed))
+            TimeSpan TurnAmong(int sharers) => new(Math.Clamp(
+                Math.Min(options.Time.Ticks / TurnsPerSubjectMin / sharers, (options.Time - before - begun).Ticks), TurnMin.Ticks,
+                TurnMax.Ticks));
+            if (options.Suites.Count > 0 && (subjects == 0 || suites.IsDue(begun)))
             {
-                Variant = state.History.NextVariant(subject),
-                Time = new TimeSpan(Math.Clamp(Math.Min(share, (options.Time - before - begun).Ticks), TurnMin.Ticks, TurnMax.Ticks)),
-            };
-            TurnResult result = await session.RunTurnAsync(state.Turns, turn, cancellation);
-            order.Add(subject, result, clock.Elapsed - begun, hasNewFailure: await session.DiagnoseAsync(cancellation));
+                await suites.ExploreAsync(TurnAmong(TestSuite.All.Count), cancellation);
+                await session.DiagnoseAsync(cancellation);
+            }
+            else
+            {
+                Subject subject = order.Next();
+                (string scenario, string profile, _) = subject;
+                var turn = new Turn(scenario, profile, state.History.NextSeed(scenario, profile, options.FirstSeed, options.LastSeed))
+                {
+                    Variant = state.History.NextVariant(subject),
+                    Time = TurnAmong(subjects),
+                };
+                TurnResult result = await session.RunTurnAsync(state.Turns, turn, cancellation);
+                order.Add(subject, result, clock.Elapsed - begun, hasNewFailure: await session.DiagnoseAsync(cancellation));
+            }
+
             state.Elapsed = before + clock.Elapsed;
         }
         while (before + clock.Elapsed < options.Time);

@@ -1,3 +1,5 @@
+using SimGraph.Soak.Nightly.Suites;
+
 namespace SimGraph.Soak.Nightly;
 
 /// <summary>What a session does.</summary>
@@ -8,6 +10,9 @@ internal sealed record SoakOptions
 
     /// <summary>The ways to explore that share the time.</summary>
     public required IReadOnlyList<string> Methods { get; init; }
+
+    /// <summary>The tests under Coyote and FsCheck that share the time with the scenarios.</summary>
+    public IReadOnlyList<SuiteChoice> Suites { get; init; } = [];
 
     /// <summary>Runs at a time.</summary>
     public required int Jobs { get; init; }

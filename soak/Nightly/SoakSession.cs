@@ -1,5 +1,4 @@
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.State;
@@ -29,19 +28,25 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
 
     /// <summary>The last failed run of each failure that this session has not shown yet.</summary>
     public IEnumerable<Turn> Repetitions() => state.History.Failures()
-        .Where(failure => !failure.Occurred && scenarios.Any(scenario => scenario.Name == failure.Scenario))
+        .Where(failure => !failure.Occurred && IsScenario(failure.Scenario))
         .Select(static failure => failure.ToTurn() with { Seeds = 1, IsRepetition = true });
 
     public async Task<TurnResult> RunTurnAsync(long number, Turn turn, CancellationToken cancellation)
     {
         TurnResult result = await _runs.ExploreAsync(turn, cancellation);
+        Store(number, turn, result);
+        return result;
+    }
+
+    /// <summary>Stores the result of a turn, and prints a line about it.</summary>
+    public void Store(long number, Turn turn, TurnResult result)
+    {
         state.Add(number, turn, result);
         string failed = result.Violations.Count == 0 ? "no violation"
             : $"violations: {string.Join(", ", result.Violations.Select(static group => $"{group.ToSignature()} ({group.Runs})"))}";
         string method = turn.Variant.Method == Variant.Run ? string.Empty : $", {turn.Variant.Method}";
-        terminal.Out.WriteLine(
-            $"{turn.Scenario}, profile {turn.Profile}{method}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs)} runs, {failed}");
-        return result;
+        string subject = IsScenario(turn.Scenario) ? $"{turn.Scenario}, profile {turn.Profile}{method}" : $"{turn.Scenario}/{turn.Profile}";
+        terminal.Out.WriteLine($"{subject}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs)} runs, {failed}");
     }
 
     /// <summary>Tries the planted defect, unless that is done.</summary>
@@ -66,10 +71,11 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
         {
             hasNew = true;
             terminal.Out.WriteLine($"New failure: {failure.Name} in {failure.Scenario}, seed {failure.Seed}");
-            Diagnosis diagnosis = await _runs.ExplainAsync(failure, cancellation);
-            string origin = options.BisectTime is { } time
-                ? await new Bisection(failure, _clone, terminal.Out).RunAsync(options.Revision, time, cancellation)
-                : "Not bisected: see --bisect.";
+            bool isScenario = IsScenario(failure.Scenario);
+            Diagnosis diagnosis = isScenario ? await _runs.ExplainAsync(failure, cancellation) : new Diagnosis(string.Empty);
+            string origin = !isScenario ? "Not bisected: --bisect covers only scenarios."
+                : options.BisectTime is not { } time ? "Not bisected: see --bisect."
+                : await new Bisection(failure, _clone, terminal.Out).RunAsync(options.Revision, time, cancellation);
             await AnnounceAsync(failure, origin, cancellation);
 
             // Last, so that a session that is killed before this point announces the failure when it continues.
@@ -84,6 +90,9 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
         await _runs.DisposeAsync();
         _clone.Dispose();
     }
+
+    // Otherwise it is a suite.
+    private bool IsScenario(string name) => scenarios.Any(scenario => scenario.Name == name);
 
     private async Task AnnounceAsync(SoakFailure failure, string origin, CancellationToken cancellation)
     {
@@ -101,7 +110,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
                 // Operating systems limit the length of a variable.
                 ["SIMGRAPH_MESSAGE"] = failure.Message[..Math.Min(failure.Message.Length, 16_000)],
                 ["SIMGRAPH_ORIGIN"] = origin,
-                ["SIMGRAPH_REPRODUCE"] = failure.ToCommand(Parsing.Find(scenarios, failure.Scenario)),
+                ["SIMGRAPH_REPRODUCE"] = failure.ToCommand(scenarios),
             },
         };
         if (await ChildProcess.RunAsync(command, cancellation) is { Succeeded: false } result)

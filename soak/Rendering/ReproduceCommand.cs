@@ -24,6 +24,9 @@ internal static class ReproduceCommand
         $"{Invocation()} run --from {seed} --seeds 1 --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)} "
             + $"--variant \"{variant}\"";
 
+    /// <summary>For a batch of a test that a soak session has explored.</summary>
+    public static string ForTest(string test, ulong seed) => $"{Invocation()} repro {seed} --scenario {test}";
+
     /// <summary>For a recorded run.</summary>
     public static string For(string artifactPath, IScenario scenario) => $"{For(artifactPath)}{AssemblyOf(scenario)}";
 

@@ -70,9 +70,12 @@ internal static class HtmlReport
     private static XElement[] Scenarios(IEnumerable<ScenarioTotals> totals) =>
     [
         Text("h2", "Runs of this session"),
-        Text("p", "The profile swarm draws some kinds of faults for each run; brutal has more and worse ones."),
+        Text(
+            "p",
+            "The profile swarm draws some kinds of faults for each run; brutal has more and worse ones. A run of a test under Coyote is "
+                + "one schedule of threads, and a run of a stop property is one plan."),
         Table(
-            ["scenario", "profile", "runs", "virtual time", "CPU time"],
+            ["scenario", "profile or test", "runs", "virtual time", "CPU time"],
             totals.Select(static total => (object[])
             [
                 total.Scenario, total.Profile, Quantity.Count(total.Runs), Quantity.Time(total.VirtualTime), Quantity.Time(total.CpuTime),

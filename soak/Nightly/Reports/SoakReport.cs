@@ -1,7 +1,9 @@
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Nightly.Reports;
@@ -36,6 +38,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
             + $"{Quantity.Time(new TimeSpan(Totals.Sum(static total => total.VirtualTime.Ticks)))} of virtual time, commit "
             + $"{options.Revision}. Failures: {Count(FailureStatus.New)} new, {Count(FailureStatus.Known)} known, "
             + $"{Count(FailureStatus.Unseen)} not seen this time, {Count(FailureStatus.Fixed)} fixed.",
+        .. options.Suites.Select(static choice => choice.Suite).Distinct().Select(SummaryOf),
         .. Canary is null ? [] : new[] { Canary.Description },
     ];
 
@@ -53,9 +56,10 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
                 $"{Quantity.Count(failure.CleanRuns)} clean runs since; fixed after {Quantity.Count(failure.CleanRunsNeeded)}. ",
             _ => string.Empty,
         };
+        string counted = failure.Counted is { } subject ? $" ({subject.Profile}, method {subject.Method})" : string.Empty;
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"Occurred in {Quantity.Count(failure.FailedRuns)} of {Quantity.Count(failure.RunsUntilLast)} runs, first on "
+            $"Occurred in {Quantity.Count(failure.FailedRuns)} of {Quantity.Count(failure.RunsUntilLast)} runs{counted}, first on "
                 + $"{failure.FirstSeen:yyyy-MM-dd} with commit {failure.FirstRevision}. {since}{failure.Diagnosis?.Origin}").TrimEnd();
     }
 
@@ -66,11 +70,18 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     /// <summary>The message, what led to it, and the command that repeats it.</summary>
     public string DetailsOf(SoakFailure failure)
     {
-        string command = scenarios.FirstOrDefault(one => one.Name == failure.Scenario) is { } scenario
-            ? failure.ToCommand(scenario) : $"there is no scenario {failure.Scenario} any more";
+        string command = failure.ToCommand(scenarios) ?? $"there is no scenario {failure.Scenario} any more";
+        string schedule = failure.Artifact is { } trace && trace.EndsWith(CoyoteRun.TraceEnding, StringComparison.Ordinal)
+            ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}" : "";
         string events = failure.Diagnosis is { Events.Length: > 0 }
             ? $"What led to it when it was new:\n{failure.Diagnosis.Events}\n\n" : "";
-        return Printable($"{failure.Class}: {failure.Message}\n\n{events}Repeat it: {command}");
+        return Printable($"{failure.Class}: {failure.Message}\n\n{events}Repeat it: {command}{schedule}");
+    }
+
+    private string SummaryOf(TestSuite suite)
+    {
+        ScenarioTotals[] tests = [.. Totals.Where(total => total.Scenario == suite.Name)];
+        return $"{suite.Name}: {Quantity.Count(tests.Sum(static test => test.Runs))} {suite.Runs}, in {tests.Length} of its tests.";
     }
 
     private int Count(FailureStatus status) => Failures.Count(failure => failure.Status == status);

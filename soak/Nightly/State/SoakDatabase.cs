@@ -7,7 +7,7 @@ namespace SimGraph.Soak.Nightly.State;
 /// <summary>A connection to a SQLite file or a PostgreSQL database with the tables of soak sessions. Not thread-safe.</summary>
 internal sealed class SoakDatabase : IDisposable
 {
-    private const long FileVersion = 3;
+    private const long FileVersion = 4;
 
     private const string Tables =
         """
@@ -29,6 +29,7 @@ internal sealed class SoakDatabase : IDisposable
             session TEXT NOT NULL, scenario TEXT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL,
             events TEXT NOT NULL, picture TEXT NOT NULL, origin TEXT NOT NULL, PRIMARY KEY (session, scenario, class, name));
         CREATE TABLE IF NOT EXISTS canary (session TEXT PRIMARY KEY, found BIGINT NOT NULL, description TEXT NOT NULL);
+        CREATE TABLE IF NOT EXISTS change_session (session TEXT PRIMARY KEY);
         CREATE TABLE IF NOT EXISTS unfinished (session TEXT PRIMARY KEY, options TEXT NOT NULL, seconds FLOAT NOT NULL);
         """;
 
@@ -37,6 +38,12 @@ internal sealed class SoakDatabase : IDisposable
         """
         INSERT OR IGNORE INTO diagnosis SELECT f.session, t.scenario, f.class, f.name, '', '', ''
         FROM failure f JOIN turn t ON t.session = f.session AND t.number = f.number;
+        """;
+
+    // Versions up to 3 do not record which sessions judged a change, but only those explored seeds from 2^62 on.
+    private const string MarkChanges =
+        """
+        INSERT OR IGNORE INTO change_session SELECT session FROM turn WHERE explores = 1 AND first_seed >= 4611686018427387904;
         """;
 
     private readonly DbConnection _connection;
@@ -51,9 +58,10 @@ internal sealed class SoakDatabase : IDisposable
             long version = (long)database.Query("PRAGMA user_version")[0][0];
             bool isEmpty = version == 0 && database.Query("SELECT 1 FROM sqlite_master").Count == 0;
             bool hasTurns = database.Query("SELECT 1 FROM sqlite_master WHERE name = 'turn'").Count > 0;
-            if (isEmpty || (hasTurns && version is 1 or 2))
+            if (isEmpty || (hasTurns && version is 1 or 2 or 3))
             {
-                database.Execute($"BEGIN IMMEDIATE; {Tables} {(version == 1 ? Upgrade : "")} PRAGMA user_version = {FileVersion}; COMMIT");
+                string upgrade = version == 1 ? Upgrade + MarkChanges : MarkChanges;
+                database.Execute($"BEGIN IMMEDIATE; {Tables} {upgrade} PRAGMA user_version = {FileVersion}; COMMIT");
             }
             else if (!hasTurns || version != FileVersion)
             {

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Rendering;
@@ -9,7 +10,7 @@ namespace SimGraph.Soak.Nightly.State;
 /// <summary>What is known of a failure.</summary>
 internal enum FailureStatus
 {
-    /// <summary>It occurred in this session, and in none before or since it was fixed.</summary>
+    /// <summary>It occurred in this session for the first time since it was fixed, or it came with the change that is judged.</summary>
     New,
 
     /// <summary>It occurred in this session and in an earlier one.</summary>
@@ -51,13 +52,19 @@ internal sealed record SoakFailure
 
     public required DateTimeOffset LastSeen { get; init; }
 
+    /// <summary>The scenario, profile and method of the run that is repeated.</summary>
+    public Subject Subject => new(Scenario, Profile, Variant.Method);
+
+    /// <summary>The profile and method whose runs the next three numbers count.</summary>
+    public Subject? Counted { get; init; }
+
     /// <summary>Runs in which it occurred.</summary>
     public required long FailedRuns { get; init; }
 
-    /// <summary>Runs of the scenario from the first to the last session with it.</summary>
+    /// <summary>Runs that could have shown it, from the first to the last session with it.</summary>
     public long RunsUntilLast { get; init; }
 
-    /// <summary>Runs of the scenario after that.</summary>
+    /// <summary>Such runs after that.</summary>
     public long CleanRuns { get; init; }
 
     public required FailureStatus Status { get; init; }
@@ -80,7 +87,11 @@ internal sealed record SoakFailure
     /// <summary>A turn that begins with its run.</summary>
     public Turn ToTurn() => new(Scenario, Profile, Seed) { Variant = Variant };
 
-    /// <summary>The command that repeats its run.</summary>
+    /// <summary>The command that repeats its run; null if its scenario is neither one of these nor a suite.</summary>
+    public string? ToCommand(IEnumerable<IScenario> scenarios) =>
+        scenarios.FirstOrDefault(scenario => scenario.Name == Scenario) is { } found ? ToCommand(found)
+        : TestSuite.Find(Scenario) is null ? null : ReproduceCommand.ForTest($"{Scenario}/{Profile}", Seed);
+
     public string ToCommand(IScenario scenario) =>
         Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, Profile, Seed)
         : Artifact is not null ? ReproduceCommand.For(Artifact, scenario)

@@ -8,6 +8,13 @@ namespace SimGraph.Soak.Nightly.State;
 /// <summary>Reads the results of all sessions, as one of them sees them.</summary>
 internal sealed class SoakHistory(SoakDatabase database, string session)
 {
+    /// <summary>Of the commits of <see cref="Revisions"/>. Until it is set, only runs of a failure's own commits can clear it.</summary>
+    public Ancestry Ancestry { get; set; } = new(new Dictionary<string, string[]>(), []);
+
+    /// <summary>The commits that sessions have tested, the newest first.</summary>
+    public List<string> Revisions() => database.Query("SELECT revision FROM session GROUP BY revision ORDER BY max(started) DESC")
+        .ConvertAll(static row => (string)row[0]);
+
     /// <summary>The seed after all that were explored, in a range of seeds.</summary>
     public ulong NextSeed(string scenario, string profile, ulong first, ulong last) => database.Query(
         "SELECT max(first_seed + runs) FROM turn "
@@ -68,29 +75,41 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
     /// <summary>All failures of all sessions.</summary>
     public IReadOnlyList<SoakFailure> Failures()
     {
-        ILookup<string, SessionRuns> runs = database.Query(
+        List<object[]> failures = database.Query(
             """
-            SELECT t.scenario, s.started, CAST(sum(t.runs) AS BIGINT) FROM turn t JOIN session s ON s.id = t.session WHERE t.explores = 1
-            GROUP BY t.scenario, s.id
-            """).ToLookup(static row => (string)row[0], static row => new SessionRuns(TimeOf(row[1]), (long)row[2]));
+            SELECT
+                t.scenario, f.class, f.name, f.message, t.profile, f.seed, f.artifact, f.runs * t.explores, s.id,
+                v.method || ' ' || v.corpus
+            FROM failure f JOIN turn t ON t.session = f.session AND t.number = f.number JOIN session s ON s.id = f.session
+                LEFT JOIN variant v ON v.session = f.session AND v.number = f.number
+            ORDER BY s.started, f.number
+            """);
+        List<object[]> runs = failures.Count == 0 ? [] : database.Query(
+            """
+            SELECT t.scenario, t.profile, coalesce(v.method, 'run'), s.id, CAST(sum(t.runs) AS BIGINT)
+            FROM turn t JOIN session s ON s.id = t.session LEFT JOIN variant v ON v.session = t.session AND v.number = t.number
+            WHERE t.explores = 1 GROUP BY 1, 2, 3, 4
+            """);
+
+        // Last, because other workers of a fleet can add sessions between these queries.
+        Dictionary<string, SessionInfo> sessions = database
+            .Query("SELECT s.id, s.started, s.revision, c.session FROM session s LEFT JOIN change_session c ON c.session = s.id")
+            .Select(static row => new SessionInfo((string)row[0], TimeOf(row[1]), (string)row[2], IsChange: row[3] is string))
+            .ToDictionary(static one => one.Id);
+        var verdicts = new FailureVerdicts(
+            sessions.GetValueOrDefault(session) ?? new SessionInfo(session, DateTimeOffset.MaxValue, string.Empty, IsChange: false),
+            runs.ToLookup(
+                static row => new Subject((string)row[0], (string)row[1], (string)row[2]), row => (sessions[(string)row[3]], (long)row[4])),
+            Ancestry);
         return
         [
-            .. database.Query(
-                """
-                SELECT
-                    t.scenario, f.class, f.name, f.message, t.profile, f.seed, f.artifact, s.revision, s.started, f.runs * t.explores,
-                    s.id, v.method || ' ' || v.corpus
-                FROM failure f JOIN turn t ON t.session = f.session AND t.number = f.number JOIN session s ON s.id = f.session
-                    LEFT JOIN variant v ON v.session = f.session AND v.number = f.number
-                ORDER BY s.started, f.number
-                """)
-                .Select(OccurrenceOf)
-                .GroupBy(static failure => failure.Signature)
-                .Select(occurrences => WithDiagnosis(Combine(occurrences, [.. runs[occurrences.Key.Scenario]]))),
+            .. failures.Select(row => (Session: sessions[(string)row[8]], Failure: OccurrenceOf(row, sessions[(string)row[8]])))
+                .GroupBy(static one => one.Failure.Signature)
+                .Select(occurrences => WithDiagnosis(verdicts.Of(occurrences))),
         ];
     }
 
-    private SoakFailure OccurrenceOf(object[] row) => new()
+    private static SoakFailure OccurrenceOf(object[] row, SessionInfo seenBy) => new()
     {
         Scenario = (string)row[0],
         Class = (ViolationClass)(long)row[1],
@@ -100,35 +119,14 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
         Message = (string)row[3],
         Profile = (string)row[4],
         Seed = (ulong)(long)row[5],
-        Variant = row[11] is string variant ? Variant.Parse(variant) : Variant.Plain,
+        Variant = row[9] is string variant ? Variant.Parse(variant) : Variant.Plain,
         Artifact = row[6] as string,
-        FirstRevision = (string)row[7],
-        FirstSeen = TimeOf(row[8]),
-        LastSeen = TimeOf(row[8]),
-        FailedRuns = (long)row[9],
-        Status = (string)row[10] == session ? FailureStatus.New : FailureStatus.Unseen,
+        FirstRevision = seenBy.Revision,
+        FirstSeen = seenBy.Started,
+        LastSeen = seenBy.Started,
+        FailedRuns = (long)row[7],
+        Status = FailureStatus.Unseen,
     };
-
-    private static SoakFailure Combine(IEnumerable<SoakFailure> occurrences, SessionRuns[] runs)
-    {
-        // Runs from before the first occurrence may be of commits without the defect, and say nothing about its probability.
-        SoakFailure Before(DateTimeOffset time, SoakFailure failure) => failure with
-        {
-            RunsUntilLast = runs.Where(one => one.Started >= failure.FirstSeen && one.Started <= failure.LastSeen).Sum(one => one.Runs),
-            CleanRuns = runs.Where(one => one.Started > failure.LastSeen && one.Started < time).Sum(static one => one.Runs),
-        };
-
-        // A failure that comes back after it was fixed is a new one: otherwise a change that brings it back would pass.
-        SoakFailure all = occurrences.Aggregate((earlier, next) => Before(next.LastSeen, earlier).IsFixed ? next : next with
-        {
-            FirstRevision = earlier.FirstRevision,
-            FirstSeen = earlier.FirstSeen,
-            FailedRuns = earlier.FailedRuns + next.FailedRuns,
-            Status = earlier.Occurred || !next.Occurred ? earlier.Status : FailureStatus.Known,
-        });
-        all = Before(DateTimeOffset.MaxValue, all);
-        return all is { Occurred: false, IsFixed: true } ? all with { Status = FailureStatus.Fixed } : all;
-    }
 
     private SoakFailure WithDiagnosis(SoakFailure failure) => database.Query(
         """
@@ -144,6 +142,4 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
 
     private static DateTimeOffset TimeOf(object value) =>
         DateTimeOffset.Parse((string)value, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind);
-
-    private sealed record SessionRuns(DateTimeOffset Started, long Runs);
 }

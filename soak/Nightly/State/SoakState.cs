@@ -51,13 +51,16 @@ internal sealed class SoakState(SoakDatabase database, string session)
         int Copy(string table) => other.Query($"SELECT * FROM {table}").Count(row => database.TryInsert(table, row));
         using DbTransaction transaction = database.BeginTransaction();
         int sessions = Copy("session");
-        Array.ForEach(["turn", "variant", "failure", "probe", "diagnosis", "canary"], table => Copy(table));
+        Array.ForEach(["turn", "variant", "failure", "probe", "diagnosis", "canary", "change_session"], table => Copy(table));
         transaction.Commit();
         return sessions;
     }
 
     public void Begin(string revision) =>
         database.TryInsert("session", session, DateTimeOffset.UtcNow.ToString("O", CultureInfo.InvariantCulture), revision);
+
+    /// <summary>Records that the session judges a change.</summary>
+    public void MarkAsChange() => database.TryInsert("change_session", session);
 
     public void End() => database.Execute("DELETE FROM unfinished WHERE session = @p0", session);
 

@@ -2,12 +2,14 @@
 // Coyote does not control (a real timer, a pool thread, a wall clock) is a failure and not a warning, because such a schedule could not be
 // replayed.
 //
-// SIMGRAPH_FINE_LANE_SEED and SIMGRAPH_FINE_LANE_FACTOR change the first seed and multiply the number of schedules, for nightly runs.
+// SIMGRAPH_FINE_LANE_SEED and SIMGRAPH_FINE_LANE_FACTOR change the first seed and multiply the number of schedules. `simgraph soak` brings
+// seeds of its own.
 
 using System.Globalization;
 using Microsoft.Coyote;
 using Microsoft.Coyote.Logging;
 using Microsoft.Coyote.SystematicTesting;
+using SimGraph.Soak.Nightly.Suites;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests.Engine;
@@ -25,6 +27,11 @@ internal static class FineLane
     /// <summary>Runs the scenario on that many schedules, times the factor, and fails with the bug report if one of them fails.</summary>
     internal static FineLaneOutcome Explore(string name, int schedules, Func<Task> scenario, FineLaneLimits? limits = null)
     {
+        if (SuiteExploration.Current is { } session)
+        {
+            return Serve(session, name, schedules, scenario, limits ?? new FineLaneLimits());
+        }
+
         FineLaneOutcome outcome = Search(name, schedules, scenario, limits);
         Check(name, outcome);
         return outcome;
@@ -62,8 +69,48 @@ internal static class FineLane
             return asked.Run(name, trace => Replay(scenario, trace, limits));
         }
 
-        uint seed = FirstSeed;
-        uint wanted = checked((uint)Math.Max(1, schedules / FineLaneMode.SchedulesDivisor) * Factor);
+        if (SuiteExploration.Current is { } session)
+        {
+            // The caller of a search judges its outcome, so a session can use only those that are known to fail.
+            return name.StartsWith("planted", StringComparison.Ordinal) ? Serve(session, name, schedules, scenario, limits)
+                : FineLaneOutcome.Nothing(seed: 0);
+        }
+
+        FineLaneOutcome outcome = SearchFrom(FirstSeed, checked(CountOf(schedules) * Factor), name, scenario, limits, input);
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"{name}: {outcome.Schedules} schedules from seed {outcome.Seed}, {outcome.Paths} distinct for their engine, longest "
+                + $"{outcome.LongestSteps} steps");
+        return outcome;
+    }
+
+    /// <summary>Runs the one schedule of a trace.</summary>
+    internal static FineLaneOutcome Replay(Func<Task> scenario, string trace, FineLaneLimits? limits = null) =>
+        Run(Strict(limits ?? new FineLaneLimits()).WithReproducibleTrace(trace), scenario, traceName: null);
+
+    private static uint CountOf(int schedules) => (uint)Math.Max(1, schedules / FineLaneMode.SchedulesDivisor);
+
+    // The session ignores what the test asserts afterwards: such shares of schedules hold for the fixed seed, but not for every seed.
+    private static FineLaneOutcome Serve(SuiteExploration session, string name, int schedules, Func<Task> scenario, FineLaneLimits limits)
+    {
+        session.Serve(name, seed =>
+        {
+            FineLaneOutcome outcome = SearchFrom((uint)(seed >> 32), CountOf(schedules), name, scenario, limits, input: null);
+            string? trace = Path.ChangeExtension(outcome.TraceFile, $"{outcome.Seed}.trace");
+            if (trace is not null)
+            {
+                // A later batch must not overwrite it.
+                File.Move(outcome.TraceFile!, trace, overwrite: true);
+            }
+
+            string? bug = outcome.Bug ?? (outcome.Unfinished > 0 ? "Step limit reached: a possible liveness bug" : null);
+            return new SuiteBatch(outcome.Schedules, TimeSpan.Zero, bug is null ? null : new SuiteFailure(bug, Trace: trace));
+        });
+        return FineLaneOutcome.Nothing(seed: 0);
+    }
+
+    private static FineLaneOutcome SearchFrom(
+        uint seed, uint wanted, string name, Func<Task> scenario, FineLaneLimits limits, string? input)
+    {
         var outcome = FineLaneOutcome.Nothing(seed);
         while (outcome.Bug is null && outcome.Schedules < wanted)
         {
@@ -74,15 +121,8 @@ internal static class FineLane
             outcome = outcome.Then(Run(configuration, scenario, name, input));
         }
 
-        TestContext.Current.TestOutputHelper?.WriteLine(
-            $"{name}: {outcome.Schedules} schedules from seed {seed}, {outcome.Paths} distinct for their engine, longest "
-                + $"{outcome.LongestSteps} steps");
         return outcome;
     }
-
-    /// <summary>Runs the one schedule of a trace.</summary>
-    internal static FineLaneOutcome Replay(Func<Task> scenario, string trace, FineLaneLimits? limits = null) =>
-        Run(Strict(limits ?? new FineLaneLimits()).WithReproducibleTrace(trace), scenario, traceName: null);
 
     private static Configuration Strict(FineLaneLimits limits) => Configuration.Create()
         .WithPartiallyControlledConcurrencyAllowed(false)

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
+using SimGraph.Soak.Nightly.Suites;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
@@ -12,10 +13,18 @@ internal static class SingleProcessor
     [ModuleInitializer]
     internal static void Apply()
     {
-        int processor = Thread.GetCurrentProcessorId();
-        if (OperatingSystem.IsLinux() && processor < nint.Size * 8)
+        if (!OperatingSystem.IsLinux())
         {
-            using var process = Process.GetCurrentProcess();
+            return;
+        }
+
+        using var process = Process.GetCurrentProcess();
+        nint mask = process.ProcessorAffinity;
+        int[] allowed = [.. Enumerable.Range(0, nint.Size * 8).Where(one => (mask & ((nint)1 << one)) != 0)];
+        int processor = SuiteExploration.Current is { } session && allowed.Length > 0 ? allowed[session.Processor % allowed.Length]
+            : Thread.GetCurrentProcessorId();
+        if (processor < nint.Size * 8)
+        {
             process.ProcessorAffinity = (nint)1 << processor;
         }
     }

@@ -31,6 +31,36 @@ public sealed class SoakCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_change_fails_on_each_attempt_until_a_commit_repairs_it()
+    {
+        // The first seed of a change is even.
+        await _project.CommitAsync("plant", "for digit in 0 2 4 6 8; do echo lost > $digit.defect; done");
+        Assert.Contains("1 new, 0 known", await _project.SoakAsync(2, "--change", "--on-new", "echo once >> announced"));
+        Assert.Contains("1 new, 0 known", await _project.SoakAsync(2, "--change", "--on-new", "echo twice >> announced"));
+        Assert.Equal("once\n", _project.Read("announced"));
+        await _project.CommitAsync("extend", "true");
+        Assert.Contains("1 new, 0 known", await _project.SoakAsync(2, "--change"));
+        await _project.CommitAsync("repair", "rm *.defect");
+        Assert.Contains("0 new, 0 known", await _project.SoakAsync(0, "--change"));
+    }
+
+    [Fact]
+    public async Task Clean_runs_count_for_a_commit_after_the_failure_and_not_for_one_before_it()
+    {
+        await _project.CommitAsync("good", "printf 'soak.db\\nartifacts\\n' > .gitignore");
+        await _project.CommitAsync("plant", "echo lost > 1.defect");
+        await _project.SoakAsync(2);
+
+        // The profiles take turns, so two sessions explore both.
+        await _project.CommitAsync("branch", "git tag bad && git checkout -q --detach HEAD~");
+        await _project.SoakAsync(0);
+        Assert.Contains(". 0 clean runs since; fixed after", await _project.SoakAsync(0));
+        await _project.CommitAsync("repair", "git checkout -q bad && rm 1.defect");
+        await _project.SoakAsync(0);
+        Assert.Matches(@"\. [1-9][\d,]* clean runs since", await _project.SoakAsync(0));
+    }
+
+    [Fact]
     public async Task A_killed_session_continues_and_announces_what_it_had_found()
     {
         _project.Write("1.defect", "lost");

@@ -53,7 +53,7 @@ public sealed class SoakHistoryTests
         using (var old = SoakDatabase.OpenFile(path))
         {
             Session(old, runs: 10, fails: true);
-            old.Execute($"DROP TABLE variant; {downgrade} PRAGMA user_version = {version}");
+            old.Execute($"DROP TABLE variant; DROP TABLE change_session; {downgrade} PRAGMA user_version = {version}");
         }
 
         using var database = SoakDatabase.OpenFile(path);

@@ -1,26 +1,36 @@
-using SimGraph.Soak.Mutants;
+using System.Reflection;
 
-namespace SimGraph.Soak.FineLane;
+namespace SimGraph.Soak.Mutants;
 
-/// <summary>A rewritten test program of the checkout.</summary>
+/// <summary>A test program of the checkout.</summary>
 /// <param name="Name">Of the program, which is that of its assembly.</param>
 /// <param name="Configuration">Debug or Release.</param>
 /// <param name="Folder">Of its project.</param>
-internal sealed record FineLaneProgram(string Name, string Configuration, string Folder)
+internal sealed record TestProgram(string Name, string Configuration, string Folder)
 {
     private static readonly TimeSpan BuildLimit = TimeSpan.FromMinutes(20);
+    private static readonly string[] Folders = ["properties", "tests"];
+
+    /// <summary>The configuration of this program, which the test programs that it starts share.</summary>
+    public static string OwnConfiguration =>
+        typeof(TestProgram).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration is { Length: > 0 } name ? name
+            : "Release";
 
     /// <exception cref="UsageException">This is no checkout, or it has no such program.</exception>
-    public static FineLaneProgram Of(string name, string configuration)
+    public static TestProgram Of(string name, string configuration)
     {
         Checkout checkout = Checkout.Find(Environment.CurrentDirectory);
-        string[] projects = Directory.GetFiles(Path.Combine(checkout.Root, "tests"), $"{name}.csproj", SearchOption.AllDirectories);
-        return projects.Length == 1
-            ? new FineLaneProgram(name, configuration, Path.GetDirectoryName(projects[0])!)
+        return FolderOf(checkout, name) is { } folder ? new TestProgram(name, configuration, folder)
             : throw new UsageException($"this checkout has no test program {name}: {checkout.Root}");
     }
 
-    /// <summary>Builds and rewrites it, so that it is the code that is there now.</summary>
+    /// <summary>The folder of a program's project; null unless there is exactly one.</summary>
+    public static string? FolderOf(Checkout checkout, string name) =>
+        Folders.Select(folder => Path.Combine(checkout.Root, folder)).Where(Directory.Exists)
+            .SelectMany(folder => Directory.GetFiles(folder, $"{name}.csproj", SearchOption.AllDirectories)).ToArray() is [string project]
+            ? Path.GetDirectoryName(project) : null;
+
+    /// <summary>Builds it, so that it is the code that is there now.</summary>
     /// <exception cref="UsageException">It does not build.</exception>
     public async Task BuildAsync(CancellationToken cancellation)
     {

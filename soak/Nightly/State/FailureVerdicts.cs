@@ -1,0 +1,71 @@
+using SimGraph.Soak.Nightly.Commits;
+
+namespace SimGraph.Soak.Nightly.State;
+
+/// <summary>Decides whether a failure is new, known or fixed.</summary>
+/// <param name="current">The session that asks.</param>
+/// <param name="runs">What all sessions have explored.</param>
+/// <param name="ancestry">Of their commits.</param>
+internal sealed class FailureVerdicts(SessionInfo current, ILookup<Subject, (SessionInfo Session, long Runs)> runs, Ancestry ancestry)
+{
+    /// <summary>Combines the occurrences of one failure, which are in the order of time.</summary>
+    public SoakFailure Of(IEnumerable<(SessionInfo Session, SoakFailure Failure)> occurrences)
+    {
+        List<(SessionInfo Session, SoakFailure Failure)> sinceFixed = [];
+        foreach ((SessionInfo Session, SoakFailure Failure) next in occurrences)
+        {
+            // A failure that comes back after it was fixed is a new one: otherwise a change that brings it back would pass.
+            if (sinceFixed.Count > 0 && sinceFixed[^1].Session != next.Session
+                && Count(sinceFixed, next.Session.Revision, next.Session.Started).IsFixed)
+            {
+                sinceFixed.Clear();
+            }
+
+            sinceFixed.Add(next);
+        }
+
+        SoakFailure failure = Count(sinceFixed, current.Revision, DateTimeOffset.MaxValue);
+        return failure with { Status = StatusOf(sinceFixed.ConvertAll(static one => one.Session), failure.IsFixed) };
+    }
+
+    private FailureStatus StatusOf(List<SessionInfo> sessions, bool isFixed)
+    {
+        if (!sessions.Contains(current))
+        {
+            return isFixed ? FailureStatus.Fixed : FailureStatus.Unseen;
+        }
+
+        // A change gets another commit when it is amended, rebased or extended, so no change can excuse a failure for another one.
+        bool cameWithChange = sessions.TrueForAll(static session => session.IsChange)
+            || (sessions[0].IsChange && sessions[0].Revision == current.Revision);
+        return sessions[0] == current || (current.IsChange && cameWithChange) ? FailureStatus.New : FailureStatus.Known;
+    }
+
+    // Each profile and method has its own probability of showing a failure, so each is counted alone, and the best evidence decides.
+    private SoakFailure Count(List<(SessionInfo Session, SoakFailure Failure)> occurrences, string revision, DateTimeOffset before)
+    {
+        (SessionInfo first, SessionInfo last) = (occurrences[0].Session, occurrences[^1].Session);
+        string[] failed = [.. occurrences.Select(static one => one.Session.Revision).Distinct()];
+
+        // Older commits and other branches may never have had the defect.
+        bool HadDefect(SessionInfo session) => Array.Exists(failed, one => ancestry.Contains(session.Revision, one));
+        bool IsDuring(SessionInfo session) => session.Started >= first.Started && session.Started <= last.Started && HadDefect(session);
+
+        // A fix counts only if the commit in question has it, and if no later commit has failed.
+        bool IsAfter(SessionInfo session) => session.Started > last.Started && session.Started < before && HadDefect(session)
+            && ancestry.Contains(revision, session.Revision)
+            && !Array.Exists(failed, one => one != session.Revision && ancestry.Contains(one, session.Revision));
+
+        return occurrences.Select(static one => one.Failure).Reverse().GroupBy(static failure => failure.Subject)
+            .Select(group => occurrences[^1].Failure with
+            {
+                FirstRevision = first.Revision,
+                FirstSeen = first.Started,
+                Counted = group.Key,
+                FailedRuns = group.Sum(static failure => failure.FailedRuns),
+                RunsUntilLast = runs[group.Key].Where(one => IsDuring(one.Session)).Sum(static one => one.Runs),
+                CleanRuns = runs[group.Key].Where(one => IsAfter(one.Session)).Sum(static one => one.Runs),
+            })
+            .MaxBy(static failure => (double)failure.CleanRuns / failure.CleanRunsNeeded)!;
+    }
+}

@@ -1,0 +1,133 @@
+using System.Text.Json;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.FineLane;
+using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Nightly.Workers;
+
+namespace SimGraph.Soak.Nightly.Suites;
+
+/// <summary>The built program of a suite. Each call runs it as a child process.</summary>
+internal sealed class SuiteProgram
+{
+    /// <summary>What a process may take in addition to the limit of one run.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromMinutes(5);
+
+    private readonly ChildCommand _command;
+    private readonly Dictionary<string, string> _methods = new(StringComparer.Ordinal);
+
+    private SuiteProgram(TestSuite suite, ChildCommand command) => (Suite, _command) = (suite, command);
+
+    public TestSuite Suite { get; }
+
+    /// <summary>The names of its tests.</summary>
+    public IEnumerable<string> Tests => _methods.Keys.Order(StringComparer.Ordinal);
+
+    /// <summary>Builds the program, so that it has the current code, and lists its tests.</summary>
+    /// <param name="suite">What to build.</param>
+    /// <param name="options">Those of the session; null outside of one.</param>
+    /// <param name="terminal">Shows the progress.</param>
+    /// <exception cref="UsageException">This is no checkout, or the program does not build or start.</exception>
+    public static async Task<SuiteProgram> BuildAsync(TestSuite suite, SoakOptions? options, Terminal terminal)
+    {
+        var project = TestProgram.Of(suite.Program, TestProgram.OwnConfiguration);
+        terminal.Out.WriteLine($"Building {suite.Program}");
+        await project.BuildAsync(terminal.Interrupted);
+        string assembly = project.Find();
+        Dictionary<string, string?> variables = options?.Limits ?? [];
+        variables[FineLaneTrace.FolderVariable] = options is null ? null : Path.GetFullPath(options.Folder);
+        variables[FineLaneTrace.ReplayVariable] = null;
+        var program = new SuiteProgram(suite, new ChildCommand(
+            ChildCommand.Dotnet, [assembly, "-noColor", "-parallelMode", "none"], Path.GetDirectoryName(assembly)!,
+            (options?.RunLimit ?? Grace) + Grace) { Environment = variables });
+
+        // xunit returns 1 because tests that only report their names fail their own assertions.
+        (SuiteReply[] replies, ChildResult listed) = await program.CallAsync([], processor: 0, terminal.Interrupted);
+        Array.ForEach(replies, reply => program._methods.Add(reply.Test, reply.Method));
+        return replies.Length > 0 && listed.ExitCode is 0 or 1 ? program
+            : throw new UsageException($"{assembly} does not list its tests: {listed.Explanation}");
+    }
+
+    /// <summary>The tests of a choice.</summary>
+    /// <exception cref="UsageException">There is none.</exception>
+    public string[] TestsOf(SuiteChoice choice) => Tests.Where(choice.Includes).ToArray() is { Length: > 0 } tests ? tests
+        : throw new UsageException($"{Suite.Name} has no test '{choice.Test}'; there are: {string.Join(", ", Tests)}");
+
+    /// <summary>
+    /// Runs turns of different tests in one process, each for the time of the first turn. A test that ends the process has failed, and
+    /// the turns that have not begun by then get no result.
+    /// </summary>
+    public async Task<List<(Turn Turn, TurnResult Result)>> RunAsync(Turn[] turns, int processor, CancellationToken cancellation)
+    {
+        (SuiteReply[] replies, ChildResult child) = await CallAsync(turns, processor, cancellation);
+        ILookup<string, SuiteReply> byTest = replies.ToLookup(static reply => reply.Test);
+        return [.. turns.Where(turn => byTest.Contains(turn.Profile)).DefaultIfEmpty(turns[0])
+            .Select(turn => (turn, ResultOf(turn, [.. byTest[turn.Profile]], child)))];
+    }
+
+    private static TurnResult ResultOf(Turn turn, SuiteReply[] replies, ChildResult child)
+    {
+        TurnResult result = TurnResult.Empty;
+        void Add(SuiteBatch batch, TimeSpan cpuTime) => result = result.Plus(TurnResult.Empty with
+        {
+            Runs = batch.Runs,
+            VirtualTime = batch.VirtualTime,
+            CpuTime = cpuTime,
+            Violations = batch.Failure is { } failure ? [ViolationOf(turn.Profile, turn.FromSeed + (ulong)result.Runs, failure)] : [],
+        });
+
+        foreach (SuiteReply reply in replies.Where(static reply => reply.Batch is not null))
+        {
+            Add(reply.Batch!, reply.CpuTime);
+        }
+
+        if (replies is not [.., { IsLast: true }])
+        {
+            string output = string.Join('\n', child.Error.Take(12).Concat(child.Out.TakeLast(30)));
+            SuiteFailure failure = child.TookTooLong
+                ? new("the test exceeded --run-limit", (int)ViolationClass.Harness, "harness.run-too-long")
+                : new($"the test ended without a result\n{output}", (int)ViolationClass.Unhandled, "process.crashed");
+            Add(new SuiteBatch(1, TimeSpan.Zero, failure), TimeSpan.Zero);
+        }
+
+        return result;
+    }
+
+    private static RunSummaryViolation ViolationOf(string test, ulong seed, SuiteFailure failure) => new()
+    {
+        Class = SuiteSignature.ClassOf(failure),
+        Name = SuiteSignature.Of(test, failure),
+        Message = failure.Message,
+        Seed = seed,
+        Runs = 1,
+        Artifact = failure.Trace is { } trace ? Path.GetRelativePath(Environment.CurrentDirectory, trace) : null,
+    };
+
+    private async Task<(SuiteReply[] Replies, ChildResult Child)> CallAsync(Turn[] turns, int processor, CancellationToken cancellation)
+    {
+        string file = Path.GetTempFileName();
+        try
+        {
+            var request = new SuiteRequest(
+                turns.ToDictionary(static turn => turn.Profile, static turn => turn.FromSeed),
+                turns.FirstOrDefault()?.Time ?? TimeSpan.Zero, file, processor);
+            ChildCommand command = _command with
+            {
+                Arguments = [.. _command.Arguments, .. turns.SelectMany(turn => new[] { "-method", _methods[turn.Profile] })],
+                Environment = new Dictionary<string, string?>(_command.Environment)
+                {
+                    [SuiteRequest.Variable] = JsonSerializer.Serialize(request),
+                },
+            };
+            ChildResult child = await ChildProcess.RunAsync(command, cancellation);
+
+            // A process that is killed can leave an incomplete last line.
+            string[] lines = (await File.ReadAllTextAsync(file, cancellation)).Split('\n')[..^1];
+            return ([.. lines.Select(static line => JsonSerializer.Deserialize<SuiteReply>(line)!)], child);
+        }
+        finally
+        {
+            File.Delete(file);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+// A session passes a request to a test program in an environment variable. The program appends its replies to a file, as lines of JSON.
+// The test programs compile this file too.
+
+namespace SimGraph.Soak.Nightly.Suites;
+
+/// <summary>Asks a test program to explore new seeds.</summary>
+/// <param name="FirstSeeds">The tests to explore, each with the seed of its first batch. Other tests only report their names.</param>
+/// <param name="Time">For how long each test begins more batches after its first one.</param>
+/// <param name="ReplyFile">Receives the replies.</param>
+/// <param name="Processor">Differs between programs that run concurrently, so that they pin themselves to different processors.</param>
+internal sealed record SuiteRequest(Dictionary<string, ulong> FirstSeeds, TimeSpan Time, string ReplyFile, int Processor)
+{
+    public const string Variable = "SIMGRAPH_SUITE_REQUEST";
+}
+
+/// <summary>A test replies once without a batch when it begins, and then once for each batch.</summary>
+/// <param name="Test">Its name in commands and reports.</param>
+/// <param name="Method">Its xunit method, with the class.</param>
+internal sealed record SuiteReply(string Test, string Method)
+{
+    public SuiteBatch? Batch { get; init; }
+
+    public TimeSpan CpuTime { get; init; }
+
+    public bool IsLast { get; init; }
+}
+
+/// <summary>
+/// As many schedules or plans as <c>dotnet test</c> runs, or those up to the first failure. A batch depends only on its seed. A single
+/// schedule does not, because Coyote's strategies learn from the earlier ones.
+/// </summary>
+internal sealed record SuiteBatch(long Runs, TimeSpan VirtualTime, SuiteFailure? Failure);
+
+/// <summary>What ended a batch.</summary>
+/// <param name="Message">For the report.</param>
+/// <param name="Class">The class of the simulator's violation; null for a failure under Coyote.</param>
+/// <param name="Check">The signature of that violation.</param>
+/// <param name="Trace">The file with Coyote's schedule.</param>
+internal sealed record SuiteFailure(string Message, int? Class = null, string? Check = null, string? Trace = null);

@@ -1,0 +1,56 @@
+// Compiled into each test program that `simgraph soak` explores.
+
+using System.Diagnostics;
+using System.Text.Json;
+using Xunit;
+
+namespace SimGraph.Soak.Nightly.Suites;
+
+/// <summary>Runs a test on the seeds that a soak session requests, instead of on its fixed seed.</summary>
+internal sealed class SuiteExploration(SuiteRequest request)
+{
+    // Spreads consecutive seeds, and those of shards and changes, over all 64 bits.
+    private const ulong GoldenRatio = 0x9E3779B97F4A7C15;
+
+    /// <summary>Null in an ordinary run of the tests.</summary>
+    public static SuiteExploration? Current => Environment.GetEnvironmentVariable(SuiteRequest.Variable) is { Length: > 0 } text
+        ? new SuiteExploration(JsonSerializer.Deserialize<SuiteRequest>(text)!) : null;
+
+    public int Processor => request.Processor;
+
+    /// <summary>Reports the test, and explores it if the session has requested that.</summary>
+    /// <param name="name">Of the test. A session explores one that begins with "planted" only if the user names it.</param>
+    /// <param name="runBatch">Receives 64 well-distributed bits as its seed.</param>
+    public void Serve(string name, Func<ulong, SuiteBatch> runBatch)
+    {
+        string test = string.Join('-', name.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries));
+        var reply = new SuiteReply(test, $"{TestContext.Current.TestClass?.TestClassName}.{TestContext.Current.TestMethod?.MethodName}");
+        if (Array.Exists(File.ReadAllLines(request.ReplyFile), line => JsonSerializer.Deserialize<SuiteReply>(line)!.Test == test))
+        {
+            return;
+        }
+
+        Write(reply);
+        if (!request.FirstSeeds.TryGetValue(test, out ulong seed))
+        {
+            return;
+        }
+
+        var clock = Stopwatch.StartNew();
+        while (!reply.IsLast)
+        {
+            TimeSpan before = Environment.CpuUsage.TotalTime;
+            SuiteBatch batch = runBatch(unchecked(seed * GoldenRatio));
+            seed += (ulong)batch.Runs;
+            reply = reply with
+            {
+                Batch = batch,
+                CpuTime = Environment.CpuUsage.TotalTime - before,
+                IsLast = batch.Failure is not null || clock.Elapsed >= request.Time,
+            };
+            Write(reply);
+        }
+    }
+
+    private void Write(SuiteReply reply) => File.AppendAllText(request.ReplyFile, JsonSerializer.Serialize(reply) + "\n");
+}
