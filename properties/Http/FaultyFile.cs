@@ -15,13 +15,21 @@ internal sealed record FaultyFile(HttpRequest Request, int Status, string Reason
     private const string Header = """{"format":"simgraph-graph","version":1,"nodes":2,"edges":0,"indexes":0}""";
     private const string Node = $$$"""{"node":"1","labels":["{{{Label}}}"],"properties":{}}""";
 
+    /// <summary>A node with a default, a list, markup, a yEd caption and an unknown element; then too deep a nesting.</summary>
+    private static readonly string OfOtherPrograms = $"""
+        <graphml xmlns:y="http://www.yworks.com/xml/graphml"><key id="a"><default>x</default></key><key id="l" attr.list="string"/>
+        <key id="y" yfiles.type="nodegraphics"/><key id="id"/><graph><node id="1" labels=":{Label}"><data key="l">["a"]</data>
+        <data key="m">a &amp; <b c="d">e</b></data><data key="y"><y:ShapeNode><y:NodeLabel>f</y:NodeLabel></y:ShapeNode></data>
+        <data key="id">1</data><other/></node><node id="2"><data key="m">{string.Concat(Enumerable.Repeat("<a>", 200))}
+        """;
+
     /// <summary>The first one is faulty only if there is an index on the key <c>indexed</c>.</summary>
     public static ImmutableArray<FaultyFile> All { get; } =
     [
         Csv($"id,indexed\n1,{new string('x', 5_000)}\n", "line 2"),
         Csv("id:ID,age:int\n1,5\n2,five\n", "line 3"),
         Csv("id:ID,age:int\n1,5\n1,6\n", "line 3"),
-        Csv("id:ID,name\n1,a\n2,b,c\n", "line 3"),
+        Csv("id:ID, name\n1, a\n2, b, c\n", "line 3"),
         Csv("id:ID,name\n1,a\n2,\"open\n", "line 3"),
         Csv("id:ID,age:years\n1,5\n", "years"),
         Csv("id:ID,ok:boolean,x:double\n1,true,1.5\n2,true,1e400\n", "line 3"),
@@ -38,6 +46,7 @@ internal sealed record FaultyFile(HttpRequest Request, int Status, string Reason
         Of("jsonl", $"{Header}\n{Node}\n", "bad-file"),
         Of("graphml", $"<graphml><graph>\n<node id='1' labels=':{Label}'/>\n<edge source='1' target='2'/></graph></graphml>", "line 3"),
         Of("graphml", $"<graphml><graph>\n<node id='1' labels=':{Label}'/>\n<node", "line 3"),
+        Of("graphml", OfOtherPrograms, "depth"),
         new(Csv("--part\r\n\r\nid\r\n1\r\n", string.Empty).Request with { Headers = Multipart }, 400, "last boundary"),
     ];
 

@@ -77,7 +77,7 @@ internal sealed class ImportedGraph
         [
             preamble, part, $":ID,at:int,{Name}:long,{Name}:double,note",
             .. Nodes(i => KindOf(i) == "int64" ? $"{i},{i},{_numbers[i]},,{Note}" : $"{i},{i},,{_numbers[i]},{Note}"),
-            part, "from;to", .. Edges(static i => $"{i};{i + 1}"), "--part--",
+            part, "# edges", "from;to", .. Edges(static i => $"{i};{i + 1}"), "--part--",
         ];
         return Post("csv", lines) with { Headers = "Content-Type: multipart/form-data; boundary=part" };
     }
