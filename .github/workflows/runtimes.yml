@@ -17,7 +17,7 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
       - run: |
-          for project in soak simulation/samples/Shop simulation/samples/ShopClient tests/HostedPrograms; do
+          for project in soak simulation/samples/Shop simulation/samples/ShopClient tests/Programs/HostedPrograms; do
             dotnet build -c Release "$project"
           done
-      - run: simulation/Hosting/check-runtime ${{ matrix.major }}
+      - run: .ci/check-runtime ${{ matrix.major }}

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Bench;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Tools.Bench;
 
 namespace SimGraph.Soak.Commands;
 

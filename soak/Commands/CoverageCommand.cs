@@ -1,7 +1,7 @@
 using System.CommandLine;
-using SimGraph.Soak.Mutants.Generic;
 using SimGraph.Soak.Rendering;
-using SimGraph.Soak.Unexercised;
+using SimGraph.Soak.Tools.CodeCoverage;
+using SimGraph.Soak.Tools.Mutants.Generic;
 
 namespace SimGraph.Soak.Commands;
 

@@ -2,7 +2,7 @@ using System.CommandLine;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
-using SimGraph.Soak.Shipped;
+using SimGraph.Soak.Tools.Shipped;
 
 namespace SimGraph.Soak.Commands;
 

@@ -2,8 +2,8 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Mutants;
-using SimGraph.Soak.Shipped;
+using SimGraph.Soak.Processes;
+using SimGraph.Soak.Tools.Shipped;
 
 namespace SimGraph.Soak.Commands;
 

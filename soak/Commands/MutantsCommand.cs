@@ -1,8 +1,9 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Mutants;
-using SimGraph.Soak.Mutants.Generic;
+using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Tools.Mutants;
+using SimGraph.Soak.Tools.Mutants.Generic;
 
 namespace SimGraph.Soak.Commands;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using SimGraph.Soak.Bench.Replication;
+using SimGraph.Soak.Tools.Bench.Replication;
 
 namespace SimGraph.Soak.Commands;
 

@@ -2,8 +2,8 @@ using System.CommandLine;
 using System.Globalization;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.FineLane;
 using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Commands;
 
@@ -25,7 +25,7 @@ internal static class ReproCommand
         new("simgraph repro 101 --scenario stops/AuditLog", "repeat stop plans or Coyote schedules that `soak` has explored"),
         new("simgraph repro artifacts/cluster-swarm-42.simgraph", "replay a recording"),
         new(
-            "simgraph repro tests/Coyote/bin/Debug/net10.0/fine-lane-traces/wal-failed-flush.trace",
+            "simgraph repro properties/Coyote/bin/Debug/net10.0/fine-lane-traces/wal-failed-flush.trace",
             "replay a schedule that the rewritten tests found"),
     ];
 

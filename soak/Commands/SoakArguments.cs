@@ -2,10 +2,10 @@ using System.CommandLine;
 using System.Globalization;
 using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Nightly.Variants;
+using SimGraph.Soak.Processes;
 using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;

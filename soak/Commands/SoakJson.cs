@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Commands;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using SimGraph.Soak.Bench.Storage;
+using SimGraph.Soak.Tools.Bench.Storage;
 
 namespace SimGraph.Soak.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using SimGraph.Soak.Bench;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Tools.Bench;
 
 namespace SimGraph.Soak.Commands;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.FineLane.Zoom;
+using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Soak.Commands;
 

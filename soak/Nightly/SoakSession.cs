@@ -1,9 +1,9 @@
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Nightly;

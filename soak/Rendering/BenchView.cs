@@ -1,5 +1,5 @@
 using SimGraph.Properties.Bench;
-using SimGraph.Soak.Bench;
+using SimGraph.Soak.Tools.Bench;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;

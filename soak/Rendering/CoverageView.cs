@@ -1,4 +1,4 @@
-using SimGraph.Soak.Unexercised;
+using SimGraph.Soak.Tools.CodeCoverage;
 
 namespace SimGraph.Soak.Rendering;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using SimGraph.Properties.Bench;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Bench;
+using SimGraph.Soak.Tools.Bench;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;

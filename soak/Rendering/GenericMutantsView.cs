@@ -1,5 +1,5 @@
 using System.Globalization;
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Rendering;
 

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Bench;
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Tools.Bench;
+using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Rendering;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using SimGraph.Soak.Commands;
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Rendering;
 

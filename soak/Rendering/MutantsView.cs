@@ -1,4 +1,4 @@
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Tools.Mutants;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;

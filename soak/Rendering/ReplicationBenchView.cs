@@ -1,5 +1,5 @@
 using System.Globalization;
-using SimGraph.Soak.Bench.Replication;
+using SimGraph.Soak.Tools.Bench.Replication;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using SimGraph.Soak.Bench.Storage;
+using SimGraph.Soak.Tools.Bench.Storage;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;

@@ -1,7 +1,7 @@
 using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Strategies;
-using SimGraph.Soak.Bench;
+using SimGraph.Soak.Tools.Bench;
 
 namespace SimGraph.Soak.Rendering;
 

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Commands;
-using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Nightly.Commits;
 

@@ -1,7 +1,7 @@
 using SimGraph.Soak.Commands;
-using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Nightly.Commits;
 

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Commands;
-using SimGraph.Soak.FineLane;
-using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.Processes;
+using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Suites;
 

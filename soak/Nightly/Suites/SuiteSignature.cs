@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.FineLane;
+using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Suites;
 

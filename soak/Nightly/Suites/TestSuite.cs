@@ -1,4 +1,5 @@
-using SimGraph.Soak.Mutants;
+
+using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Nightly.Suites;
 

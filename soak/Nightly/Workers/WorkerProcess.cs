@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Nightly.Workers;
 

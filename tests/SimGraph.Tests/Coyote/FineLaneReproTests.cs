@@ -1,6 +1,6 @@
 using System.Reflection;
-using SimGraph.Soak.FineLane;
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Processes;
+using SimGraph.Soak.Tools.Coyote;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Soak;
 using Xunit;
@@ -53,7 +53,7 @@ public sealed class FineLaneReproTests
 
     private static async Task<string> FindAsync(string test, string file, string folder)
     {
-        string program = RepositoryFiles.Find("tests", "Coyote", "bin", Configuration, "net10.0", "SimGraph.Coyote.Tests.dll");
+        string program = RepositoryFiles.Find("properties", "Coyote", "bin", Configuration, "net10.0", "SimGraph.Coyote.Tests.dll");
         ChildResult child = await ChildProcess.RunAsync(
             new ChildCommand("dotnet", [program, "-noColor", "-method", Tests + test], folder, RealTime.NoLimit)
             {

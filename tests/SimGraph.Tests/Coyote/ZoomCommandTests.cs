@@ -1,5 +1,5 @@
 using SimGraph.Properties;
-using SimGraph.Soak.FineLane.Zoom;
+using SimGraph.Soak.Tools.Coyote.Zoom;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Soak;
 using Xunit;

@@ -1,5 +1,5 @@
-using SimGraph.Soak.FineLane;
-using SimGraph.Soak.FineLane.Zoom;
+using SimGraph.Soak.Tools.Coyote;
+using SimGraph.Soak.Tools.Coyote.Zoom;
 using Xunit;
 
 namespace SimGraph.Tests.Coyote;

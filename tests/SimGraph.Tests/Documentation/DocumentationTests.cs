@@ -11,7 +11,7 @@ public sealed class DocumentationTests
     private static readonly string[] Readmes =
     [
         "README.md",
-        "simulation/README.md",
+        "simulation/Core/README.md",
         "simulation/Hosting/README.md",
         "simulation/samples/LockService/README.md",
         "system/Runtime/README.md",

@@ -23,7 +23,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     private static readonly HostedPlan Unlimited = new() { RunLimit = RealTime.NoLimit };
 
     private static readonly string Programs =
-        RepositoryFiles.Find("tests", "HostedPrograms", "bin", Configuration, "net10.0", "SimGraph.HostedPrograms.dll");
+        RepositoryFiles.Find("tests", "Programs", "HostedPrograms", "bin", Configuration, "net10.0", "SimGraph.HostedPrograms.dll");
 
     [Fact]
     public void A_day_passes_at_once_and_chance_repeats()

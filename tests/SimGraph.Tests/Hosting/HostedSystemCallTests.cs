@@ -15,7 +15,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     private const ulong Seed = 3;
 
     private static readonly string Programs = RepositoryFiles.Find(
-        "tests", "HostedPrograms", "bin", new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "net10.0",
+        "tests", "Programs", "HostedPrograms", "bin", new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "net10.0",
         "SimGraph.HostedPrograms.dll");
 
     private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-calls-").FullName;

@@ -4,7 +4,7 @@ using SimGraph.Hosting.Services;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
-using SimGraph.Soak.Shipped;
+using SimGraph.Soak.Tools.Shipped;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -11,7 +11,7 @@ public sealed class PackageReadmeTests
     public void Code_in_the_README_is_code_of_the_sample()
     {
         string[] sources = [.. Directory.GetFiles(PackageFiles.Sample, "*.cs").Select(file => Normalized(File.ReadLines(file)))];
-        string[] blocks = [.. Blocks(File.ReadAllLines(RepositoryFiles.Find("simulation", "README.md")))];
+        string[] blocks = [.. Blocks(File.ReadAllLines(RepositoryFiles.Find("simulation", "Core", "README.md")))];
         Assert.NotEmpty(blocks);
         Assert.All(blocks, block => Assert.Contains(sources, source => source.Contains(block, StringComparison.Ordinal)));
     }

@@ -14,7 +14,7 @@ public sealed class PublicApiTests
 {
     [Theory]
     [InlineData("SimGraph.Runtime", "system/Runtime")]
-    [InlineData("SimGraph.Simulation", "simulation")]
+    [InlineData("SimGraph.Simulation", "simulation/Core")]
     [InlineData("SimGraph.Hosting", "simulation/Hosting")]
     public void The_public_api_is_the_one_that_was_accepted(string package, string folder)
     {

@@ -1,4 +1,4 @@
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Tests.Soak;
 

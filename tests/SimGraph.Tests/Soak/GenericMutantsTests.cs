@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
 using SimGraph.Properties;
-using SimGraph.Soak.Mutants.Generic;
+using SimGraph.Soak.Tools.Mutants.Generic;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using SimGraph.Soak;
-using SimGraph.Soak.Unexercised;
+using SimGraph.Soak.Tools.CodeCoverage;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;

@@ -3,8 +3,9 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Tools.Mutants;
 using SimGraph.Tests.Simulation;
 using Xunit;
 
@@ -18,7 +19,7 @@ public sealed class MutantsTests
     public void Every_patch_has_a_row_and_every_row_a_patch_and_something_that_finds_it()
     {
         PlantedIndex index = PlantedIndex.Load(RepositoryFiles.Find("properties", "planted"));
-        string[] sources = [.. Directory.EnumerateFiles(RepositoryFiles.Find("tests"), "*.cs", SearchOption.AllDirectories)];
+        string[] sources = [.. TestProgram.FilesIn(RepositoryFiles.Find(), "*.cs")];
         Assert.NotEmpty(index.Defects);
         Assert.All(index.Defects, defect =>
         {

@@ -1,4 +1,4 @@
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Processes;
 using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;

@@ -1,4 +1,4 @@
-using SimGraph.Soak.Mutants;
+using SimGraph.Soak.Processes;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

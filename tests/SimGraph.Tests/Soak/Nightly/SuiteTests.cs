@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using SimGraph.Soak.Mutants;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Soak.Processes;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

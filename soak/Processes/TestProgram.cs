@@ -1,0 +1,61 @@
+using System.Reflection;
+
+namespace SimGraph.Soak.Processes;
+
+/// <summary>A test program of the checkout.</summary>
+/// <param name="Name">Of the program, which is that of its assembly.</param>
+/// <param name="Configuration">Debug or Release.</param>
+/// <param name="Folder">Of its project.</param>
+internal sealed record TestProgram(string Name, string Configuration, string Folder)
+{
+    private static readonly TimeSpan BuildLimit = TimeSpan.FromMinutes(20);
+    private static readonly string[] Folders = ["properties", "tests"];
+
+    /// <summary>The configuration of this program, which the test programs that it starts share.</summary>
+    public static string OwnConfiguration =>
+        typeof(TestProgram).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration is { Length: > 0 } name ? name
+            : "Release";
+
+    /// <exception cref="UsageException">This is no checkout, or it has no such program.</exception>
+    public static TestProgram Of(string name, string configuration)
+    {
+        Checkout checkout = Checkout.Find(Environment.CurrentDirectory);
+        return FolderOf(checkout, name) is { } folder ? new TestProgram(name, configuration, folder)
+            : throw new UsageException($"this checkout has no test program {name}: {checkout.Root}");
+    }
+
+    /// <summary>The folder of a program's project; null unless there is exactly one.</summary>
+    public static string? FolderOf(Checkout checkout, string name) =>
+        FilesIn(checkout.Root, $"{name}.csproj").ToArray() is [string project] ? Path.GetDirectoryName(project) : null;
+
+    /// <summary>The matching files in the folders of a checkout that contain tests.</summary>
+    public static IEnumerable<string> FilesIn(string root, string pattern) =>
+        Folders.Select(folder => Path.Combine(root, folder)).Where(Directory.Exists)
+            .SelectMany(folder => Directory.EnumerateFiles(folder, pattern, SearchOption.AllDirectories));
+
+    /// <summary>Builds it, so that it is the code that is there now.</summary>
+    /// <exception cref="UsageException">It does not build.</exception>
+    public async Task BuildAsync(CancellationToken cancellation)
+    {
+        ChildResult built = await ChildProcess.RunAsync(
+            new ChildCommand(
+                "dotnet", ["build", Folder, "-c", Configuration, "-v", "q", "-nologo", "-nodeReuse:false"], Folder, BuildLimit),
+                cancellation);
+        if (!built.Succeeded)
+        {
+            throw new UsageException($"{Folder} does not build: {built.Explanation}");
+        }
+    }
+
+    /// <summary>The path of its assembly.</summary>
+    /// <exception cref="UsageException">It is not built.</exception>
+    public string Find()
+    {
+        string binaries = Path.Combine(Folder, "bin", Configuration);
+        return (Directory.Exists(binaries) ? Directory.GetFiles(binaries, $"{Name}.dll", SearchOption.AllDirectories) : [])
+            .FirstOrDefault(static file => Path.GetFileName(Path.GetDirectoryName(file))!.StartsWith("net", StringComparison.Ordinal))
+            ?? throw new UsageException(
+                $"the rewritten tests are not built: there is no {Name}.dll in {binaries}; run 'dotnet build "
+                    + $"{Path.GetRelativePath(Environment.CurrentDirectory, Folder)} -c {Configuration}' first");
+    }
+}

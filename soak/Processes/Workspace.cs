@@ -1,0 +1,316 @@
+// The folder in which defects are planted: a plain copy of the checkout's files and not a git worktree. So what is not committed yet is
+// tried as it is, and the checkout and its repository stay untouched, also when this process is killed.
+
+using System.Diagnostics;
+using System.Globalization;
+using SimGraph.Soak.Tools.Mutants;
+using SimGraph.Soak.Tools.Mutants.Compilation;
+using static SimGraph.Soak.Processes.ChildCommand;
+
+namespace SimGraph.Soak.Processes;
+
+/// <summary>A copy of a checkout, with the program built from it.</summary>
+internal sealed class Workspace : IDisposable
+{
+    private const int DeleteAttempts = 20;
+    private const string RewriteTargets = "CoyoteRewrite.targets";
+    private static readonly TimeSpan DeleteInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan GitLimit = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan BuildLimit = TimeSpan.FromMinutes(20);
+
+    private static readonly string BuildOutput = Path.Combine("bin", "Release", "net10.0");
+
+    /// <summary>
+    /// A defect is found by one of the first runs as a rule. Code that is compiled quickly, and optimized soon after, halves the time of
+    /// those.
+    /// </summary>
+    private static readonly Dictionary<string, string?> ShortRuns = new()
+    {
+        ["DOTNET_TC_QuickJit"] = "1", ["DOTNET_TC_CallCountingDelayMs"] = "10", ["DOTNET_TieredPGO"] = "0",
+    };
+
+    private readonly bool _isKept;
+    private readonly TextWriter _error;
+    private readonly Dictionary<string, string?> _environment;
+
+    private Workspace(string folder, bool isKept, TextWriter error)
+    {
+        Folder = folder;
+        _isKept = isKept;
+        _error = error;
+        string recorder = Path.Combine(Directory.CreateDirectory(CompilerCalls).FullName, "record.targets");
+        File.WriteAllText(recorder, CompilerCall.Recorder(CompilerCalls));
+        _environment = new Dictionary<string, string?>
+        {
+            // Git takes the copy for what it is, also inside of another working tree or when called from a hook.
+            ["GIT_CEILING_DIRECTORIES"] = folder,
+            ["GIT_DIR"] = null,
+            ["GIT_WORK_TREE"] = null,
+            ["GIT_INDEX_FILE"] = null,
+
+            // A build of continuous integration wants the root of a repository, which the copy is not.
+            ["CI"] = null,
+
+            // Nothing of the build outlives it.
+            ["MSBUILDDISABLENODEREUSE"] = "1",
+            ["DOTNET_CLI_USE_MSBUILD_SERVER"] = "0",
+
+            // A compiler is several times faster once it has run. This copy has one of its own, which ends with it.
+            ["SharedCompilationId"] = CompilerServer,
+            ["ProvideCommandLineArgs"] = "true",
+
+            // Many defects make a test hang, and the tests that are tried against them need seconds.
+            ["TEST_LIMIT_MINUTES"] = "2",
+            ["CustomAfterMicrosoftCommonTargets"] = recorder,
+        };
+    }
+
+    /// <summary>Where everything of it is.</summary>
+    public string Folder { get; }
+
+    /// <summary>The root of the copy.</summary>
+    public string Tree => Path.Combine(Folder, "tree");
+
+    /// <summary>The compiler makes a file of this name in the temporary folder, where the workspace usually is, too.</summary>
+    private string CompilerServer => $"{Path.GetFileName(Folder)}-compiler";
+
+    /// <summary>That of the unchanged system.</summary>
+    public string Unchanged => Path.Combine(Folder, "unchanged");
+
+    /// <summary>The program as it was built last.</summary>
+    public string Built => Path.Combine(Tree, "soak", BuildOutput);
+
+    /// <summary>The calls of the compiler in the builds of this copy.</summary>
+    public string CompilerCalls => Path.Combine(Folder, "calls");
+
+    /// <exception cref="UsageException">The folder cannot be made.</exception>
+    public static Workspace Create(string? keepFolder, TextWriter error)
+    {
+        try
+        {
+            if (keepFolder is null)
+            {
+                return new Workspace(Directory.CreateTempSubdirectory("simgraph-mutants-").FullName, isKept: false, error);
+            }
+
+            if (File.Exists(keepFolder) || (Directory.Exists(keepFolder) && Directory.EnumerateFileSystemEntries(keepFolder).Any()))
+            {
+                throw new UsageException($"--keep: {keepFolder} is there and not an empty folder");
+            }
+
+            return new Workspace(Directory.CreateDirectory(keepFolder).FullName, isKept: true, error);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new UsageException($"the copy of the checkout cannot be made: {exception.Message}");
+        }
+    }
+
+    /// <exception cref="UsageException">A file cannot be copied.</exception>
+    public async Task CopyAsync(Checkout checkout, CancellationToken cancellation)
+    {
+        IReadOnlyList<string> files = await checkout.FilesAsync(cancellation);
+        try
+        {
+            foreach (string file in files)
+            {
+                cancellation.ThrowIfCancellationRequested();
+                string from = Path.Combine(checkout.Root, file);
+                string to = Path.Combine(Tree, file);
+
+                // Git still lists a file that was deleted and not committed, and a repository within this one as a folder.
+                if (File.Exists(from))
+                {
+                    Directory.CreateDirectory(Path.GetDirectoryName(to)!);
+                    File.Copy(from, to);
+                }
+            }
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new UsageException($"{checkout.Root} cannot be copied to {Folder}: {exception.Message}");
+        }
+    }
+
+    /// <exception cref="UsageException">The SDK is missing or does not fit.</exception>
+    public async Task CheckSdkAsync(CancellationToken cancellation)
+    {
+        ChildResult version = await ChildProcess.RunAsync(new ChildCommand(Dotnet, ["--version"], Tree, GitLimit), cancellation);
+        if (!version.Succeeded)
+        {
+            throw new UsageException($"the .NET SDK that global.json asks for is missing: {version.Explanation}");
+        }
+    }
+
+    /// <summary>Builds the program.</summary>
+    public Task<ChildResult> BuildAsync(int jobs, CancellationToken cancellation) => BuildAsync("soak", jobs, cancellation);
+
+    /// <summary>
+    /// Builds a project. Without analyzers and with warnings allowed: a defect need not be clean, it must only be there.
+    /// </summary>
+    public async Task<ChildResult> BuildAsync(string project, int jobs, CancellationToken cancellation)
+    {
+        string[] arguments =
+        [
+            "build", project, "-c", "Release", "-v", "q", "-nologo", "-nodeReuse:false",
+            string.Create(CultureInfo.InvariantCulture, $"-maxCpuCount:{jobs}"),
+            "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false",
+        ];
+        return await RunInTreeAsync(Dotnet, arguments, BuildLimit, cancellation);
+    }
+
+    /// <summary>Runs the compiler.</summary>
+    public Task<ChildResult> CompileAsync(CompilerCall call, string responseFile, CancellationToken cancellation) => ChildProcess.RunAsync(
+        new ChildCommand(
+            Dotnet,
+            ["exec", call.Compiler, $"/shared:{CompilerServer}", "/nologo", "/noconfig", $"@{responseFile}"],
+            call.ProjectFolder,
+            BuildLimit) { Environment = _environment },
+        cancellation);
+
+    /// <summary>Puts what is built aside as the program of the unchanged system.</summary>
+    public void KeepUnchanged() => CopyFolder(Built, Unchanged);
+
+    /// <summary>Applies a patch to the copy.</summary>
+    public Task<ChildResult> ApplyAsync(string patch, CancellationToken cancellation) => ApplyAsync(patch, Tree, cancellation);
+
+    /// <summary>Applies a patch to files in a folder.</summary>
+    public Task<ChildResult> ApplyAsync(string patch, string folder, CancellationToken cancellation) =>
+        ChildProcess.RunAsync(new ChildCommand("git", ["apply", patch], folder, GitLimit) { Environment = _environment }, cancellation);
+
+    /// <exception cref="InvalidOperationException">The copy is not what it was: nothing that follows would mean anything.</exception>
+    public async Task RevertAsync(string patch)
+    {
+        ChildResult reverted = await RunInTreeAsync("git", ["apply", "-R", patch], GitLimit, CancellationToken.None);
+        if (!reverted.Succeeded)
+        {
+            throw new InvalidOperationException($"the patch {patch} cannot be taken out again: {reverted.Explanation}");
+        }
+    }
+
+    /// <summary>Runs the program in a folder.</summary>
+    public Task<ChildResult> RunProgramAsync(
+        string program, IReadOnlyList<string> arguments, TimeSpan limit, CancellationToken cancellation) => ChildProcess.RunAsync(
+        new ChildCommand(Dotnet, ["exec", Path.Combine(program, "simgraph.dll"), .. arguments], Folder, limit) { Environment = ShortRuns },
+        cancellation);
+
+    /// <summary>The project file of the tests in a class, which has a file of its own; null when there is no such file.</summary>
+    public string? FindTestProject(string testClass)
+    {
+        string? source = TestProgram.FilesIn(Tree, $"{testClass}.cs").FirstOrDefault();
+        for (string? folder = Path.GetDirectoryName(source); folder is not null && folder != Tree; folder = Path.GetDirectoryName(folder))
+        {
+            if (Directory.EnumerateFiles(folder, "*.csproj").FirstOrDefault() is { } project)
+            {
+                return project;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Rewrites the assemblies in a folder as a build of a test project does. Most projects have none, and those that are rewritten
+    /// already stay as they are.
+    /// </summary>
+    public Task<ChildResult> RewriteAsync(string project, string folder, CancellationToken cancellation) =>
+        File.ReadAllText(project).Contains(RewriteTargets, StringComparison.Ordinal)
+            ? RunInTreeAsync(
+                Dotnet, ["msbuild", project, "-nologo", "-t:CoyoteRewrite", "-p:Configuration=Release", $"-p:OutDir={folder}/"],
+                BuildLimit, cancellation)
+            : Task.FromResult(new ChildResult(0, TookTooLong: false, [], []));
+
+    /// <summary>Runs one test of a project, given as its class and its name.</summary>
+    public Task<ChildResult> RunTestAsync(string project, string folder, string test, TimeSpan limit, CancellationToken cancellation) =>
+        RunTestsAsync(project, folder, ["-method", $"*.{test}"], limit, cancellation);
+
+    /// <summary>Runs those tests of a project that the arguments choose.</summary>
+    /// <param name="project">Its project file.</param>
+    /// <param name="folder">Where it was built to.</param>
+    /// <param name="arguments">Of the test runner.</param>
+    /// <param name="limit">Time limit.</param>
+    /// <param name="cancellation">Interrupts it.</param>
+    public Task<ChildResult> RunTestsAsync(
+        string project, string folder, IReadOnlyList<string> arguments, TimeSpan limit, CancellationToken cancellation)
+    {
+        string program = Path.Combine(folder, $"{Path.GetFileNameWithoutExtension(project)}.dll");
+        return ChildProcess.RunAsync(
+            new ChildCommand(Dotnet, ["exec", program, "-noColor", .. arguments], folder, limit) { Environment = _environment },
+            cancellation);
+    }
+
+    /// <summary>Where a project is built to.</summary>
+    public string OutputOf(string project) => Path.Combine(Path.GetDirectoryName(project)!, BuildOutput);
+
+    /// <summary>Where a file of the checkout is in the copy.</summary>
+    public string PathInTree(string path) => Path.Combine(Tree, path);
+
+    /// <summary>The patch of a defect.</summary>
+    public string PatchOf(PlantedDefect defect) => Path.Combine(Checkout.PlantedFolderIn(Tree), defect.Patch + PlantedIndex.PatchEnding);
+
+    /// <summary>A new folder for what comes of a defect. It is within the copy, where tests find the files of the checkout.</summary>
+    public string NewTrialFolder(PlantedDefect defect) =>
+        Directory.CreateDirectory(Path.Combine(Tree, "obj", "trials", defect.Patch)).FullName;
+
+    /// <summary>Removes what came of a defect, unless the copy is to be kept.</summary>
+    public void EndTrial(string folder)
+    {
+        if (!_isKept)
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+    }
+
+    /// <summary>Removes the copy, unless it is to be kept.</summary>
+    public void Dispose()
+    {
+        StopCompiler();
+        for (int attempt = 1; !_isKept && Directory.Exists(Folder); attempt++)
+        {
+            try
+            {
+                Directory.Delete(Folder, recursive: true);
+            }
+            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+            {
+                // A process that was killed may still be on its way out, and its last files with it.
+                if (attempt == DeleteAttempts)
+                {
+                    _error.WriteLine($"simgraph: the copy {Folder} could not be removed: {exception.Message}");
+                    return;
+                }
+
+                Thread.Sleep(DeleteInterval);
+            }
+        }
+    }
+
+    /// <summary>Copies all files of a folder and of those in it, over those that are there.</summary>
+    public static void CopyFolder(string source, string target)
+    {
+        foreach (string from in Directory.EnumerateFiles(source, "*", SearchOption.AllDirectories))
+        {
+            string to = Path.Combine(target, Path.GetRelativePath(source, from));
+            Directory.CreateDirectory(Path.GetDirectoryName(to)!);
+            File.Copy(from, to, overwrite: true);
+        }
+    }
+
+    /// <summary>Runs a command so that it takes the copy for a checkout of its own.</summary>
+    public Task<ChildResult> RunAsync(ChildCommand command, CancellationToken cancellation) =>
+        ChildProcess.RunAsync(command with { Environment = _environment }, cancellation);
+
+    private void StopCompiler()
+    {
+        if (CompilerCall.FindCompiler(CompilerCalls) is { } compiler)
+        {
+            string server = Path.Combine(Path.GetDirectoryName(compiler)!, "VBCSCompiler.dll");
+            using var stop = Process.Start(Dotnet, ["exec", server, "-shutdown", $"-pipename:{CompilerServer}"]);
+            stop.WaitForExit(GitLimit);
+        }
+    }
+
+    private Task<ChildResult> RunInTreeAsync(
+        string program, IReadOnlyList<string> arguments, TimeSpan limit, CancellationToken cancellation) =>
+        RunAsync(new ChildCommand(program, arguments, Tree, limit), cancellation);
+}

@@ -1,0 +1,146 @@
+// A patch changes one or two files, and a build of the whole program takes twenty times as long as the compiler needs for their
+// assemblies. So the calls of the compiler are recorded when the unchanged system is built, and only those are repeated whose sources
+// differ, or whose references show other members than before.
+
+using System.Text.RegularExpressions;
+using SimGraph.Soak.Processes;
+
+namespace SimGraph.Soak.Tools.Mutants.Compilation;
+
+/// <summary>Makes copies of a built program with patches in it. May be used by several tasks at a time.</summary>
+#pragma warning disable CA1001 // The semaphore has no handle.
+internal sealed partial class PatchBuild(Workspace workspace)
+#pragma warning restore CA1001
+{
+    private readonly Dictionary<string, string?> _unchangedReferences = new(StringComparer.Ordinal);
+    private readonly SemaphoreSlim _referencesGate = new(1);
+
+    /// <summary>Copies a program and replaces the assemblies that the patches change.</summary>
+    /// <param name="patches">Applied in this order.</param>
+    /// <param name="program">Folder of the unchanged program.</param>
+    /// <param name="folder">A new folder for everything that comes of it.</param>
+    /// <param name="cancellation">Interrupts it.</param>
+    /// <returns>What went wrong; null when the program is in <see cref="ProgramIn"/>.</returns>
+    public async Task<string?> BuildAsync(IReadOnlyList<string> patches, string program, string folder, CancellationToken cancellation)
+    {
+        string sources = Path.Combine(folder, "source");
+        string[] files = [.. patches.SelectMany(static patch => File.ReadLines(patch)).Select(static line => FileOfPatch().Match(line))
+            .Where(static match => match.Success).Select(static match => match.Groups["file"].Value).Distinct(StringComparer.Ordinal)];
+        if (Array.Find(files, static file => !file.EndsWith(".cs", StringComparison.Ordinal)) is { } other)
+        {
+            return $"only C# files can be patched, and it changes {other}";
+        }
+
+        Directory.CreateDirectory(sources);
+        foreach (string file in files.Where(file => File.Exists(workspace.PathInTree(file))))
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(sources, file))!);
+            File.Copy(workspace.PathInTree(file), Path.Combine(sources, file));
+        }
+
+        foreach (string patch in patches)
+        {
+            ChildResult applied = await workspace.ApplyAsync(patch, sources, cancellation);
+            if (!applied.Succeeded)
+            {
+                return $"the patch does not apply: {applied.Explanation}";
+            }
+        }
+
+        Workspace.CopyFolder(program, ProgramIn(folder));
+        return await CompileAsync(files, folder, cancellation);
+    }
+
+    /// <summary>Where the program with the patches is.</summary>
+    public static string ProgramIn(string folder) => Path.Combine(folder, "program");
+
+    private async Task<string?> CompileAsync(string[] files, string folder, CancellationToken cancellation)
+    {
+        var references = new Dictionary<string, string>(StringComparer.Ordinal);
+        IReadOnlyList<CompilerCall> calls = CompilerCall.ReadAll(workspace.CompilerCalls);
+        foreach (CompilerCall call in calls.Where(call => File.Exists(Path.Combine(ProgramIn(folder), call.AssemblyFile))))
+        {
+            Dictionary<string, string?> sources = files.Where(file => OwnerOf(file, calls) == call).ToDictionary(
+                workspace.PathInTree, file => Path.Combine(folder, "source", file) is var path && File.Exists(path) ? path : null,
+                StringComparer.Ordinal);
+            if (sources.Count == 0 && !call.References.Any(references.ContainsKey))
+            {
+                continue;
+            }
+
+            string output = Path.Combine(folder, "compiled", call.AssemblyFile);
+            ChildResult compiled = await CompileAsync(
+                call, call.With(sources, references), output, Path.Combine(folder, "source"), cancellation);
+            if (!compiled.Succeeded)
+            {
+                return $"it does not build: {compiled.Explanation}";
+            }
+
+            File.Copy(output, Path.Combine(ProgramIn(folder), call.AssemblyFile), overwrite: true);
+            File.Copy(
+                Path.ChangeExtension(output, ".pdb"), Path.ChangeExtension(Path.Combine(ProgramIn(folder), call.AssemblyFile), ".pdb"),
+                overwrite: true);
+            if (HashOf(ReferenceOf(output)) != await UnchangedReferenceAsync(call, cancellation))
+            {
+                references.Add(call.AssemblyFile, ReferenceOf(output));
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>The project that a file belongs to: the innermost folder around it.</summary>
+    private CompilerCall? OwnerOf(string file, IReadOnlyList<CompilerCall> calls) => calls
+        .Where(call => workspace.PathInTree(file).StartsWith(call.ProjectFolder + Path.DirectorySeparatorChar, StringComparison.Ordinal))
+        .MaxBy(static call => call.ProjectFolder.Length);
+
+    /// <summary>What other assemblies see of the unchanged one, compiled in the same way; null if that fails.</summary>
+    private async Task<string?> UnchangedReferenceAsync(CompilerCall call, CancellationToken cancellation)
+    {
+        await _referencesGate.WaitAsync(cancellation);
+        try
+        {
+            if (!_unchangedReferences.TryGetValue(call.AssemblyFile, out string? hash))
+            {
+                string output = Path.Combine(workspace.Folder, "references", call.AssemblyFile);
+                IEnumerable<string> arguments = call.With(new Dictionary<string, string?>(), new Dictionary<string, string>());
+                ChildResult compiled = await CompileAsync(call, arguments, output, workspace.PathInTree("none"), cancellation);
+                hash = compiled.Succeeded ? HashOf(ReferenceOf(output)) : null;
+                _unchangedReferences.Add(call.AssemblyFile, hash);
+            }
+
+            return hash;
+        }
+        finally
+        {
+            _referencesGate.Release();
+        }
+    }
+
+    private async Task<ChildResult> CompileAsync(
+        CompilerCall call, IEnumerable<string> arguments, string output, string sources, CancellationToken cancellation)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(ReferenceOf(output))!);
+
+        // Paths are part of some names that the compiler makes up: mapped to the same ones, equal sources give equal assemblies.
+        string[] options =
+        [
+            // They take most of the time, and the unchanged code has passed them.
+            "/skipanalyzers+",
+            $"/out:\"{output}\"", $"/refout:\"{ReferenceOf(output)}\"",
+            $"/pathmap:\"{Path.GetDirectoryName(output)}=/compiled,{sources}={workspace.PathInTree(string.Empty)}\"",
+        ];
+        string response = Path.ChangeExtension(output, ".rsp");
+        await File.WriteAllLinesAsync(response, [.. arguments, .. options], cancellation);
+        return await workspace.CompileAsync(call, response, cancellation);
+    }
+
+    private static string ReferenceOf(string output) =>
+        Path.Combine(Path.GetDirectoryName(output)!, "reference", Path.GetFileName(output));
+
+    private static string HashOf(string file) =>
+        Convert.ToHexString(System.Security.Cryptography.SHA256.HashData(File.ReadAllBytes(file)));
+
+    [GeneratedRegex(@"^(---|\+\+\+) [ab]/(?<file>.+?)\s*$")]
+    private static partial Regex FileOfPatch();
+}

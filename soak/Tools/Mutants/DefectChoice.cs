@@ -1,0 +1,55 @@
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Processes;
+using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Tools.Mutants.Generic;
+
+namespace SimGraph.Soak.Tools.Mutants;
+
+/// <summary>Which defects <c>mutants</c> tries.</summary>
+/// <param name="Names">Only these; empty for all patches, or for a sample of generated mistakes.</param>
+/// <param name="Generated">How many mistakes are generated; null for the patches.</param>
+/// <param name="Sample">Seed of the sample.</param>
+/// <param name="WithTests">Unit tests try the generated mistakes that no run finds.</param>
+internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, bool WithTests)
+{
+    /// <summary>The defects, and what tries them.</summary>
+    /// <exception cref="UsageException">A name is unknown, or the checkout is missing or does not build.</exception>
+    public async Task<(IReadOnlyList<PlantedDefect> Defects, IDefectTrial Trial)> SelectAsync(
+        Workspace workspace, MutantsOptions options, Terminal terminal)
+    {
+        if (Generated is not { } count)
+        {
+            var checkout = Checkout.Find(Environment.CurrentDirectory);
+            return (PlantedIndex.Load(checkout.PlantedFolder).Select(Names), new DefectTrial(checkout, workspace, options));
+        }
+
+        // The server is not part of this program, so its places are known only when the tests are built.
+        UnitTests? tests = WithTests ? new UnitTests(Checkout.Find(Environment.CurrentDirectory), workspace, options) : null;
+        if (tests is not null)
+        {
+            terminal.Error.WriteLine("Building the unit tests.");
+            await tests.BuildAsync(terminal.Interrupted);
+        }
+
+        IReadOnlyList<Mutation> mutations = Select(
+            count,
+            tests is null
+                ? new MutationCatalogue(AppContext.BaseDirectory).FindAll(MutationArea.Simulated)
+                : new MutationCatalogue(tests.Built).FindAll(MutationArea.All));
+        return ([.. mutations.Select(static mutation => mutation.ToDefect())], new MutationTrial(mutations, workspace, tests, options));
+    }
+
+    private IReadOnlyList<Mutation> Select(int count, IReadOnlyList<Mutation> all)
+    {
+        if (Names.FirstOrDefault(id => !all.Any(mutation => mutation.Id == id)) is { } unknown)
+        {
+            throw new UsageException(
+                $"--only: there is no place for a mistake called '{unknown}'; `simgraph mutants --generic 100000 --list` lists them");
+        }
+
+        IReadOnlyDictionary<string, string> equivalent = EquivalentMutations.Load(Environment.CurrentDirectory);
+        return Names.Length > 0
+            ? [.. all.Where(mutation => Names.Contains(mutation.Id, StringComparer.Ordinal))]
+            : MutationCatalogue.Sample([.. all.Where(mutation => !equivalent.ContainsKey(mutation.Id))], count, (ulong)Sample);
+    }
+}

@@ -1,0 +1,158 @@
+// Explores as a person would who knows nothing of a defect: the default profile, seeds from 1, until the time is over. What was found is
+// read from the summary of the run. It counts only if the unchanged system passes the same seed: otherwise the run shows something else.
+
+using System.Collections.Concurrent;
+using System.Globalization;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Processes;
+
+namespace SimGraph.Soak.Tools.Mutants;
+
+/// <summary>Explores a program with a defect in it.</summary>
+internal sealed class DefectExploration(Workspace workspace, MutantsOptions options)
+{
+    private const int SeedsPerCampaign = 1_000_000;
+
+    /// <summary>A run that is under way when the time is over may end; this long.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromMinutes(10);
+
+    /// <summary>Whether the unchanged system passes a seed. Most defects are found by the same few.</summary>
+    private readonly ConcurrentDictionary<(string Scenario, ulong Seed), bool> _passes = new();
+
+    /// <summary>Explores a program, one run at a time, because defects are tried side by side.</summary>
+    /// <param name="defect">What is wrong with it.</param>
+    /// <param name="program">Its folder.</param>
+    /// <param name="onStage">Is told what goes on.</param>
+    /// <param name="cancellation">Interrupts it.</param>
+    public Task<DefectOutcome> ExploreAsync(PlantedDefect defect, string program, Action<string> onStage, CancellationToken cancellation) =>
+        ExploreAsync(defect, program, firstSeed: 1, onStage, cancellation);
+
+    /// <summary>Explores it as often as the options say.</summary>
+    public async Task<CampaignTally> RepeatAsync(
+        PlantedDefect defect, string program, Action<string> onStage, CancellationToken cancellation)
+    {
+        var outcomes = new List<DefectOutcome>();
+        for (long campaign = 0; campaign < options.Campaigns; campaign++)
+        {
+            string place = Text($"campaign {campaign + 1}");
+            outcomes.Add(
+                await ExploreAsync(defect, program, 1 + (campaign * SeedsPerCampaign), stage => onStage($"{place} {stage}"), cancellation));
+        }
+
+        return new CampaignTally(outcomes);
+    }
+
+    /// <summary>Whether a program shows the same in the run of the same seed.</summary>
+    public async Task<bool> ShowsAgainAsync(DefectOutcome found, string program, CancellationToken cancellation)
+    {
+        RunSummaryViolation shown = found.Shown!;
+        (RunSummary? summary, _) = await RunAsync(program, found.Defect, found.Scenario!, OneSeed(shown.Seed), Grace, cancellation);
+        return summary is { Violations: [var again, ..] } && again.Class == shown.Class && again.Name == shown.Name;
+    }
+
+    /// <summary>Shrinks the run that was found; null when it has no plan that could be smaller.</summary>
+    public async Task<ShrinkSummary?> ShrinkAsync(DefectOutcome found, string program, TimeSpan time, CancellationToken cancellation)
+    {
+        if (found.Shown?.Artifact is not { } artifact)
+        {
+            return null;
+        }
+
+        string path = Path.Combine(workspace.Folder, $"{found.Defect.Patch}-shrunk.json");
+        string[] arguments =
+        [
+            "shrink", artifact, "--time", Text($"{time.TotalMilliseconds:0}ms"), "--jobs", Text($"{options.Jobs}"),
+            "--artifacts", ArtifactsOf(found.Defect), "--summary", path,
+        ];
+        ChildResult child = await workspace.RunProgramAsync(program, arguments, time + Grace, cancellation);
+        return child.Succeeded ? ShrinkSummary.TryRead(path) : null;
+    }
+
+    private async Task<DefectOutcome> ExploreAsync(
+        PlantedDefect defect, string program, long firstSeed, Action<string> onStage, CancellationToken cancellation)
+    {
+        var outcome = new DefectOutcome { Defect = defect, Verdict = DefectVerdict.Survived };
+        TimeSpan time = options.Time / defect.Scenarios.Count;
+        foreach (string scenario in defect.Scenarios)
+        {
+            onStage($"explores {scenario}");
+            string[] limits = ["--from", Text($"{firstSeed}"), "--cpu-time", Text($"{time.TotalMilliseconds:0}ms"), "--jobs", "1"];
+            (RunSummary? summary, ChildResult child) = await RunAsync(program, defect, scenario, limits, time + Grace, cancellation);
+            outcome = outcome with { Scenario = scenario };
+            if (child.TookTooLong)
+            {
+                // Also a run without end hides the defect: nobody learns of it.
+                return outcome with { WallTime = outcome.WallTime + time + Grace };
+            }
+
+            if (summary is null || summary.Interrupted)
+            {
+                return DefectOutcome.NotTried(defect, $"the exploration ended with exit code {child.ExitCode}: {child.Explanation}");
+            }
+
+            outcome = outcome with
+            {
+                Runs = outcome.Runs + summary.Runs,
+                WallTime = outcome.WallTime + TimeSpan.FromSeconds(summary.WallSeconds),
+                CpuTime = outcome.CpuTime + TimeSpan.FromSeconds(summary.CpuSeconds),
+            };
+            if (summary.Violations is [RunSummaryViolation first, ..])
+            {
+                return await JudgeAsync(outcome, first, onStage, cancellation);
+            }
+        }
+
+        return outcome;
+    }
+
+    private string ArtifactsOf(PlantedDefect defect) => Path.Combine(workspace.Folder, "artifacts", defect.Patch);
+
+    private static string[] OneSeed(ulong seed) => ["--from", Text($"{seed}"), "--seeds", "1", "--jobs", "1"];
+
+    private async Task<DefectOutcome> JudgeAsync(
+        DefectOutcome outcome, RunSummaryViolation violation, Action<string> onStage, CancellationToken cancellation)
+    {
+        if (violation.Class == ViolationClass.Harness)
+        {
+            return outcome with
+            {
+                Verdict = DefectVerdict.NotTried,
+                Problem = Text($"the harness itself failed at seed {violation.Seed}: {violation.Name}"),
+            };
+        }
+
+        onStage(Text($"compares seed {violation.Seed} with the unchanged system"));
+        if (!_passes.TryGetValue((outcome.Scenario!, violation.Seed), out bool passes))
+        {
+            (RunSummary? summary, _) = await RunAsync(
+                workspace.Unchanged, outcome.Defect, outcome.Scenario!, OneSeed(violation.Seed), Grace, cancellation);
+            _passes[(outcome.Scenario!, violation.Seed)] = passes = summary is { ExitCode: ExitCodes.Held, Runs: 1 };
+        }
+
+        return passes
+            ? outcome with { Verdict = DefectVerdict.Found, Shown = violation }
+            : outcome with
+            {
+                Verdict = DefectVerdict.NotTried,
+                Problem = Text($"the unchanged system does not pass seed {violation.Seed} either: {violation.Name} proves nothing"),
+            };
+    }
+
+    private async Task<(RunSummary? Summary, ChildResult Child)> RunAsync(
+        string program, PlantedDefect defect, string scenario, string[] limits, TimeSpan limit, CancellationToken cancellation)
+    {
+        string path = Path.Combine(
+            workspace.Folder, $"{defect.Patch}-{scenario}{(program == workspace.Unchanged ? "-unchanged" : string.Empty)}.json");
+
+        // A child that ends without a summary must not pass for the one before it.
+        File.Delete(path);
+        string[] arguments =
+            ["run", "--scenario", scenario, "--profile", Profiles.Swarm, .. limits, "--artifacts", ArtifactsOf(defect), "--summary", path];
+        ChildResult child = await workspace.RunProgramAsync(program, arguments, limit, cancellation);
+        return (RunSummary.TryRead(path), child);
+    }
+
+    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,123 @@
+// For a defect that no run shows: builds the project of the test that does, and runs that one test, on the unchanged system and on a copy
+// with the defect. It is found only if the test passes the first and fails the second; a test that is not there, or that both fail, proves
+// nothing.
+
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using SimGraph.Soak.Processes;
+using SimGraph.Soak.Tools.Mutants.Compilation;
+
+namespace SimGraph.Soak.Tools.Mutants;
+
+/// <summary>Runs the tests of defects in a copy of the checkout.</summary>
+#pragma warning disable CA1001 // The semaphore has no handle.
+internal sealed partial class DefectTest(Workspace workspace, MutantsOptions options)
+#pragma warning restore CA1001
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+    private readonly SemaphoreSlim _tree = new(1);
+    private readonly ConcurrentDictionary<string, Task<ChildResult>> _builds = new(StringComparer.Ordinal);
+
+    private enum Ending
+    {
+        Passed,
+        Failed,
+        TookTooLong,
+        NotRun,
+    }
+
+    /// <summary>Tries the test on the system as it is, and on a copy with the defect.</summary>
+    /// <param name="defect">A defect with a test.</param>
+    /// <param name="build">Builds the copy.</param>
+    /// <param name="folder">An empty folder for it.</param>
+    /// <param name="onStage">Is told what goes on.</param>
+    /// <param name="cancellation">Interrupts it.</param>
+    public async Task<DefectOutcome> TryAsync(
+        PlantedDefect defect, PatchBuild build, string folder, Action<string> onStage, CancellationToken cancellation)
+    {
+        string test = defect.Test!;
+        if (workspace.FindTestProject(test.Split('.')[0]) is not { } project)
+        {
+            return DefectOutcome.NotTried(defect, $"there is no file of the test {test}");
+        }
+
+        onStage($"builds and runs {test} on the unchanged system");
+        Task<ChildResult> BuildOnceAsync() => _builds.GetOrAdd(project, _ => workspace.BuildAsync(project, options.Jobs, cancellation));
+        if (await InTreeAsync(BuildOnceAsync, cancellation) is { } problem)
+        {
+            return DefectOutcome.NotTried(defect, $"{Path.GetFileName(project)} does not build: {problem}");
+        }
+
+        (Ending before, string said, _) = await RunAsync(project, workspace.OutputOf(project), test, cancellation);
+        if (before != Ending.Passed)
+        {
+            return DefectOutcome.NotTried(defect, $"the unchanged system does not pass {test}: {said}");
+        }
+
+        onStage($"builds and runs {test} with the defect");
+        if (await build.BuildAsync([workspace.PatchOf(defect)], workspace.OutputOf(project), folder, cancellation) is { } mistake)
+        {
+            return DefectOutcome.NotTried(defect, mistake);
+        }
+
+        string program = PatchBuild.ProgramIn(folder);
+        if (await InTreeAsync(() => workspace.RewriteAsync(project, program, cancellation), cancellation) is { } failure)
+        {
+            return DefectOutcome.NotTried(defect, $"its assemblies cannot be rewritten: {failure}");
+        }
+
+        (Ending after, said, TimeSpan time) = await RunAsync(project, program, test, cancellation);
+
+        // Also a test without end hides the defect: nobody learns of it.
+        return after == Ending.NotRun ? DefectOutcome.NotTried(defect, said) : new DefectOutcome
+        {
+            Defect = defect,
+            Verdict = after == Ending.Failed ? DefectVerdict.FoundByTest : DefectVerdict.Survived,
+            WallTime = time,
+        };
+    }
+
+    /// <summary>One command at a time may use the projects of the copy. Returns what went wrong.</summary>
+    private async Task<string?> InTreeAsync(Func<Task<ChildResult>> command, CancellationToken cancellation)
+    {
+        await _tree.WaitAsync(cancellation);
+        try
+        {
+            ChildResult result = await command();
+            return result.Succeeded ? null : result.Explanation;
+        }
+        finally
+        {
+            _tree.Release();
+        }
+    }
+
+    private async Task<(Ending Ending, string Said, TimeSpan Time)> RunAsync(
+        string project, string folder, string test, CancellationToken cancellation)
+    {
+        ChildResult run = await workspace.RunTestAsync(project, folder, test, Limit, cancellation);
+        if (run.TookTooLong)
+        {
+            return (Ending.TookTooLong, $"it has not ended within {Limit.TotalMinutes:0} minutes", Limit);
+        }
+
+        Match summary = run.Out.Select(static line => Summary().Match(line)).LastOrDefault(static match => match.Success) ?? Match.Empty;
+        if (!summary.Success || Number(summary, "total") != 1)
+        {
+            return (Ending.NotRun, summary.Success ? $"{Number(summary, "total")} tests are called {test}"
+                : $"the test gave no result: {run.Explanation}", TimeSpan.Zero);
+        }
+
+        bool failed = Number(summary, "errors") + Number(summary, "failed") > 0;
+        return Number(summary, "skipped") + Number(summary, "notRun") > 0 ? (Ending.NotRun, $"{test} was left out", TimeSpan.Zero)
+            : (failed ? Ending.Failed : Ending.Passed,
+                failed ? "it fails" : "it passes",
+                TimeSpan.FromSeconds(double.Parse(summary.Groups["time"].ValueSpan, CultureInfo.InvariantCulture)));
+    }
+
+    private static int Number(Match summary, string group) => int.Parse(summary.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
+
+    [GeneratedRegex(@"Total: (?<total>\d+), Errors: (?<errors>\d+), Failed: (?<failed>\d+), Skipped: (?<skipped>\d+), Not Run: (?<notRun>\d+), Time: (?<time>[\d.]+)s")]
+    private static partial Regex Summary();
+}

@@ -1,0 +1,129 @@
+// All mistakes that the operators can make in the compiled assemblies, and a sample of them that takes from every area and operator in
+// turn, in an order that only a seed and the ids decide. So a change of one method does not change the mutants of the others.
+
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
+using SimGraph.Simulation.Choices;
+
+namespace SimGraph.Soak.Tools.Mutants.Generic;
+
+/// <summary>Finds, samples and makes mutations. Not thread-safe.</summary>
+internal sealed class MutationCatalogue(string programFolder)
+{
+    // What these do shows to readers only, or is made by the compiler.
+    private static readonly HashSet<string> Quiet = new(StringComparer.Ordinal)
+    {
+        "ToString", "PrintMembers", "GetHashCode", "Equals", "Describe", "Validate", "Dispose", "DisposeAsync",
+    };
+
+    /// <summary>Every mutation in some areas, in the order of areas, types, methods and instructions.</summary>
+    public IReadOnlyList<Mutation> FindAll(IEnumerable<MutationArea> areas)
+    {
+        var found = new List<Mutation>();
+        foreach (IGrouping<string, MutationArea> assembly in areas.GroupBy(area => area.Assembly))
+        {
+            using ModuleDefinition module = Read(assembly.Key);
+            foreach (MutationArea area in assembly)
+            {
+                var numbers = new Dictionary<(string Source, MutationOperator Operator), int>();
+                found.AddRange(module.Types
+                    .Where(type => MutationArea.Of(type.Namespace) == area)
+                    .SelectMany(WithNested)
+                    .SelectMany(type => type.Methods)
+                    .SelectMany(method => In(area, method, numbers)));
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>So many of them: one of each area and operator in turn, until there are enough.</summary>
+    public static IReadOnlyList<Mutation> Sample(IReadOnlyList<Mutation> all, int count, ulong seed = 0)
+    {
+        var queues = all
+            .GroupBy(mutation => (mutation.Area, mutation.Operator))
+            .OrderBy(static group => Seeds.OfText($"{group.Key.Area.Namespace} {group.Key.Operator}"))
+            .Select(
+                group => new Queue<Mutation>(
+                    group.OrderBy(mutation => seed == 0 ? Seeds.OfText(mutation.Id) : Seeds.Derive(seed, Seeds.OfText(mutation.Id)))
+                        .ThenBy(mutation => mutation.Id, StringComparer.Ordinal)))
+            .ToList();
+        var sample = new List<Mutation>();
+        while (sample.Count < count && queues.Count > 0)
+        {
+            foreach (Queue<Mutation> queue in queues.Where(_ => sample.Count < count))
+            {
+                sample.Add(queue.Dequeue());
+            }
+
+            queues.RemoveAll(queue => queue.Count == 0);
+        }
+
+        return sample;
+    }
+
+    /// <summary>Writes the assembly with one mistake in it.</summary>
+    public void Write(Mutation mutation, string targetFolder)
+    {
+        using ModuleDefinition module = Read(mutation.Area.Assembly);
+        MethodDefinition method = module.Types.SelectMany(WithNested).Single(type => type.FullName == mutation.Type)
+            .Methods.Single(candidate => candidate.FullName == mutation.Method);
+        method.Body.SimplifyMacros();
+        MutationSites.Apply(method, Sites(method).Where(site => site.Operator == mutation.Operator).ElementAt(mutation.Ordinal));
+        method.Body.OptimizeMacros();
+        module.Write(Path.Combine(targetFolder, $"{mutation.Area.Assembly}.dll"));
+    }
+
+    /// <summary>Writes the assembly as <see cref="Write"/> does, with no mistake in it.</summary>
+    public void WriteUnchanged(string assembly, string targetFolder)
+    {
+        using ModuleDefinition module = Read(assembly);
+        module.Write(Path.Combine(targetFolder, $"{assembly}.dll"));
+    }
+
+    private ModuleDefinition Read(string assembly) => SourceMethods.Read(programFolder, assembly);
+
+    private static IEnumerable<TypeDefinition> WithNested(TypeDefinition type) => [type, .. type.NestedTypes.SelectMany(WithNested)];
+
+    private static IEnumerable<Mutation> In(
+        MutationArea area, MethodDefinition method, Dictionary<(string Source, MutationOperator Operator), int> numbers)
+    {
+        string name = SourceMethods.NameOf(method);
+        if (!SourceMethods.IsWritten(method) || Quiet.Contains(name) || name.StartsWith("op_", StringComparison.Ordinal))
+        {
+            yield break;
+        }
+
+        method.Body.SimplifyMacros();
+        string source = $"{OuterOf(method.DeclaringType).Name}.{name}";
+        var ordinals = new Dictionary<MutationOperator, int>();
+        foreach (MutationSite site in Sites(method))
+        {
+            int ordinal = ordinals.GetValueOrDefault(site.Operator);
+            int number = numbers.GetValueOrDefault((source, site.Operator));
+            ordinals[site.Operator] = ordinal + 1;
+            numbers[(source, site.Operator)] = number + 1;
+            yield return new Mutation(
+                area, method.DeclaringType.FullName, method.FullName, source, LineOf(method, site)!.Value, site.Operator, ordinal, number);
+        }
+    }
+
+    private static IEnumerable<MutationSite> Sites(MethodDefinition method) =>
+        MutationSites.Of(method).Where(site => LineOf(method, site) is not null);
+
+    /// <summary>The line of the statement that a place belongs to; null for what the compiler added.</summary>
+    private static int? LineOf(MethodDefinition method, MutationSite site)
+    {
+        IEnumerable<SequencePoint> points = method.DebugInformation.SequencePoints;
+
+        // An exception that nobody catches is taken by code that the compiler added, around the whole method.
+        SequencePoint? point = site.Operator == MutationOperator.SwallowedException
+            ? points.FirstOrDefault(static candidate => !candidate.IsHidden)
+            : points.LastOrDefault(candidate => candidate.Offset <= site.At.Offset);
+        return point is null || point.IsHidden ? null : point.StartLine;
+    }
+
+    private static TypeDefinition OuterOf(TypeDefinition type) =>
+        type.DeclaringType is { } outer && type.Name.StartsWith('<') ? OuterOf(outer) : type;
+}

@@ -1,0 +1,48 @@
+using SimGraph.Soak.Processes;
+
+namespace SimGraph.Soak.Tools.Mutants.Generic;
+
+/// <summary>
+/// Makes mistakes in copies of this program, without a build, and explores each. What no run shows goes to the unit tests, if there are
+/// any.
+/// </summary>
+internal sealed class MutationTrial(
+    IReadOnlyList<Mutation> mutations, Workspace workspace, UnitTests? tests, MutantsOptions options) : IDefectTrial
+{
+    private readonly Dictionary<string, Mutation> _mutations = mutations.ToDictionary(mutation => mutation.Id, StringComparer.Ordinal);
+    private readonly DefectExploration _exploration = new(workspace, options);
+
+    /// <inheritdoc/>
+    public Task PrepareAsync(Action<string> onStage, CancellationToken cancellation)
+    {
+        onStage("copies the program");
+        Workspace.CopyFolder(AppContext.BaseDirectory, workspace.Unchanged);
+        return Task.CompletedTask;
+    }
+
+    /// <inheritdoc/>
+    public async Task<DefectOutcome> TryAsync(PlantedDefect defect, Action<string> onStage, CancellationToken cancellation)
+    {
+        Mutation mutation = _mutations[defect.Patch];
+        string folder = workspace.NewTrialFolder(defect);
+        try
+        {
+            var outcome = new DefectOutcome { Defect = defect, Verdict = DefectVerdict.Survived };
+            if (defect.Scenarios.Count > 0)
+            {
+                string program = Path.Combine(folder, "program");
+                Workspace.CopyFolder(workspace.Unchanged, program);
+                new MutationCatalogue(workspace.Unchanged).Write(mutation, program);
+                outcome = await _exploration.ExploreAsync(defect, program, onStage, cancellation);
+            }
+
+            return outcome.Verdict == DefectVerdict.Survived && tests is not null
+                ? await tests.TryAsync(mutation, outcome, Path.Combine(folder, "tests"), onStage, cancellation)
+                : outcome;
+        }
+        finally
+        {
+            workspace.EndTrial(folder);
+        }
+    }
+}

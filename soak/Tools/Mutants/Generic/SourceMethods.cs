@@ -1,0 +1,38 @@
+using Mono.Cecil;
+
+namespace SimGraph.Soak.Tools.Mutants.Generic;
+
+/// <summary>Relates compiled methods to the source.</summary>
+internal static class SourceMethods
+{
+    public static ModuleDefinition Read(string programFolder, string assembly)
+    {
+        using var resolver = new DefaultAssemblyResolver();
+        resolver.AddSearchDirectory(programFolder);
+        return ModuleDefinition.ReadModule(
+            Path.Combine(programFolder, $"{assembly}.dll"),
+            new ReaderParameters { AssemblyResolver = resolver, InMemory = true, ReadSymbols = true });
+    }
+
+    /// <summary>Whether a person wrote its code.</summary>
+    public static bool IsWritten(MethodDefinition method) => method.HasBody && !IsGenerated(method);
+
+    // The code of an async method is in a type that is named after it, and that of a lambda in a method that is.
+    public static string NameOf(MethodDefinition method)
+    {
+        string name = method.Name == "MoveNext" ? method.DeclaringType.Name : method.Name;
+        return name.StartsWith('<') && name.IndexOf('>', StringComparison.Ordinal) is > 1 and int end ? name[..end].TrimStart('<') : name;
+    }
+
+    private static bool IsGenerated(MethodDefinition method) =>
+        IsGeneratedCode(method)
+        || IsInGeneratedCode(method.DeclaringType)
+        || (method.Name != "MoveNext" && !method.Name.StartsWith('<')
+        && method.CustomAttributes.Any(static attribute => attribute.AttributeType.Name == "CompilerGeneratedAttribute"));
+
+    private static bool IsInGeneratedCode(TypeDefinition? type) =>
+        type is not null && (IsGeneratedCode(type) || IsInGeneratedCode(type.DeclaringType));
+
+    private static bool IsGeneratedCode(ICustomAttributeProvider code) =>
+        code.CustomAttributes.Any(static attribute => attribute.AttributeType.Name == "GeneratedCodeAttribute");
+}

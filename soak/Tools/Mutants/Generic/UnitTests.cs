@@ -1,0 +1,80 @@
+// For mistakes that no run showed: the unit tests of the area, built from the checkout, with the same mistake in the assemblies beside
+// them. A failure counts only if that very test fails again with the mistake and passes without it, so that a test that fails by itself
+// now and then finds nothing.
+
+using System.Text.RegularExpressions;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Processes;
+
+namespace SimGraph.Soak.Tools.Mutants.Generic;
+
+/// <summary>Runs the unit tests of its area against a mistake, until one fails.</summary>
+internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, MutantsOptions options)
+{
+    private const string Project = "SimGraph.Tests";
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
+
+    /// <summary>The folder of the unchanged tests. It has every assembly of the system.</summary>
+    public string Built => workspace.OutputOf(ProjectFile);
+
+    private string ProjectFile => workspace.PathInTree(Path.Combine("tests", Project, $"{Project}.csproj"));
+
+    /// <exception cref="UsageException">They do not build.</exception>
+    public async Task BuildAsync(CancellationToken cancellation)
+    {
+        await workspace.CopyAsync(checkout, cancellation);
+        await workspace.CheckSdkAsync(cancellation);
+        ChildResult build = await workspace.BuildAsync(ProjectFile, options.Jobs, cancellation);
+        if (!build.Succeeded)
+        {
+            throw new UsageException($"the unit tests do not build: {build.Explanation}");
+        }
+    }
+
+    /// <summary>Tries a mistake that survived the runs, in a new folder.</summary>
+    public async Task<DefectOutcome> TryAsync(
+        Mutation mutation, DefectOutcome survived, string folder, Action<string> onStage, CancellationToken cancellation)
+    {
+        var catalogue = new MutationCatalogue(Built);
+        Workspace.CopyFolder(Built, folder);
+        catalogue.Write(mutation, folder);
+        foreach (string tests in mutation.Area.Tests)
+        {
+            onStage($"runs the tests of {tests}");
+            ChildResult run = await RunAsync(folder, ["-stopOnFail", "-namespace", $"{Project}.{tests}"], cancellation);
+            if (run.Succeeded)
+            {
+                continue;
+            }
+
+            if (FailedIn(run) is not { } test)
+            {
+                return DefectOutcome.NotTried(survived.Defect, $"the tests of {tests} ended without a result: {run.Explanation}");
+            }
+
+            if ((await RunAsync(folder, ["-method", test], cancellation)).Succeeded)
+            {
+                return DefectOutcome.NotTried(survived.Defect, $"{test} failed once, and then passed");
+            }
+
+            // Written by the same code as a mistake, so that a test that dislikes that finds nothing.
+            catalogue.WriteUnchanged(mutation.Area.Assembly, folder);
+            return (await RunAsync(folder, ["-method", test], cancellation)).Succeeded
+                ? survived with { Defect = survived.Defect with { Test = test }, Verdict = DefectVerdict.FoundByTest }
+                : DefectOutcome.NotTried(survived.Defect, $"the unchanged system does not pass {test} either");
+        }
+
+        return survived;
+    }
+
+    private static string? FailedIn(ChildResult run) => run.Out.Concat(run.Error)
+        .Select(static line => Failure().Match(line))
+        .FirstOrDefault(static match => match.Success)?.Groups["test"].Value;
+
+    private Task<ChildResult> RunAsync(string folder, IReadOnlyList<string> arguments, CancellationToken cancellation) =>
+        workspace.RunTestsAsync(ProjectFile, folder, ["-parallel", "none", .. arguments], Limit, cancellation);
+
+    // The second form is that of a test that hangs (TestTimeLimitAttribute).
+    [GeneratedRegex(@"(?<test>SimGraph\.Tests\.[\w.+`]+)(\(.*\))? (\[FAIL\]|has not ended)")]
+    private static partial Regex Failure();
+}

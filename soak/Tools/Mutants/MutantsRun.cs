@@ -1,0 +1,58 @@
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.Tools.Mutants;
+
+/// <summary>
+/// Tries defects, some at a time, and keeps what became of each, in their order. Also when it is interrupted, or the trial itself fails,
+/// what was done until then is reported.
+/// </summary>
+internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTrial trial, int jobs, Terminal terminal)
+{
+    private readonly DefectOutcome?[] _outcomes = new DefectOutcome?[defects.Count];
+
+    /// <summary>Tries all of them, reports, and returns the exit code.</summary>
+    public async Task<int> RunAsync(Action<MutantsResult> report)
+    {
+        bool begun = false;
+        try
+        {
+            await MutantsProgress.WatchAsync(terminal, async progress =>
+            {
+                await trial.PrepareAsync(progress.Stage, terminal.Interrupted);
+                begun = true;
+                await TryAllAsync(progress);
+            });
+        }
+        catch (OperationCanceledException) when (terminal.Interrupted.IsCancellationRequested)
+        {
+            begun = true;
+        }
+        finally
+        {
+            if (begun)
+            {
+                report(Result);
+            }
+        }
+
+        return Result.ExitCode;
+    }
+
+    private MutantsResult Result =>
+        new([.. _outcomes.OfType<DefectOutcome>()], Interrupted: _outcomes.Contains(null) && terminal.Interrupted.IsCancellationRequested);
+
+    private Task TryAllAsync(MutantsProgress progress)
+    {
+        var options = new ParallelOptions { MaxDegreeOfParallelism = jobs, CancellationToken = terminal.Interrupted };
+        return Parallel.ForAsync(0, defects.Count, options, async (i, cancellation) =>
+        {
+            string place = $"{i + 1} of {defects.Count}, {defects[i].Patch}";
+            DefectOutcome outcome = await trial.TryAsync(defects[i], stage => progress.Stage($"{place}: {stage}"), cancellation);
+            lock (_outcomes)
+            {
+                _outcomes[i] = outcome;
+                progress.Done(outcome);
+            }
+        });
+    }
+}

@@ -1,0 +1,88 @@
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Processes;
+
+namespace SimGraph.Soak.Tools.Shipped;
+
+/// <summary>Command lines of <c>simgraph-server</c> and its clients, and the files that they need.</summary>
+internal sealed class ShippedPrograms
+{
+    public const string Replica = "replica";
+    public const int NodePort = 9101;
+    public const int PublishPort = 9200;
+    public const string Timing = "--heartbeat-ms 200 --election-timeout-ms 1000";
+    private const string RequestLogFile = "request-log.json";
+
+    private readonly string _server;
+    private readonly string _clients;
+
+    /// <param name="checkout">Root of a built checkout.</param>
+    /// <param name="configuration">Of the build.</param>
+    /// <exception cref="UsageException">It has not been built.</exception>
+    public ShippedPrograms(string checkout, string configuration)
+    {
+        _server = Find("system/Server", "simgraph-server.dll");
+        _clients = Find("tests/Programs/ShippedClients", "SimGraph.ShippedClients.dll");
+        Folder = Path.Join(Path.GetDirectoryName(_clients), "shipped");
+        if (!Directory.Exists(Folder))
+        {
+            RuntimeBuilder.CreateAtomically(Folder, WriteFiles);
+        }
+
+        string Find(string project, string file) =>
+            Path.Join(checkout, project, "bin", configuration, "net10.0", file) is var path && File.Exists(path) ? path
+                : throw new UsageException($"--shipped needs {file}: run `dotnet build -c {configuration} {project}`");
+    }
+
+    /// <summary>Has the certificates and configuration files.</summary>
+    public string Folder { get; }
+
+    /// <summary>A configuration file that makes a server log each request.</summary>
+    public string RequestLog => Path.Join(Folder, RequestLogFile);
+
+    public IReadOnlyList<string> Variables =>
+    [
+        $"OPENSSL_CONF={Path.Join(Folder, "openssl.cnf")}",
+
+        // Otherwise each process parses all root certificates of the real machine, again and again.
+        $"SSL_CERT_FILE={Path.Join(Folder, "ca.pem")}", $"SSL_CERT_DIR={Path.Join(Folder, "none")}",
+
+        // Optimizing hot methods costs more than it saves, because each process has its own copies.
+        "DOTNET_TC_CallCountingDelayMs=FFFFFF", "DOTNET_TC_CallCountThreshold=FFFF",
+    ];
+
+    public static string NameOf(int id) => $"n{id}";
+
+    /// <summary>A node with an id above <paramref name="founders"/> waits to be added. The first publishes to the read replica.</summary>
+    public string Node(int id, int founders, int port = NodePort, bool hasLeases = false)
+    {
+        string membership = id > founders ? $"--advertise n{id}:{port}"
+            : string.Join(' ', Enumerable.Range(1, founders).Select(member => $"--member {member}=n{member}:{port}"));
+        string publishing = id == 1 ? $" --publish 0.0.0.0:{PublishPort}" : string.Empty;
+        string leases = hasLeases ? " --lease-drift-bound 0.05" : string.Empty;
+        return TlsServer(NameOf(id), $"--id {id} --data /data {membership} --http n{id}:443 {Timing}{publishing}{leases}");
+    }
+
+    public string ReadReplica(params string[] sources)
+    {
+        string from = string.Join(' ', sources.Select(static host => $"--from {host}:{PublishPort}"));
+        return TlsServer(Replica, $"read-replica {from} --data /data --http {Replica}:443");
+    }
+
+    public string TlsServer(string machine, string arguments) => Server(
+        machine, arguments, "--tls-certificate", Path.Join(Folder, "node.pem"), "--tls-key", Path.Join(Folder, "node.key"),
+        "--tls-authority", Path.Join(Folder, "ca.pem"));
+
+    /// <summary><paramref name="arguments"/> is split at spaces, <paramref name="more"/> is not.</summary>
+    public string Server(string machine, string arguments, params string[] more) =>
+        HostedCommandText.Format(new HostedCommand(machine, _server, [.. arguments.Split(' '), .. more]));
+
+    public string Client(string machine, params string[] arguments) =>
+        HostedCommandText.Format(new HostedCommand(machine, _clients, arguments));
+
+    private static void WriteFiles(string folder)
+    {
+        TestCertificates.Write(folder, Enumerable.Range(1, ShippedCluster.NodesMax).Select(NameOf).Append(Replica));
+        File.WriteAllText(
+            Path.Join(folder, RequestLogFile), """{ "Logging": { "LogLevel": { "Microsoft.AspNetCore.Hosting": "Information" } } }""");
+    }
+}

@@ -1,0 +1,44 @@
+// The storage and replication benchmarks with everybody in them. A project of its own, in no solution, because its packages (a native
+// RocksDB among them) are nobody else's business. Every contender gets the same bytes and, within a table, gives the same promise; what it
+// cannot promise stands in its name.
+
+using System.CommandLine;
+using SimGraph.Peers.Logs;
+using SimGraph.Peers.Replication;
+using SimGraph.Peers.Stores;
+using SimGraph.Soak;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Tools.Bench.Storage;
+
+using var signals = new StopSignals();
+Terminal terminal = Terminal.OfProcess(signals.Interrupted);
+LogContender[] logs =
+[
+    FasterLogUnderTest.Contender,
+    DotNextLog.Contender,
+    RocksDbLog.Contender,
+    SqliteLog.Contender,
+];
+StoreContender[] stores =
+[
+    RocksDbStore.Contender,
+    ZoneTreeStore.Contender,
+    SqliteStore.Contender,
+];
+return SimGraphApp.Invoke(
+    () =>
+    {
+        RootCommand root = StorageBenchCommand.Complete(
+            new RootCommand("Measures SimGraph's log and stores beside others, in turns, on this machine's disk. Takes some minutes; use "
+                + "a Release build."),
+            logs,
+            stores,
+            terminal);
+        Command replication = ReplicationBenchCommand.Create(
+            EtcdCluster.Find() is { } etcd ? [DotNextCluster.Contender, etcd] : [DotNextCluster.Contender], terminal);
+        replication.Description += " etcd takes part if it is on the PATH (Debian: etcd-server).";
+        root.Add(replication);
+        return root;
+    },
+    args,
+    terminal);
