@@ -25,7 +25,7 @@ internal static class ReproCommand
         new("simgraph repro 101 --scenario stops/AuditLog", "repeat stop plans or Coyote schedules that `soak` has explored"),
         new("simgraph repro artifacts/cluster-swarm-42.simgraph", "replay a recording"),
         new(
-            "simgraph repro properties/Coyote/bin/Debug/net10.0/fine-lane-traces/wal-failed-flush.trace",
+            "simgraph repro properties/Coyote/bin/Debug/net10.0/coyote-traces/wal-failed-flush.trace",
             "replay a schedule that the rewritten tests found"),
     ];
 
@@ -55,9 +55,9 @@ internal static class ReproCommand
 
             if (wanted.EndsWith(CoyoteRun.TraceEnding, StringComparison.Ordinal))
             {
-                if (ReadFineLane(wanted) is { } trace)
+                if (ReadCoyote(wanted) is { } trace)
                 {
-                    return await new FineLaneRepro(terminal).RunAsync(wanted, trace);
+                    return await new CoyoteRepro(terminal).RunAsync(wanted, trace);
                 }
 
                 return new Repro(what.Of(parsed).Wanted, options, terminal).OfCoyote(wanted, profileName);
@@ -78,11 +78,11 @@ internal static class ReproCommand
         return command;
     }
 
-    private static FineLaneTrace? ReadFineLane(string path)
+    private static CoyoteTrace? ReadCoyote(string path)
     {
         try
         {
-            return FineLaneTrace.TryParse(Parsing.Read(path), out FineLaneTrace? trace) ? trace : null;
+            return CoyoteTrace.TryParse(Parsing.Read(path), out CoyoteTrace? trace) ? trace : null;
         }
         catch (FormatException exception)
         {

@@ -12,7 +12,7 @@ public sealed class AsyncLockScenarios
     private const int Schedules = 400;
 
     [Fact]
-    public void A_cancellation_races_the_release() => FineLane.Explore("lock cancel against release", Schedules, async () =>
+    public void A_cancellation_races_the_release() => CoyoteRunner.Explore("lock cancel against release", Schedules, async () =>
     {
         var gate = new AsyncLock();
         var source = new CancellationTokenSource();

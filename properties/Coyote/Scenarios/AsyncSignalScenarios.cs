@@ -10,7 +10,7 @@ public sealed class AsyncSignalScenarios
     private const int Schedules = 400;
 
     [Fact]
-    public void No_set_is_lost_between_setters_and_the_waiter() => FineLane.Explore("signal sets against wait", Schedules, async () =>
+    public void No_set_is_lost_between_setters_and_the_waiter() => CoyoteRunner.Explore("signal sets against wait", Schedules, async () =>
     {
         var signal = new AsyncSignal();
         int announced = 0;
@@ -32,7 +32,7 @@ public sealed class AsyncSignalScenarios
     });
 
     [Fact]
-    public void A_set_that_meets_a_cancelled_wait_is_kept() => FineLane.Explore("signal set against cancel", Schedules, async () =>
+    public void A_set_that_meets_a_cancelled_wait_is_kept() => CoyoteRunner.Explore("signal set against cancel", Schedules, async () =>
     {
         var signal = new AsyncSignal();
         var source = new CancellationTokenSource();

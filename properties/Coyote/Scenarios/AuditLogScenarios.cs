@@ -16,9 +16,9 @@ public sealed class AuditLogScenarios
     private static readonly AuditOptions Options = new() { QueueLengthMax = 1, RetentionAge = null };
 
     [Fact]
-    public void Appends_and_rotations_race_a_stop() => FineLane.Explore("audit append and rotate against stop", Schedules, async () =>
+    public void Appends_and_rotations_race_a_stop() => CoyoteRunner.Explore("audit append and rotate against stop", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         AuditLog log = await AuditLog.OpenAsync(machine, scope, Options, None);
         Task<bool> first = Task.Run(() => AppendAsync(log));
@@ -34,10 +34,10 @@ public sealed class AuditLogScenarios
     });
 
     [Fact]
-    public void A_compression_races_a_query_and_a_stop() => FineLane.Explore(
+    public void A_compression_races_a_query_and_a_stop() => CoyoteRunner.Explore(
         "audit compression against query and stop", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         AuditLog log = await AuditLog.OpenAsync(machine, scope, Options, None);
         Assert.True(await AppendAsync(log));
@@ -53,9 +53,9 @@ public sealed class AuditLogScenarios
     });
 
     [Fact]
-    public void A_failed_flush_fails_everyone_and_hangs_nobody() => FineLane.Explore("audit failed flush", Schedules, async () =>
+    public void A_failed_flush_fails_everyone_and_hangs_nobody() => CoyoteRunner.Explore("audit failed flush", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         AuditLog log = await AuditLog.OpenAsync(machine, scope, Options, None);
         machine.Files.FailFlushAfter(1);
@@ -94,7 +94,7 @@ public sealed class AuditLogScenarios
         }
     }
 
-    private static async Task AssertHoldsAsync(FineLanePlatform machine, int durable)
+    private static async Task AssertHoldsAsync(CoyotePlatform machine, int durable)
     {
         Assert.Equal(0, machine.Files.OpenFiles);
         Assert.DoesNotContain(await machine.Files.ListAsync("audit", None), name => name.EndsWith(".tmp", StringComparison.Ordinal));

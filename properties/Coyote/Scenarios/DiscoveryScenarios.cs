@@ -19,7 +19,7 @@ public sealed class DiscoveryScenarios
     [Fact]
     public void A_service_is_stopped_twice_while_it_starts()
     {
-        FineLane.Explore("discovery stopped while starting", 100, async () =>
+        CoyoteRunner.Explore("discovery stopped while starting", 100, async () =>
         {
             var world = new DiscoveryWorld(1);
             Task start = Task.Run(() => world.StartAsync(0));
@@ -42,7 +42,7 @@ public sealed class DiscoveryScenarios
     public void Two_services_that_meet_are_stopped_in_the_middle()
     {
         int met = 0;
-        int schedules = FineLane.Explore("two discoveries stopped", 30, async () =>
+        int schedules = CoyoteRunner.Explore("two discoveries stopped", 30, async () =>
         {
             var world = new DiscoveryWorld(2);
             await world.StartAsync(0);
@@ -67,7 +67,7 @@ public sealed class DiscoveryScenarios
 
     private sealed class DiscoveryWorld
     {
-        private readonly FineLaneSite _site = new(PausesPerTimer);
+        private readonly CoyoteSite _site = new(PausesPerTimer);
         private readonly DiscoveryService[] _services;
 
         internal DiscoveryWorld(int nodes)

@@ -16,15 +16,15 @@ public sealed class ElectionScenarios
     private const int Schedules = 60;
     private const int Members = 3;
     private const int TicksMax = 60;
-    private static readonly FineLaneLimits Patient = new() { UnfairSteps = 500 };
-    private static readonly FineLaneLimits Hasty = new() { UnfairSteps = 500, PromiseSteps = 1000 };
+    private static readonly CoyoteLimits Patient = new() { UnfairSteps = 500 };
+    private static readonly CoyoteLimits Hasty = new() { UnfairSteps = 500, PromiseSteps = 1000 };
 
     [Fact]
     public void Three_nodes_elect_one_leader_a_term()
     {
         int elected = 0;
         int committed = 0;
-        int schedules = FineLane.Explore("election of three", Schedules, async () =>
+        int schedules = CoyoteRunner.Explore("election of three", Schedules, async () =>
         {
             var cluster = new Cluster();
             await cluster.RunAsync();
@@ -42,7 +42,7 @@ public sealed class ElectionScenarios
     public void An_election_with_two_votes_for_a_node_is_found()
     {
         // The negative control: a voter that forgets its vote.
-        FineLaneOutcome found = FineLane.Search("planted forgotten vote", 400, async () =>
+        CoyoteOutcome found = CoyoteRunner.Search("planted forgotten vote", 400, async () =>
         {
             var cluster = new Cluster { ForgetsVotes = true };
             await cluster.RunAsync();
@@ -52,7 +52,7 @@ public sealed class ElectionScenarios
     }
 
     [Fact]
-    public void While_time_goes_on_a_leader_is_elected_and_commits_on_all() => FineLane.Explore(
+    public void While_time_goes_on_a_leader_is_elected_and_commits_on_all() => CoyoteRunner.Explore(
         "election for ever", Schedules / 3, async () =>
     {
         var cluster = new Cluster();
@@ -64,7 +64,7 @@ public sealed class ElectionScenarios
     [Fact]
     public void A_cluster_whose_votes_are_lost_is_found_to_elect_nobody_ever()
     {
-        FineLaneOutcome found = FineLane.Search(
+        CoyoteOutcome found = CoyoteRunner.Search(
             "planted lost votes",
             20,
             async () => await new Cluster { Loses = MessageKind.VoteResponse }.RunUntilCommittedAsync(),
@@ -75,7 +75,7 @@ public sealed class ElectionScenarios
     [Fact]
     public void A_leader_that_hears_no_acknowledgement_is_found_to_commit_nothing_ever()
     {
-        FineLaneOutcome found = FineLane.Search(
+        CoyoteOutcome found = CoyoteRunner.Search(
             "planted lost acknowledgements",
             20,
             async () => await new Cluster { Loses = MessageKind.AppendResponse }.RunUntilCommittedAsync(),
@@ -132,7 +132,7 @@ public sealed class ElectionScenarios
 
         private async Task RunAsync(int ticksMax, Func<bool> until)
         {
-            var random = new FineLaneRandom();
+            var random = new CoyoteRandom();
             Member[] members = [.. Enumerable.Range(1, Members).Select(id => new Member(this, new NodeId(id), random))];
             Task[] running = [.. members.Select(member => Task.Run(() => member.RunAsync(members)))];
             for (int tick = 0; tick < ticksMax && !until(); tick++)

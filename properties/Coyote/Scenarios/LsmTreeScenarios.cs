@@ -21,9 +21,9 @@ public sealed class LsmTreeScenarios
     };
 
     [Fact]
-    public void Writes_race_a_flush_and_a_stop() => FineLane.Explore("lsm apply against flush against stop", Schedules, async () =>
+    public void Writes_race_a_flush_and_a_stop() => CoyoteRunner.Explore("lsm apply against flush against stop", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         LsmTree tree = await LsmTree.OpenAsync(machine, scope, Options, None);
         Task<ulong> writer = Task.Run(() => WriteAsync(tree, 3));
@@ -45,9 +45,9 @@ public sealed class LsmTreeScenarios
     });
 
     [Fact]
-    public void A_reader_never_sees_half_a_batch() => FineLane.Explore("lsm reader against writer", Schedules, async () =>
+    public void A_reader_never_sees_half_a_batch() => CoyoteRunner.Explore("lsm reader against writer", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         await using var scope = new TaskScope(machine.Tasks, "test");
         LsmTree tree = await LsmTree.OpenAsync(machine, scope, Options, None);
         Task<ulong> writer = Task.Run(() => WriteAsync(tree, 3));
@@ -80,9 +80,9 @@ public sealed class LsmTreeScenarios
     });
 
     [Fact]
-    public void Statistics_do_not_stand_in_the_way_of_flushes() => FineLane.Explore("lsm statistics against flush", Schedules, async () =>
+    public void Statistics_do_not_stand_in_the_way_of_flushes() => CoyoteRunner.Explore("lsm statistics against flush", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         await using var scope = new TaskScope(machine.Tasks, "test");
         LsmTree tree = await LsmTree.OpenAsync(machine, scope, Options, None);
         Task<ulong> writer = Task.Run(() => WriteAsync(tree, 2));
@@ -101,9 +101,9 @@ public sealed class LsmTreeScenarios
     });
 
     [Fact]
-    public void Writers_of_a_store_race_its_stop() => FineLane.Explore("kv writers against stop", Schedules / 2, async () =>
+    public void Writers_of_a_store_race_its_stop() => CoyoteRunner.Explore("kv writers against stop", Schedules / 2, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         KeyValueStore store = await KeyValueStore.OpenAsync(
             machine, scope, new KeyValueOptions { Tree = Options, QueueLengthMax = 1 }, None);

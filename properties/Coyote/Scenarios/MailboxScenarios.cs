@@ -11,7 +11,7 @@ public sealed class MailboxScenarios
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public void Posts_race_a_close() => FineLane.Explore("mailbox post against close", Schedules, async () =>
+    public void Posts_race_a_close() => CoyoteRunner.Explore("mailbox post against close", Schedules, async () =>
     {
         var mailbox = new Mailbox<int>(1);
         Task<int>[] writers = [Task.Run(() => PostAsync(mailbox, 10, 2, None)), Task.Run(() => PostAsync(mailbox, 20, 2, None))];
@@ -23,7 +23,7 @@ public sealed class MailboxScenarios
     });
 
     [Fact]
-    public void Posts_race_a_cancellation() => FineLane.Explore("mailbox post against cancel", Schedules, async () =>
+    public void Posts_race_a_cancellation() => CoyoteRunner.Explore("mailbox post against cancel", Schedules, async () =>
     {
         var mailbox = new Mailbox<int>(1);
         var source = new CancellationTokenSource();
@@ -42,7 +42,7 @@ public sealed class MailboxScenarios
     });
 
     [Fact]
-    public void A_turn_given_to_a_cancelled_writer_is_not_lost() => FineLane.Explore(
+    public void A_turn_given_to_a_cancelled_writer_is_not_lost() => CoyoteRunner.Explore(
         "mailbox turn of a cancelled writer", Schedules, async () =>
     {
         var mailbox = new Mailbox<int>(1);
@@ -63,7 +63,7 @@ public sealed class MailboxScenarios
     });
 
     [Fact]
-    public void A_reader_is_cancelled_and_comes_back() => FineLane.Explore("mailbox reader cancelled", Schedules, async () =>
+    public void A_reader_is_cancelled_and_comes_back() => CoyoteRunner.Explore("mailbox reader cancelled", Schedules, async () =>
     {
         var mailbox = new Mailbox<int>(2);
         var source = new CancellationTokenSource();

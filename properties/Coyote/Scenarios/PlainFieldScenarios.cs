@@ -14,7 +14,7 @@ public sealed class PlainFieldScenarios
     [Fact]
     public void An_increment_that_gets_lost_is_found_where_memory_accesses_interleave()
     {
-        FineLaneOutcome found = FineLane.Search("planted lost increment", Schedules, async () =>
+        CoyoteOutcome found = CoyoteRunner.Search("planted lost increment", Schedules, async () =>
         {
             var counter = new Counter();
             Task[] adders = [Task.Run(counter.Add), Task.Run(counter.Add)];
@@ -27,7 +27,7 @@ public sealed class PlainFieldScenarios
     [Fact]
     public void A_field_that_is_set_before_what_it_announces_is_found_where_memory_accesses_interleave()
     {
-        FineLaneOutcome found = FineLane.Search("planted early announcement", Schedules, async () =>
+        CoyoteOutcome found = CoyoteRunner.Search("planted early announcement", Schedules, async () =>
         {
             var box = new Box();
             Task writer = Task.Run(box.Fill);
@@ -38,9 +38,9 @@ public sealed class PlainFieldScenarios
         AssertFoundByMemoryAccesses("ready, but empty", found);
     }
 
-    private static void AssertFoundByMemoryAccesses(string bug, FineLaneOutcome found)
+    private static void AssertFoundByMemoryAccesses(string bug, CoyoteOutcome found)
     {
-        if (FineLaneMode.MemoryAccesses)
+        if (CoyoteMode.MemoryAccesses)
         {
             Assert.Contains(bug, found.Bug, StringComparison.Ordinal);
         }

@@ -15,7 +15,7 @@ public sealed class PublishFeedScenarios
     private const int Schedules = 150;
 
     [Fact]
-    public void No_beat_overtakes_the_entries_that_it_speaks_of() => FineLane.Explore(
+    public void No_beat_overtakes_the_entries_that_it_speaks_of() => CoyoteRunner.Explore(
         "publish feed beat against entries", Schedules, async () =>
     {
         var feed = new PublishFeed(8, new NoProbes());

@@ -15,9 +15,9 @@ public sealed class QueryScenarios
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public void A_tree_of_work_races_a_stop() => FineLane.Explore("pool work against stop", Schedules, async () =>
+    public void A_tree_of_work_races_a_stop() => CoyoteRunner.Explore("pool work against stop", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         var pool = new WorkerPool(machine, scope, new WorkerPoolOptions { Workers = 2, QueueMax = 1 });
         int running = 0;
@@ -55,10 +55,10 @@ public sealed class QueryScenarios
     });
 
     [Fact]
-    public void Submissions_race_their_cancellation_and_each_other() => FineLane.Explore(
+    public void Submissions_race_their_cancellation_and_each_other() => CoyoteRunner.Explore(
         "pool submissions against cancel", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         var pool = new WorkerPool(machine, scope, new WorkerPoolOptions { Workers = 1, QueueMax = 1 });
         var source = new CancellationTokenSource();
@@ -82,9 +82,9 @@ public sealed class QueryScenarios
     });
 
     [Fact]
-    public void A_pipeline_is_disposed_while_it_is_read() => FineLane.Explore("pipeline read against disposal", Schedules, async () =>
+    public void A_pipeline_is_disposed_while_it_is_read() => CoyoteRunner.Explore("pipeline read against disposal", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         bool ended = false;
         ResultStream<int> stream = ResultStream.Start<int>(
@@ -118,9 +118,9 @@ public sealed class QueryScenarios
     });
 
     [Fact]
-    public void A_parallel_stage_is_ended_by_its_owner() => FineLane.Explore("parallel stage against owner", Schedules / 2, async () =>
+    public void A_parallel_stage_is_ended_by_its_owner() => CoyoteRunner.Explore("parallel stage against owner", Schedules / 2, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         var pool = new WorkerPool(machine, scope, new WorkerPoolOptions { Workers = 2, QueueMax = 1 });
         TaskScope owner = scope.CreateChild("owner");
@@ -150,9 +150,9 @@ public sealed class QueryScenarios
     });
 
     [Fact]
-    public void Publications_race_an_unsubscription() => FineLane.Explore("feed publication against unsubscription", Schedules, async () =>
+    public void Publications_race_an_unsubscription() => CoyoteRunner.Explore("feed publication against unsubscription", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         var feed = new ChangeFeed(machine, scope, 0, new ChangeFeedOptions { QueueMax = 1 });
         Task publisher = Task.Run(() =>
@@ -186,9 +186,9 @@ public sealed class QueryScenarios
     });
 
     [Fact]
-    public void Subscriptions_race_the_stop_of_the_feed() => FineLane.Explore("feed subscription against stop", Schedules, async () =>
+    public void Subscriptions_race_the_stop_of_the_feed() => CoyoteRunner.Explore("feed subscription against stop", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         var feed = new ChangeFeed(machine, scope, 0, new ChangeFeedOptions { QueueMax = 1 });
         Task<bool> subscriber = Task.Run(() => EndsAsync(async () =>

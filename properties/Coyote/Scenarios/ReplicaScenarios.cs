@@ -22,7 +22,7 @@ public sealed class ReplicaScenarios
     public void A_single_node_is_stopped_while_it_starts_and_elects_itself()
     {
         int committed = 0;
-        int schedules = FineLane.Explore("single node stopped", 60, async () =>
+        int schedules = CoyoteRunner.Explore("single node stopped", 60, async () =>
         {
             var world = new ReplicaWorld(members: 1);
             Task start = Task.Run(() => world.StartAsync(0));
@@ -55,7 +55,7 @@ public sealed class ReplicaScenarios
     {
         int led = 0;
         int committed = 0;
-        int schedules = FineLane.Explore("two nodes stopped", 15, async () =>
+        int schedules = CoyoteRunner.Explore("two nodes stopped", 15, async () =>
         {
             var world = new ReplicaWorld(members: 2);
             await world.StartAsync(0);
@@ -79,7 +79,7 @@ public sealed class ReplicaScenarios
     [Fact]
     public void Two_nodes_survive_the_reset_of_every_connection_in_a_replication_round()
     {
-        FineLane.Explore("two nodes reset", 8, async () =>
+        CoyoteRunner.Explore("two nodes reset", 8, async () =>
         {
             var world = new ReplicaWorld(members: 2);
             await world.StartAsync(0);
@@ -92,13 +92,13 @@ public sealed class ReplicaScenarios
             await world.StopAsync(0);
             world.AssertNothingLeft();
         },
-        new FineLaneLimits { UnfairSteps = 1000 });
+        new CoyoteLimits { UnfairSteps = 1000 });
     }
 
     [Fact]
     public void Nodes_whose_connections_are_always_reset_are_found_to_commit_nothing_ever()
     {
-        FineLaneOutcome found = FineLane.Search(
+        CoyoteOutcome found = CoyoteRunner.Search(
             "planted resets without end",
             20,
             async () =>
@@ -114,7 +114,7 @@ public sealed class ReplicaScenarios
                 await world.StopAsync(1);
                 await world.StopAsync(0);
             },
-            new FineLaneLimits { UnfairSteps = 600, PromiseSteps = 1200 });
+            new CoyoteLimits { UnfairSteps = 600, PromiseSteps = 1200 });
         Assert.Contains(nameof(EntryIsCommitted), found.Bug, StringComparison.Ordinal);
     }
 
@@ -122,7 +122,7 @@ public sealed class ReplicaScenarios
     public void A_node_is_stopped_in_the_middle_of_a_change_of_the_membership()
     {
         int changed = 0;
-        int schedules = FineLane.Explore("stopped in a membership change", 15, async () =>
+        int schedules = CoyoteRunner.Explore("stopped in a membership change", 15, async () =>
         {
             var world = new ReplicaWorld(members: 1, joiners: 1);
             await world.StartAsync(0);
@@ -151,7 +151,7 @@ public sealed class ReplicaScenarios
     public void A_leader_is_stopped_while_it_hands_its_leadership_over()
     {
         int led = 0;
-        int schedules = FineLane.Explore("stopped in a transfer", 15, async () =>
+        int schedules = CoyoteRunner.Explore("stopped in a transfer", 15, async () =>
         {
             var world = new ReplicaWorld(members: 2);
             await world.StartAsync(0);
@@ -179,7 +179,7 @@ public sealed class ReplicaScenarios
     /// <summary>The machines of a cluster, on one clock and one network.</summary>
     private sealed class ReplicaWorld : IReplicaObserver
     {
-        private readonly FineLaneSite _site = new();
+        private readonly CoyoteSite _site = new();
         private readonly ReplicaNode[] _nodes;
         private readonly ClusterAdministrator _administrator;
         private int _commits;

@@ -17,9 +17,9 @@ public sealed class SharedConnectionScenarios
     [InlineData(true)]
     public void Each_request_gets_its_own_response_or_fails_with_the_connection(bool isStopped)
     {
-        FineLane.Explore($"shared connection, stopped {isStopped}", 100, async () =>
+        CoyoteRunner.Explore($"shared connection, stopped {isStopped}", 100, async () =>
         {
-            var site = new FineLaneSite();
+            var site = new CoyoteSite();
             IListener listener = await site.AddMachine("server").Network.ListenAsync(Address, None);
             var shared = new SharedConnections(site.AddMachine("client"), new ClientOptions { Addresses = [Address] });
             Task server = Task.Run(() => EchoAsync(listener));

@@ -14,7 +14,7 @@ public sealed class SharedMemoryScenarios
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public void Blocks_are_taken_in_pushed_out_and_read_while_their_table_closes() => FineLane.Explore(
+    public void Blocks_are_taken_in_pushed_out_and_read_while_their_table_closes() => CoyoteRunner.Explore(
         "block cache", Schedules, async () =>
     {
         const int Blocks = 6;
@@ -53,7 +53,7 @@ public sealed class SharedMemoryScenarios
     });
 
     [Fact]
-    public void A_gate_is_closed_behind_the_last_one_inside() => FineLane.Explore("operation gate", Schedules, async () =>
+    public void A_gate_is_closed_behind_the_last_one_inside() => CoyoteRunner.Explore("operation gate", Schedules, async () =>
     {
         var gate = new OperationGate();
         int inside = 0;
@@ -77,7 +77,7 @@ public sealed class SharedMemoryScenarios
     });
 
     [Fact]
-    public void No_change_falls_between_a_look_and_the_wait_for_it() => FineLane.Explore("change signal", Schedules, async () =>
+    public void No_change_falls_between_a_look_and_the_wait_for_it() => CoyoteRunner.Explore("change signal", Schedules, async () =>
     {
         const int Changes = 3;
         var changes = new ChangeSignal();
@@ -110,7 +110,7 @@ public sealed class SharedMemoryScenarios
     });
 
     [Fact]
-    public void A_tick_is_taken_though_the_inbox_is_full() => FineLane.Explore("replica inbox ticks", Schedules, async () =>
+    public void A_tick_is_taken_though_the_inbox_is_full() => CoyoteRunner.Explore("replica inbox ticks", Schedules, async () =>
     {
         const int Ticks = 3;
         var inbox = new ReplicaInbox(capacity: 1);

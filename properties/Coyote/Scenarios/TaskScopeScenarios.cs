@@ -14,9 +14,9 @@ public sealed class TaskScopeScenarios
     private const int Schedules = 300;
 
     [Fact]
-    public void A_scope_stopped_while_it_spawns() => FineLane.Explore("scope stopped while it spawns", Schedules, async () =>
+    public void A_scope_stopped_while_it_spawns() => CoyoteRunner.Explore("scope stopped while it spawns", Schedules, async () =>
     {
-        var scope = new TaskScope(new FineLaneTaskHost(new FineLaneClock()), "root");
+        var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         int started = 0;
         int ended = 0;
         Task spawner = Task.Run(() => Spawn(scope, 3, () => Interlocked.Increment(ref ended), ref started));
@@ -29,9 +29,9 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void A_scope_stopped_by_two_tasks_while_it_spawns() => FineLane.Explore("scope stopped twice", Schedules, async () =>
+    public void A_scope_stopped_by_two_tasks_while_it_spawns() => CoyoteRunner.Explore("scope stopped twice", Schedules, async () =>
     {
-        var scope = new TaskScope(new FineLaneTaskHost(new FineLaneClock()), "root");
+        var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         int started = 0;
         int ended = 0;
         Task spawner = Task.Run(() => Spawn(scope, 2, () => Interlocked.Increment(ref ended), ref started));
@@ -48,9 +48,9 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void A_task_that_starts_tasks_is_stopped() => FineLane.Explore("task that starts tasks", Schedules, async () =>
+    public void A_task_that_starts_tasks_is_stopped() => CoyoteRunner.Explore("task that starts tasks", Schedules, async () =>
     {
-        var scope = new TaskScope(new FineLaneTaskHost(new FineLaneClock()), "root");
+        var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         int started = 0;
         int ended = 0;
         ScopedTask spawner = scope.Run("spawn", async _ =>
@@ -65,9 +65,9 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void A_child_is_stopped_while_its_owner_is() => FineLane.Explore("child and owner stop", Schedules, async () =>
+    public void A_child_is_stopped_while_its_owner_is() => CoyoteRunner.Explore("child and owner stop", Schedules, async () =>
     {
-        var scope = new TaskScope(new FineLaneTaskHost(new FineLaneClock()), "root");
+        var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         TaskScope child = scope.CreateChild("child");
         TaskScope grandchild = child.CreateChild("grandchild");
         int ended = 0;
@@ -90,10 +90,10 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void A_child_is_created_and_used_while_its_owner_stops() => FineLane.Explore(
+    public void A_child_is_created_and_used_while_its_owner_stops() => CoyoteRunner.Explore(
         "child created while owner stops", Schedules, async () =>
     {
-        var scope = new TaskScope(new FineLaneTaskHost(new FineLaneClock()), "root");
+        var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         int started = 0;
         int ended = 0;
         Task user = Task.Run(() =>
@@ -114,10 +114,10 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void Tasks_that_wait_for_time_end_when_they_are_stopped() => FineLane.Explore("delays stopped", Schedules, async () =>
+    public void Tasks_that_wait_for_time_end_when_they_are_stopped() => CoyoteRunner.Explore("delays stopped", Schedules, async () =>
     {
-        var clock = new FineLaneClock();
-        var scope = new TaskScope(new FineLaneTaskHost(clock), "root");
+        var clock = new CoyoteClock();
+        var scope = new TaskScope(new CoyoteTaskHost(clock), "root");
         scope.Run("wait", stopping => clock.DelayAsync(TimeSpan.FromSeconds(1), stopping));
         scope.Run("wait", async stopping =>
         {
@@ -131,10 +131,10 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void A_stop_limit_that_is_reached_names_only_the_living() => FineLane.Explore("stop limit reached", Schedules, async () =>
+    public void A_stop_limit_that_is_reached_names_only_the_living() => CoyoteRunner.Explore("stop limit reached", Schedules, async () =>
     {
-        var clock = new FineLaneClock();
-        var scope = new TaskScope(new FineLaneTaskHost(clock), "root");
+        var clock = new CoyoteClock();
+        var scope = new TaskScope(new CoyoteTaskHost(clock), "root");
         var release = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         ScopedTask stubborn = scope.Run("stubborn", _ => release.Task);
         Task time = Task.Run(() => clock.FireNext(TimeSpan.FromSeconds(1)));
@@ -156,10 +156,10 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void A_failure_during_a_stop_is_reported_before_the_stop_returns() => FineLane.Explore(
+    public void A_failure_during_a_stop_is_reported_before_the_stop_returns() => CoyoteRunner.Explore(
         "failure during stop", Schedules, async () =>
     {
-        var host = new FineLaneTaskHost(new FineLaneClock(), failuresExpected: true);
+        var host = new CoyoteTaskHost(new CoyoteClock(), failuresExpected: true);
         var scope = new TaskScope(host, "root");
         TaskScope child = scope.CreateChild("child");
         child.Run("work", async stopping =>

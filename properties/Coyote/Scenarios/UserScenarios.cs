@@ -61,7 +61,7 @@ public sealed class UserScenarios
     [Fact]
     public void A_publisher_is_stopped_twice_while_it_starts()
     {
-        FineLane.Explore("publisher stopped while starting", Schedules * 4, async () =>
+        CoyoteRunner.Explore("publisher stopped while starting", Schedules * 4, async () =>
         {
             var member = new MemberUnderUse();
             await member.StartNodeAsync();
@@ -85,7 +85,7 @@ public sealed class UserScenarios
     public void A_read_replica_is_stopped_twice_while_it_starts_and_follows()
     {
         int followed = 0;
-        FineLane.Explore("read replica stopped", Schedules, async () =>
+        CoyoteRunner.Explore("read replica stopped", Schedules, async () =>
         {
             var member = new MemberUnderUse();
             await member.StartNodeAsync();
@@ -118,7 +118,7 @@ public sealed class UserScenarios
     private static void ExploreCalls(string name, Func<MemberUnderUse, (Func<Task> Call, Func<Task> StopAsync)> create)
     {
         int answered = 0;
-        int schedules = FineLane.Explore(name, Schedules, async () =>
+        int schedules = CoyoteRunner.Explore(name, Schedules, async () =>
         {
             var member = new MemberUnderUse();
             await member.StartNodeAsync();
@@ -170,7 +170,7 @@ public sealed class UserScenarios
 
         internal MemberUnderUse()
         {
-            FineLanePlatform machine = Site.AddMachine("node1");
+            CoyotePlatform machine = Site.AddMachine("node1");
             _publisher = new CommittedPublisher(machine, new PublisherOptions
             {
                 PublishAddress = Publish,
@@ -216,7 +216,7 @@ public sealed class UserScenarios
             RequestLimit = TimeSpan.FromSeconds(3), SilenceLimit = Long, StopLimit = Long,
         };
 
-        internal FineLaneSite Site { get; } = new();
+        internal CoyoteSite Site { get; } = new();
 
         internal bool Leads => _node.Status is { Role: ConsensusRole.Leader, AppliedIndex: > 0 };
 

@@ -16,9 +16,9 @@ public sealed class WriteAheadLogScenarios
     private static readonly WriteAheadLogOptions Options = new() { QueueLengthMax = 1 };
 
     [Fact]
-    public void Appends_race_a_stop() => FineLane.Explore("wal append against stop", Schedules, async () =>
+    public void Appends_race_a_stop() => CoyoteRunner.Explore("wal append against stop", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         WriteAheadLog log = await WriteAheadLog.OpenAsync(machine, scope, Options, None);
         Task<Outcome>[] appends = [.. Enumerable.Range(1, 3).Select(i => AppendAsync(log, (ulong)i, None))];
@@ -31,9 +31,9 @@ public sealed class WriteAheadLogScenarios
     });
 
     [Fact]
-    public void Appends_from_several_tasks_race_a_stop() => FineLane.Explore("wal writers against stop", Schedules, async () =>
+    public void Appends_from_several_tasks_race_a_stop() => CoyoteRunner.Explore("wal writers against stop", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         WriteAheadLog log = await WriteAheadLog.OpenAsync(machine, scope, new WriteAheadLogOptions(), None);
 
@@ -52,9 +52,9 @@ public sealed class WriteAheadLogScenarios
     });
 
     [Fact]
-    public void A_waiting_append_is_cancelled() => FineLane.Explore("wal append against cancel", Schedules, async () =>
+    public void A_waiting_append_is_cancelled() => CoyoteRunner.Explore("wal append against cancel", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         WriteAheadLog log = await WriteAheadLog.OpenAsync(machine, scope, Options, None);
         var source = new CancellationTokenSource();
@@ -70,9 +70,9 @@ public sealed class WriteAheadLogScenarios
     });
 
     [Fact]
-    public void A_failed_flush_fails_everyone_and_hangs_nobody() => FineLane.Explore("wal failed flush", Schedules, async () =>
+    public void A_failed_flush_fails_everyone_and_hangs_nobody() => CoyoteRunner.Explore("wal failed flush", Schedules, async () =>
     {
-        var machine = new FineLanePlatform("m", new FineLaneClock(), new FineLaneNetwork());
+        var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
         WriteAheadLog log = await WriteAheadLog.OpenAsync(machine, scope, Options, None);
         machine.Files.FailFlushAfter(1);
@@ -115,7 +115,7 @@ public sealed class WriteAheadLogScenarios
         }
     }
 
-    private static async Task AssertHoldsAsync(FineLanePlatform machine, Outcome[] outcomes)
+    private static async Task AssertHoldsAsync(CoyotePlatform machine, Outcome[] outcomes)
     {
         Assert.DoesNotContain(Outcome.Failed, outcomes);
         Assert.Equal(0, machine.Files.OpenFiles);

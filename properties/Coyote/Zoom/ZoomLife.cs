@@ -17,12 +17,12 @@ internal sealed record ZoomLife(ZoomFile File, ZoomCall Open, IReadOnlyList<Zoom
         $"zoom {File.Head.Scenario} {File.Head.Profile} {File.Head.Seed} {File.Head.Machine} {File.Head.Component} life {Open.Life}";
 
     /// <summary>How long its schedules may be.</summary>
-    internal FineLaneLimits Limits
+    internal CoyoteLimits Limits
     {
         get
         {
             uint steps = StepsMin + (StepsPerCall * (uint)Calls.Count);
-            return new FineLaneLimits { UnfairSteps = steps / 10, Steps = steps, PromiseSteps = steps / 2 };
+            return new CoyoteLimits { UnfairSteps = steps / 10, Steps = steps, PromiseSteps = steps / 2 };
         }
     }
 

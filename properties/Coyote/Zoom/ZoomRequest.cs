@@ -11,7 +11,7 @@ internal sealed record ZoomRequest(IReadOnlyList<ZoomFile> Files, int Schedules,
 
     internal static ZoomRequest Read()
     {
-        if (FineLaneReplay.Current is { } replay)
+        if (CoyoteReplay.Current is { } replay)
         {
             return new ZoomRequest(replay.Asked.Input is { } input ? [ZoomFile.Parse(input)] : [], 1, null);
         }

@@ -24,7 +24,7 @@ public sealed class ZoomTests
             ZoomLife[] lives = [.. ZoomLife.Of(file)];
             foreach (ZoomLife life in lives)
             {
-                FineLaneOutcome outcome = FineLane.Search(
+                CoyoteOutcome outcome = CoyoteRunner.Search(
                     life.Name, Math.Max(1, request.Schedules / lives.Length), life.Scenario, life.Limits, file.ToText().TrimEnd('\n'));
                 schedules += outcome.Schedules;
                 if (request.VerdictFile is { } verdict)
@@ -32,7 +32,7 @@ public sealed class ZoomTests
                     File.WriteAllText(verdict, new ZoomVerdict(schedules, outcome.TraceFile, outcome.Bug).ToText());
                 }
 
-                FineLane.Check(life.Name, outcome);
+                CoyoteRunner.Check(life.Name, outcome);
             }
         }
     }
@@ -45,7 +45,7 @@ public sealed class ZoomTests
     internal void A_log_that_breaks_a_promise_is_found(LogDefect defect, string failure)
     {
         ZoomLife life = ZoomLife.Of(ZoomRequest.Sample("wal")).First();
-        FineLaneOutcome found = FineLane.Search(
+        CoyoteOutcome found = CoyoteRunner.Search(
             $"planted {defect}", DoubleSchedules,
             new LogZoom(life, async (machine, scope, options) => new WrongLog(await RealLog.OpenAsync(machine, scope, options), defect))
                 .RunAsync, life.Limits);
@@ -59,7 +59,7 @@ public sealed class ZoomTests
     internal void An_inbox_that_breaks_a_promise_is_found(InboxDefect defect, string failure)
     {
         ZoomLife life = ZoomLife.Of(ZoomRequest.Sample("inbox")).First();
-        FineLaneOutcome found = FineLane.Search(
+        CoyoteOutcome found = CoyoteRunner.Search(
             $"planted {defect}", DoubleSchedules, new InboxZoom(life, capacity => new WrongInbox(capacity, defect)).RunAsync, life.Limits);
         Assert.Contains(failure, found.Bug, StringComparison.Ordinal);
     }

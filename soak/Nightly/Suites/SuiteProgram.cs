@@ -35,8 +35,8 @@ internal sealed class SuiteProgram
         await project.BuildAsync(terminal.Interrupted);
         string assembly = project.Find();
         Dictionary<string, string?> variables = options?.Limits ?? [];
-        variables[FineLaneTrace.FolderVariable] = options is null ? null : Path.GetFullPath(options.Folder);
-        variables[FineLaneTrace.ReplayVariable] = null;
+        variables[CoyoteTrace.FolderVariable] = options is null ? null : Path.GetFullPath(options.Folder);
+        variables[CoyoteTrace.ReplayVariable] = null;
         var program = new SuiteProgram(suite, new ChildCommand(
             ChildCommand.Dotnet, [assembly, "-noColor", "-parallelMode", "none"], Path.GetDirectoryName(assembly)!,
             (options?.RunLimit ?? Grace) + Grace) { Environment = variables });

@@ -7,7 +7,7 @@ namespace SimGraph.Soak.Nightly.Suites;
 /// <summary>Names the failure of a test so that other seeds of the same defect get the same name.</summary>
 internal static partial class SuiteSignature
 {
-    public static ViolationClass ClassOf(SuiteFailure failure) => (ViolationClass?)failure.Class ?? FineLaneRepro.ClassOf(failure.Message);
+    public static ViolationClass ClassOf(SuiteFailure failure) => (ViolationClass?)failure.Class ?? CoyoteRepro.ClassOf(failure.Message);
 
     /// <summary>The test, and in parentheses the beginning of the assertion or exception, or else the check. Numbers become N.</summary>
     public static string Of(string test, SuiteFailure failure)

@@ -34,8 +34,8 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
                         [ZoomFile.FileVariable] = Path.GetFullPath(path),
                         [ZoomFile.SchedulesVariable] = schedules.ToString(CultureInfo.InvariantCulture),
                         [ZoomFile.VerdictVariable] = verdictFile,
-                        [FineLaneTrace.FolderVariable] = Path.GetDirectoryName(Path.GetFullPath(path)),
-                        [FineLaneTrace.ReplayVariable] = null,
+                        [CoyoteTrace.FolderVariable] = Path.GetDirectoryName(Path.GetFullPath(path)),
+                        [CoyoteTrace.ReplayVariable] = null,
                     },
                 },
                 terminal.Interrupted);
@@ -68,7 +68,7 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
             return ExitCodes.Held;
         }
 
-        int code = FineLaneRepro.WriteBug(
+        int code = CoyoteRepro.WriteBug(
             terminal, $"{file.Head.Component} of {file.Head.Machine}, in the fine lane, schedule {Quantity.Count(verdict.Schedules)}",
             bug.Trim());
         if (verdict.TraceFile is { } trace)

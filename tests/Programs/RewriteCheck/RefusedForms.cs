@@ -157,12 +157,12 @@ internal static class RefusedForms
             [("System.Guid", "NewGuid"), ("System.Guid", "CreateVersion7"), ("System.Random", "get_Shared"), ("System.Random", ".ctor")])
         {
             yield return OfMember(
-                type, member, Harm.Unrepeatable, Why, "ask the random source of the platform (in tests: FineLaneRandom)");
+                type, member, Harm.Unrepeatable, Why, "ask the random source of the platform (in tests: CoyoteRandom)");
         }
 
         yield return OfType(
             "System.Security.Cryptography.RandomNumberGenerator", Harm.Unrepeatable, Why,
-            "ask the random source of the platform (in tests: FineLaneRandom)");
+            "ask the random source of the platform (in tests: CoyoteRandom)");
     }
 
     private static bool Takes(MethodReference method, string type) =>

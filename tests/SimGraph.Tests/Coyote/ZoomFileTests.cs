@@ -77,7 +77,7 @@ public sealed class ZoomFileTests
     [InlineData("{\"a\":1}\n{\"b\":2}")]
     public void A_trace_keeps_what_its_scenario_was_made_from(string? input)
     {
-        FineLaneTrace trace = new()
+        CoyoteTrace trace = new()
         {
             Program = "P",
             Configuration = "Debug",
@@ -86,7 +86,7 @@ public sealed class ZoomFileTests
             Input = input,
             Trace = "{\n\n}\n",
         };
-        Assert.True(FineLaneTrace.TryParse(trace.ToText(), out FineLaneTrace? read));
+        Assert.True(CoyoteTrace.TryParse(trace.ToText(), out CoyoteTrace? read));
         Assert.Equal(trace, read);
     }
 
@@ -98,9 +98,9 @@ public sealed class ZoomFileTests
     public void A_trace_with_a_damaged_input_is_refused(string line)
     {
         string text =
-            new FineLaneTrace { Program = "P", Configuration = "Debug", Test = "T.M", Name = "n", Input = "{}\n{}",
+            new CoyoteTrace { Program = "P", Configuration = "Debug", Test = "T.M", Name = "n", Input = "{}\n{}",
             Trace = "{}" }.ToText();
-        Assert.Throws<FormatException>(() => FineLaneTrace.TryParse(text.Replace("input 2", line, StringComparison.Ordinal), out _));
+        Assert.Throws<FormatException>(() => CoyoteTrace.TryParse(text.Replace("input 2", line, StringComparison.Ordinal), out _));
     }
 
     private static ZoomCall Call(int number, string call) => new()

@@ -13,12 +13,12 @@ namespace SimGraph.Coyote.Tests.Zoom.Log;
 internal sealed class LogZoom
 {
     private readonly ZoomLife _life;
-    private readonly Func<FineLanePlatform, TaskScope, WriteAheadLogOptions, Task<IZoomedLog>> _open;
+    private readonly Func<CoyotePlatform, TaskScope, WriteAheadLogOptions, Task<IZoomedLog>> _open;
     private readonly WriteAheadLogOptions _options;
     private readonly IReadOnlyList<LogBatch> _preparation;
     private readonly Dictionary<int, LogBatch?> _batches;
 
-    internal LogZoom(ZoomLife life, Func<FineLanePlatform, TaskScope, WriteAheadLogOptions, Task<IZoomedLog>> open)
+    internal LogZoom(ZoomLife life, Func<CoyotePlatform, TaskScope, WriteAheadLogOptions, Task<IZoomedLog>> open)
     {
         _life = life;
         _open = open;
@@ -29,8 +29,8 @@ internal sealed class LogZoom
 
     internal async Task RunAsync()
     {
-        var clock = new FineLaneClock();
-        var machine = new FineLanePlatform("m", clock, new FineLaneNetwork(), probes: new ChosenProbes());
+        var clock = new CoyoteClock();
+        var machine = new CoyotePlatform("m", clock, new CoyoteNetwork(), probes: new ChosenProbes());
         var scope = new TaskScope(machine.Tasks, "zoom");
         IZoomedLog log = await _open(machine, scope, _options);
         WalModel before = WalModel.Empty;
@@ -52,7 +52,7 @@ internal sealed class LogZoom
     }
 
     /// <summary>The calls of one schedule.</summary>
-    private sealed class Attempt(IZoomedLog log, FineLanePlatform machine, Dictionary<int, LogBatch?> batches)
+    private sealed class Attempt(IZoomedLog log, CoyotePlatform machine, Dictionary<int, LogBatch?> batches)
     {
         private readonly object _gate = new();
         private int _moment;

@@ -18,6 +18,6 @@ internal sealed class RealLog(WriteAheadLog log) : IZoomedLog
 
     public Task StopAsync() => log.StopAsync();
 
-    internal static async Task<IZoomedLog> OpenAsync(FineLanePlatform machine, TaskScope scope, WriteAheadLogOptions options) =>
+    internal static async Task<IZoomedLog> OpenAsync(CoyotePlatform machine, TaskScope scope, WriteAheadLogOptions options) =>
         new RealLog(await WriteAheadLog.OpenAsync(machine, scope, options, CancellationToken.None));
 }

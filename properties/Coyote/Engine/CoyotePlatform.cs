@@ -11,8 +11,8 @@ using SimGraph.Runtime.Tasks;
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>One machine of a scenario: memory only, every wait on something that Coyote controls. Make it inside the scenario.</summary>
-internal sealed class FineLanePlatform(
-    string name, FineLaneClock clock, FineLaneNetwork network, FineLaneSockets? sockets = null, IProbes? probes = null) : IPlatform
+internal sealed class CoyotePlatform(
+    string name, CoyoteClock clock, CoyoteNetwork network, CoyoteSockets? sockets = null, IProbes? probes = null) : IPlatform
 {
     public string MachineName => name;
 
@@ -24,21 +24,21 @@ internal sealed class FineLanePlatform(
 
     public IDisk Disk => Files;
 
-    public ITaskHost Tasks { get; } = new FineLaneTaskHost(clock);
+    public ITaskHost Tasks { get; } = new CoyoteTaskHost(clock);
 
-    public IRandomSource Random { get; } = new FineLaneRandom();
+    public IRandomSource Random { get; } = new CoyoteRandom();
 
     public IProbes Probes { get; } = probes ?? new NoProbes();
 
     public ILoggerFactory Logging => NullLoggerFactory.Instance;
 
-    public INameResolver Names { get; } = new FineLaneNames();
+    public INameResolver Names { get; } = new CoyoteNames();
 
     /// <summary>The machine's files; they stay when a component is stopped and opened again.</summary>
-    internal FineLaneDisk Files { get; } = new();
+    internal CoyoteDisk Files { get; } = new();
 
     /// <summary>Every name is that of a machine.</summary>
-    private sealed class FineLaneNames : INameResolver
+    private sealed class CoyoteNames : INameResolver
     {
         public ValueTask<IReadOnlyList<string>> ResolveAsync(string name, CancellationToken cancellationToken) =>
             ValueTask.FromResult<IReadOnlyList<string>>([name]);

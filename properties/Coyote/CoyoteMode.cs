@@ -1,7 +1,7 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>Where this program's schedules can change over.</summary>
-internal static class FineLaneMode
+internal static class CoyoteMode
 {
     /// <summary>True if it is at accesses to fields, too.</summary>
     internal static bool MemoryAccesses => false;

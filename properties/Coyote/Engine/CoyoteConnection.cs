@@ -4,22 +4,22 @@ using SimGraph.Runtime.Network;
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>One end of an in-memory connection.</summary>
-internal sealed class FineLaneConnection : IConnection
+internal sealed class CoyoteConnection : IConnection
 {
     private const int BlocksMax = 256;
     private readonly Mailbox<byte[]> _incoming;
     private readonly Mailbox<byte[]> _outgoing;
-    private readonly Action<FineLaneConnection> _disposed;
+    private readonly Action<CoyoteConnection> _disposed;
     private readonly Wire _wire;
     private byte[] _rest = [];
 
-    private FineLaneConnection(
+    private CoyoteConnection(
         NetworkAddress local,
         NetworkAddress remote,
         Mailbox<byte[]> incoming,
         Mailbox<byte[]> outgoing,
         Wire wire,
-        Action<FineLaneConnection> disposed)
+        Action<CoyoteConnection> disposed)
     {
         LocalAddress = local;
         RemoteAddress = remote;
@@ -83,15 +83,15 @@ internal sealed class FineLaneConnection : IConnection
         _disposed(this);
     }
 
-    internal static (FineLaneConnection Near, FineLaneConnection Far) CreatePair(
-        NetworkAddress near, NetworkAddress far, Action<FineLaneConnection> disposed)
+    internal static (CoyoteConnection Near, CoyoteConnection Far) CreatePair(
+        NetworkAddress near, NetworkAddress far, Action<CoyoteConnection> disposed)
     {
         var there = new Mailbox<byte[]>(BlocksMax);
         var back = new Mailbox<byte[]>(BlocksMax);
         var wire = new Wire();
         return (
-            new FineLaneConnection(near, far, back, there, wire, disposed),
-            new FineLaneConnection(far, near, there, back, wire, disposed));
+            new CoyoteConnection(near, far, back, there, wire, disposed),
+            new CoyoteConnection(far, near, there, back, wire, disposed));
     }
 
     private void ThrowIfReset()

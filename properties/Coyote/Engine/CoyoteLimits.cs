@@ -1,7 +1,7 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>How long the schedules of a search may be.</summary>
-internal sealed record FineLaneLimits
+internal sealed record CoyoteLimits
 {
     /// <summary>
     /// After so many schedules the engine is renewed: it keeps the text of every trace until it is disposed. A multiple of four keeps the

@@ -2,7 +2,7 @@
 // Coyote does not control (a real timer, a pool thread, a wall clock) is a failure and not a warning, because such a schedule could not be
 // replayed.
 //
-// SIMGRAPH_FINE_LANE_SEED and SIMGRAPH_FINE_LANE_FACTOR change the first seed and multiply the number of schedules. `simgraph soak` brings
+// SIMGRAPH_COYOTE_SEED and SIMGRAPH_COYOTE_FACTOR change the first seed and multiply the number of schedules. `simgraph soak` brings
 // seeds of its own.
 
 using System.Globalization;
@@ -10,35 +10,36 @@ using Microsoft.Coyote;
 using Microsoft.Coyote.Logging;
 using Microsoft.Coyote.SystematicTesting;
 using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Soak.Tools.Coyote;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>Explores the interleavings of a scenario.</summary>
-internal static class FineLane
+internal static class CoyoteRunner
 {
     private const uint DefaultSeed = 20_260_101;
     private const uint HangTimeoutMilliseconds = 60_000;
 
-    private static uint FirstSeed => ReadSetting("SIMGRAPH_FINE_LANE_SEED", DefaultSeed);
+    private static uint FirstSeed => ReadSetting("SIMGRAPH_COYOTE_SEED", DefaultSeed);
 
-    private static uint Factor => ReadSetting("SIMGRAPH_FINE_LANE_FACTOR", 1);
+    private static uint Factor => ReadSetting("SIMGRAPH_COYOTE_FACTOR", 1);
 
     /// <summary>Runs the scenario on that many schedules, times the factor, and fails with the bug report if one of them fails.</summary>
-    internal static FineLaneOutcome Explore(string name, int schedules, Func<Task> scenario, FineLaneLimits? limits = null)
+    internal static CoyoteOutcome Explore(string name, int schedules, Func<Task> scenario, CoyoteLimits? limits = null)
     {
         if (SuiteExploration.Current is { } session)
         {
-            return Serve(session, name, schedules, scenario, limits ?? new FineLaneLimits());
+            return Serve(session, name, schedules, scenario, limits ?? new CoyoteLimits());
         }
 
-        FineLaneOutcome outcome = Search(name, schedules, scenario, limits);
+        CoyoteOutcome outcome = Search(name, schedules, scenario, limits);
         Check(name, outcome);
         return outcome;
     }
 
     /// <summary>Fails with the bug report if a schedule failed, or was not run to its end.</summary>
-    internal static void Check(string name, FineLaneOutcome outcome)
+    internal static void Check(string name, CoyoteOutcome outcome)
     {
         if (outcome.Bug is not null)
         {
@@ -60,11 +61,11 @@ internal static class FineLane
     /// <param name="scenario">Run once for each schedule.</param>
     /// <param name="limits">Those of the lane unless stated.</param>
     /// <param name="input">What the scenario was made from, if it is not in this program: it is kept with a failing trace.</param>
-    internal static FineLaneOutcome Search(
-        string name, int schedules, Func<Task> scenario, FineLaneLimits? limits = null, string? input = null)
+    internal static CoyoteOutcome Search(
+        string name, int schedules, Func<Task> scenario, CoyoteLimits? limits = null, string? input = null)
     {
-        limits ??= new FineLaneLimits();
-        if (FineLaneReplay.Current is { } asked)
+        limits ??= new CoyoteLimits();
+        if (CoyoteReplay.Current is { } asked)
         {
             return asked.Run(name, trace => Replay(scenario, trace, limits));
         }
@@ -73,10 +74,10 @@ internal static class FineLane
         {
             // The caller of a search judges its outcome, so a session can use only those that are known to fail.
             return name.StartsWith("planted", StringComparison.Ordinal) ? Serve(session, name, schedules, scenario, limits)
-                : FineLaneOutcome.Nothing(seed: 0);
+                : CoyoteOutcome.Nothing(seed: 0);
         }
 
-        FineLaneOutcome outcome = SearchFrom(FirstSeed, checked(CountOf(schedules) * Factor), name, scenario, limits, input);
+        CoyoteOutcome outcome = SearchFrom(FirstSeed, checked(CountOf(schedules) * Factor), name, scenario, limits, input);
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{name}: {outcome.Schedules} schedules from seed {outcome.Seed}, {outcome.Paths} distinct for their engine, longest "
                 + $"{outcome.LongestSteps} steps");
@@ -84,17 +85,17 @@ internal static class FineLane
     }
 
     /// <summary>Runs the one schedule of a trace.</summary>
-    internal static FineLaneOutcome Replay(Func<Task> scenario, string trace, FineLaneLimits? limits = null) =>
-        Run(Strict(limits ?? new FineLaneLimits()).WithReproducibleTrace(trace), scenario, traceName: null);
+    internal static CoyoteOutcome Replay(Func<Task> scenario, string trace, CoyoteLimits? limits = null) =>
+        Run(Strict(limits ?? new CoyoteLimits()).WithReproducibleTrace(trace), scenario, traceName: null);
 
-    private static uint CountOf(int schedules) => (uint)Math.Max(1, schedules / FineLaneMode.SchedulesDivisor);
+    private static uint CountOf(int schedules) => (uint)Math.Max(1, schedules / CoyoteMode.SchedulesDivisor);
 
     // The session ignores what the test asserts afterwards: such shares of schedules hold for the fixed seed, but not for every seed.
-    private static FineLaneOutcome Serve(SuiteExploration session, string name, int schedules, Func<Task> scenario, FineLaneLimits limits)
+    private static CoyoteOutcome Serve(SuiteExploration session, string name, int schedules, Func<Task> scenario, CoyoteLimits limits)
     {
         session.Serve(name, seed =>
         {
-            FineLaneOutcome outcome = SearchFrom((uint)(seed >> 32), CountOf(schedules), name, scenario, limits, input: null);
+            CoyoteOutcome outcome = SearchFrom((uint)(seed >> 32), CountOf(schedules), name, scenario, limits, input: null);
             string? trace = Path.ChangeExtension(outcome.TraceFile, $"{outcome.Seed}.trace");
             if (trace is not null)
             {
@@ -105,13 +106,13 @@ internal static class FineLane
             string? bug = outcome.Bug ?? (outcome.Unfinished > 0 ? "Step limit reached: a possible liveness bug" : null);
             return new SuiteBatch(outcome.Schedules, TimeSpan.Zero, bug is null ? null : new SuiteFailure(bug, Trace: trace));
         });
-        return FineLaneOutcome.Nothing(seed: 0);
+        return CoyoteOutcome.Nothing(seed: 0);
     }
 
-    private static FineLaneOutcome SearchFrom(
-        uint seed, uint wanted, string name, Func<Task> scenario, FineLaneLimits limits, string? input)
+    private static CoyoteOutcome SearchFrom(
+        uint seed, uint wanted, string name, Func<Task> scenario, CoyoteLimits limits, string? input)
     {
-        var outcome = FineLaneOutcome.Nothing(seed);
+        var outcome = CoyoteOutcome.Nothing(seed);
         while (outcome.Bug is null && outcome.Schedules < wanted)
         {
             uint made = (uint)outcome.Schedules;
@@ -124,16 +125,16 @@ internal static class FineLane
         return outcome;
     }
 
-    private static Configuration Strict(FineLaneLimits limits) => Configuration.Create()
+    private static Configuration Strict(CoyoteLimits limits) => Configuration.Create()
         .WithPartiallyControlledConcurrencyAllowed(false)
         .WithPartiallyControlledDataNondeterminismAllowed(false)
         .WithMaxSchedulingSteps(limits.UnfairSteps, limits.Steps)
         .WithLivenessTemperatureThreshold(limits.PromiseSteps)
-        .WithMemoryAccessRaceCheckingEnabled(FineLaneMode.MemoryAccesses)
+        .WithMemoryAccessRaceCheckingEnabled(CoyoteMode.MemoryAccesses)
         .WithDeadlockTimeout(HangTimeoutMilliseconds)
         .WithTelemetryEnabled(false);
 
-    private static FineLaneOutcome Run(Configuration configuration, Func<Task> scenario, string? traceName, string? input = null)
+    private static CoyoteOutcome Run(Configuration configuration, Func<Task> scenario, string? traceName, string? input = null)
     {
         using var engine = TestingEngine.Create(configuration, scenario);
         using var silent = new TextWriterLogger(TextWriter.Null, VerbosityLevel.None);
@@ -141,8 +142,8 @@ internal static class FineLane
         engine.Run();
         TestReport report = engine.TestReport;
         bool failed = report.NumOfFoundBugs > 0;
-        string? file = failed && traceName is not null ? FineLaneReplay.Write(traceName, engine.ReproducibleTrace, input) : null;
-        return new FineLaneOutcome
+        string? file = failed && traceName is not null ? CoyoteReplay.Write(traceName, engine.ReproducibleTrace, input) : null;
+        return new CoyoteOutcome
         {
             Seed = configuration.RandomGeneratorSeed ?? 0,
             Schedules = report.NumOfExploredFairPaths + report.NumOfExploredUnfairPaths,
@@ -156,7 +157,7 @@ internal static class FineLane
     }
 
     private static uint ReadSetting(string name, uint otherwise) =>
-        uint.TryParse(Environment.GetEnvironmentVariable(name), NumberStyles.None, CultureInfo.InvariantCulture, out uint value)
+        uint.TryParse(CoyoteTrace.Setting(name), NumberStyles.None, CultureInfo.InvariantCulture, out uint value)
             ? value
             : otherwise;
 }

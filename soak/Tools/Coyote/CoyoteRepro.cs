@@ -7,11 +7,11 @@ using SimGraph.Soak.Processes;
 namespace SimGraph.Soak.Tools.Coyote;
 
 /// <summary>Runs the test of a trace on the schedule of the trace.</summary>
-internal sealed class FineLaneRepro(Terminal terminal)
+internal sealed class CoyoteRepro(Terminal terminal)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
-    public async Task<int> RunAsync(string path, FineLaneTrace trace)
+    public async Task<int> RunAsync(string path, CoyoteTrace trace)
     {
         terminal.Out.WriteLine($"{trace.Name}, the fine lane, {trace.Test}, {trace.Configuration} build of {trace.Program}");
         string program = TestProgram.Of(trace.Program, trace.Configuration).Find();
@@ -23,8 +23,8 @@ internal sealed class FineLaneRepro(Terminal terminal)
                 {
                     Environment = new Dictionary<string, string?>
                     {
-                        [FineLaneTrace.ReplayVariable] = Path.GetFullPath(path),
-                        [FineLaneTrace.VerdictVariable] = verdict,
+                        [CoyoteTrace.ReplayVariable] = Path.GetFullPath(path),
+                        [CoyoteTrace.VerdictVariable] = verdict,
                     },
                 },
                 terminal.Interrupted);
@@ -36,9 +36,9 @@ internal sealed class FineLaneRepro(Terminal terminal)
         }
     }
 
-    private int Report(string[] verdict, ChildResult child, string path, FineLaneTrace trace, string program)
+    private int Report(string[] verdict, ChildResult child, string path, CoyoteTrace trace, string program)
     {
-        if (verdict.Length == 0 || verdict[0] != FineLaneTrace.VerdictHead)
+        if (verdict.Length == 0 || verdict[0] != CoyoteTrace.VerdictHead)
         {
             throw new UsageException(
                 $"{path}: {program} did not replay it: the test {trace.Test} or its scenario '{trace.Name}' is not in it, or it is not "

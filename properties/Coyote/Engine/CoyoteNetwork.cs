@@ -7,12 +7,12 @@ using SimGraph.Runtime.Network;
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>An in-memory network of all machines of a scenario. Thread-safe.</summary>
-internal sealed class FineLaneNetwork : INetwork
+internal sealed class CoyoteNetwork : INetwork
 {
     private const int BacklogMax = 16;
     private readonly object _gate = new();
     private readonly SortedDictionary<string, Listener> _listeners = new(StringComparer.Ordinal);
-    private readonly List<FineLaneConnection> _connections = [];
+    private readonly List<CoyoteConnection> _connections = [];
 
     /// <summary>Ends of connections that were not disposed.</summary>
     internal int OpenConnections
@@ -60,7 +60,7 @@ internal sealed class FineLaneNetwork : INetwork
             _listeners.TryGetValue(address.ToString(), out listener);
         }
 
-        var (near, far) = FineLaneConnection.CreatePair(new NetworkAddress("client", 1), address, Forget);
+        var (near, far) = CoyoteConnection.CreatePair(new NetworkAddress("client", 1), address, Forget);
         lock (_gate)
         {
             _connections.Add(near);
@@ -81,19 +81,19 @@ internal sealed class FineLaneNetwork : INetwork
     /// <summary>Resets every connection, as a switch that loses power does.</summary>
     internal void ResetAll()
     {
-        FineLaneConnection[] connections;
+        CoyoteConnection[] connections;
         lock (_gate)
         {
             connections = [.. _connections];
         }
 
-        foreach (FineLaneConnection connection in connections)
+        foreach (CoyoteConnection connection in connections)
         {
             connection.Abort();
         }
     }
 
-    private void Forget(FineLaneConnection connection)
+    private void Forget(CoyoteConnection connection)
     {
         lock (_gate)
         {
@@ -101,17 +101,17 @@ internal sealed class FineLaneNetwork : INetwork
         }
     }
 
-    private sealed class Listener(FineLaneNetwork network, NetworkAddress address) : IListener
+    private sealed class Listener(CoyoteNetwork network, NetworkAddress address) : IListener
     {
         public NetworkAddress LocalAddress => address;
 
-        internal Mailbox<FineLaneConnection> Backlog { get; } = new(BacklogMax);
+        internal Mailbox<CoyoteConnection> Backlog { get; } = new(BacklogMax);
 
         public async ValueTask<IConnection> AcceptAsync(CancellationToken cancellationToken)
         {
             while (await Backlog.WaitToReceiveAsync(cancellationToken))
             {
-                if (Backlog.TryReceive(out FineLaneConnection connection))
+                if (Backlog.TryReceive(out CoyoteConnection connection))
                 {
                     return connection;
                 }
@@ -129,7 +129,7 @@ internal sealed class FineLaneNetwork : INetwork
             }
 
             Backlog.Close();
-            while (Backlog.TryReceive(out FineLaneConnection connection))
+            while (Backlog.TryReceive(out CoyoteConnection connection))
             {
                 connection.Abort();
                 await connection.DisposeAsync();

@@ -8,7 +8,7 @@ using SimGraph.Runtime.Network;
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>The message sockets of all machines of a scenario. Thread-safe.</summary>
-internal sealed class FineLaneSockets : IMessageSockets
+internal sealed class CoyoteSockets : IMessageSockets
 {
     private readonly object _gate = new();
     private readonly List<Socket> _sockets = [];
@@ -35,7 +35,7 @@ internal sealed class FineLaneSockets : IMessageSockets
         }
     }
 
-    private sealed class Socket(FineLaneSockets all, MessageSocketKind kind, MessageSocketOptions options) : IMessageSocket
+    private sealed class Socket(CoyoteSockets all, MessageSocketKind kind, MessageSocketOptions options) : IMessageSocket
     {
         private const int MessagesMax = 64;
         private readonly List<string> _bound = [];

@@ -8,10 +8,10 @@ using Xunit;
 namespace SimGraph.Tests.Coyote;
 
 /// <summary>A schedule that the rewritten tests found is replayed by the command that replays everything else.</summary>
-public sealed class FineLaneReproTests
+public sealed class CoyoteReproTests
 {
-    private const string Tests = "SimGraph.Coyote.Tests.FineLaneTests.";
-    private static readonly string Configuration = typeof(FineLaneReproTests)
+    private const string Tests = "SimGraph.Coyote.Tests.CoyoteTests.";
+    private static readonly string Configuration = typeof(CoyoteReproTests)
         .Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
 
     [Theory]
@@ -40,7 +40,7 @@ public sealed class FineLaneReproTests
     {
         using var folder = new TemporaryFolder();
         string[] lines =
-            new FineLaneTrace { Program = "SimGraph.Coyote.Tests", Configuration = Configuration, Test = "T.M", Name = "n",
+            new CoyoteTrace { Program = "SimGraph.Coyote.Tests", Configuration = Configuration, Test = "T.M", Name = "n",
             Trace = "{}" }.ToText().Split('\n');
         int place = Math.Max(1, Array.FindIndex(lines, one => one.Split(' ')[0] == line.Split(' ')[0]));
         lines[place] = line;
@@ -57,7 +57,7 @@ public sealed class FineLaneReproTests
         ChildResult child = await ChildProcess.RunAsync(
             new ChildCommand("dotnet", [program, "-noColor", "-method", Tests + test], folder, RealTime.NoLimit)
             {
-                Environment = new Dictionary<string, string?> { [FineLaneTrace.FolderVariable] = folder },
+                Environment = new Dictionary<string, string?> { [CoyoteTrace.FolderVariable] = folder },
             },
             Token);
         Assert.True(child.Succeeded, child.Explanation);

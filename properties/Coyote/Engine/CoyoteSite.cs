@@ -4,18 +4,18 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>Machines on one clock and one network. Make it inside the scenario.</summary>
-internal sealed class FineLaneSite(int pausesPerTimer = 30)
+internal sealed class CoyoteSite(int pausesPerTimer = 30)
 {
     private static readonly TimeSpan Horizon = TimeSpan.FromSeconds(10);
-    private readonly FineLaneClock _clock = new();
-    private readonly FineLaneNetwork _network = new();
-    private readonly FineLaneSockets _sockets = new();
-    private readonly List<FineLanePlatform> _machines = [];
+    private readonly CoyoteClock _clock = new();
+    private readonly CoyoteNetwork _network = new();
+    private readonly CoyoteSockets _sockets = new();
+    private readonly List<CoyotePlatform> _machines = [];
 
     /// <summary>A machine of it.</summary>
-    internal FineLanePlatform AddMachine(string name)
+    internal CoyotePlatform AddMachine(string name)
     {
-        var machine = new FineLanePlatform(name, _clock, _network, _sockets);
+        var machine = new CoyotePlatform(name, _clock, _network, _sockets);
         _machines.Add(machine);
         return machine;
     }

@@ -4,7 +4,7 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>A virtual clock driven by the scenario. Thread-safe.</summary>
-internal sealed class FineLaneClock : TimeProvider
+internal sealed class CoyoteClock : TimeProvider
 {
     private readonly object _gate = new();
     private readonly List<VirtualTimer> _timers = [];
@@ -71,7 +71,7 @@ internal sealed class FineLaneClock : TimeProvider
         return true;
     }
 
-    private sealed class VirtualTimer(FineLaneClock clock, TimerCallback callback, object? state) : ITimer
+    private sealed class VirtualTimer(CoyoteClock clock, TimerCallback callback, object? state) : ITimer
     {
         private bool _disposed;
 

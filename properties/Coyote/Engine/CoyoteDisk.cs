@@ -6,7 +6,7 @@ using SimGraph.Runtime.Disk;
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>An in-memory disk. Thread-safe.</summary>
-internal sealed class FineLaneDisk : IDisk
+internal sealed class CoyoteDisk : IDisk
 {
     private readonly object _gate = new();
     private readonly SortedDictionary<string, Content> _files = new(StringComparer.Ordinal);
@@ -99,7 +99,7 @@ internal sealed class FineLaneDisk : IDisk
         internal byte[] Bytes { get; set; } = [];
     }
 
-    private sealed class MemoryFile(FineLaneDisk disk, string path, Content content) : IFile
+    private sealed class MemoryFile(CoyoteDisk disk, string path, Content content) : IFile
     {
         private bool _disposed;
 

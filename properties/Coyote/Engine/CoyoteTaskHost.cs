@@ -4,7 +4,7 @@ using SimGraph.Runtime.Tasks;
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>Runs bodies as tasks that Coyote controls. A task that fails fails the schedule, unless the scenario expects it.</summary>
-internal sealed class FineLaneTaskHost(TimeProvider clock, bool failuresExpected = false) : ITaskHost
+internal sealed class CoyoteTaskHost(TimeProvider clock, bool failuresExpected = false) : ITaskHost
 {
     private int _failures;
 

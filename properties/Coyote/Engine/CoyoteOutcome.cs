@@ -1,7 +1,7 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>What a search or a replay came to.</summary>
-internal sealed record FineLaneOutcome
+internal sealed record CoyoteOutcome
 {
     /// <summary>The seed of the first schedule; each one after it adds one.</summary>
     internal required uint Seed { get; init; }
@@ -28,7 +28,7 @@ internal sealed record FineLaneOutcome
     internal string? TraceFile { get; init; }
 
     /// <summary>Before the first schedule.</summary>
-    internal static FineLaneOutcome Nothing(uint seed) => new()
+    internal static CoyoteOutcome Nothing(uint seed) => new()
     {
         Seed = seed,
         Schedules = 0,
@@ -38,7 +38,7 @@ internal sealed record FineLaneOutcome
     };
 
     /// <summary>This outcome and that of the engine that went on after it.</summary>
-    internal FineLaneOutcome Then(FineLaneOutcome next) => next with
+    internal CoyoteOutcome Then(CoyoteOutcome next) => next with
     {
         Seed = Seed,
         Schedules = Schedules + next.Schedules,

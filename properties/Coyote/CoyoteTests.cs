@@ -8,20 +8,20 @@ using Xunit;
 namespace SimGraph.Coyote.Tests;
 
 /// <summary>The fine lane itself: it must find bugs that are there, replay them, and refuse what it cannot control.</summary>
-public sealed class FineLaneTests
+public sealed class CoyoteTests
 {
     [Fact]
     public void A_check_then_act_race_is_found_and_its_trace_replays()
     {
-        FineLaneOutcome found = FineLane.Search("planted check then act", 200, CheckThenActAsync);
+        CoyoteOutcome found = CoyoteRunner.Search("planted check then act", 200, CheckThenActAsync);
         Assert.Contains("two tasks took the same ticket", found.Bug, StringComparison.Ordinal);
         Assert.True(File.Exists(found.TraceFile));
-        Assert.True(FineLaneTrace.TryParse(File.ReadAllText(found.TraceFile!), out FineLaneTrace? kept));
+        Assert.True(CoyoteTrace.TryParse(File.ReadAllText(found.TraceFile!), out CoyoteTrace? kept));
         Assert.Equal(found.Trace, kept.Trace);
-        Assert.Equal(typeof(FineLaneTests).FullName + "." + nameof(A_check_then_act_race_is_found_and_its_trace_replays), kept.Test);
+        Assert.Equal(typeof(CoyoteTests).FullName + "." + nameof(A_check_then_act_race_is_found_and_its_trace_replays), kept.Test);
         for (int round = 0; round < 3; round++)
         {
-            FineLaneOutcome replayed = FineLane.Replay(CheckThenActAsync, found.Trace!);
+            CoyoteOutcome replayed = CoyoteRunner.Replay(CheckThenActAsync, found.Trace!);
             Assert.Equal(1, replayed.Schedules);
             Assert.Contains("two tasks took the same ticket", replayed.Bug, StringComparison.Ordinal);
         }
@@ -30,8 +30,8 @@ public sealed class FineLaneTests
     [Fact]
     public void The_same_seed_finds_the_same_schedule()
     {
-        FineLaneOutcome first = FineLane.Search("planted check then act", 200, CheckThenActAsync);
-        FineLaneOutcome second = FineLane.Search("planted check then act", 200, CheckThenActAsync);
+        CoyoteOutcome first = CoyoteRunner.Search("planted check then act", 200, CheckThenActAsync);
+        CoyoteOutcome second = CoyoteRunner.Search("planted check then act", 200, CheckThenActAsync);
         Assert.Equal(first.Schedules, second.Schedules);
         Assert.Equal(first.Trace, second.Trace);
     }
@@ -39,10 +39,10 @@ public sealed class FineLaneTests
     [Fact]
     public void Renewed_engines_go_on_with_the_seeds_and_add_up()
     {
-        List<int> DrawsOf(int schedulesPerEngine, out FineLaneOutcome outcome)
+        List<int> DrawsOf(int schedulesPerEngine, out CoyoteOutcome outcome)
         {
             var draws = new List<int>();
-            outcome = FineLane.Search(
+            outcome = CoyoteRunner.Search(
                 "draws",
                 10,
                 async () =>
@@ -50,12 +50,12 @@ public sealed class FineLaneTests
                     draws.Add(Generator.Create().NextInteger(int.MaxValue));
                     await Task.Yield();
                 },
-                new FineLaneLimits { SchedulesPerEngine = schedulesPerEngine });
+                new CoyoteLimits { SchedulesPerEngine = schedulesPerEngine });
             return draws;
         }
 
-        List<int> one = DrawsOf(100, out FineLaneOutcome byOne);
-        List<int> several = DrawsOf(4, out FineLaneOutcome bySeveral);
+        List<int> one = DrawsOf(100, out CoyoteOutcome byOne);
+        List<int> several = DrawsOf(4, out CoyoteOutcome bySeveral);
         Assert.Equal(one, several);
         Assert.Equal(one.Count, one.Distinct().Count());
         Assert.Equal(one.Count, bySeveral.Schedules);
@@ -71,39 +71,39 @@ public sealed class FineLaneTests
             Assert.True(Generator.Create().NextInteger(50) != 0, "one in fifty");
         }
 
-        FineLaneOutcome found = FineLane.Search("planted rarity", 2000, RareAsync, new FineLaneLimits { SchedulesPerEngine = 4 });
+        CoyoteOutcome found = CoyoteRunner.Search("planted rarity", 2000, RareAsync, new CoyoteLimits { SchedulesPerEngine = 4 });
         Assert.True(found.Schedules > 4, "the first engine found it: this test says nothing");
         Assert.Contains("one in fifty", found.Bug, StringComparison.Ordinal);
-        Assert.Contains("one in fifty", FineLane.Replay(RareAsync, found.Trace!).Bug, StringComparison.Ordinal);
+        Assert.Contains("one in fifty", CoyoteRunner.Replay(RareAsync, found.Trace!).Bug, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_scope_that_loses_a_task_is_found()
     {
-        FineLaneOutcome found = FineLane.Search("planted lost task", 300, LostTaskAsync);
+        CoyoteOutcome found = CoyoteRunner.Search("planted lost task", 300, LostTaskAsync);
         Assert.Contains("a task outlived the stop", found.Bug, StringComparison.Ordinal);
-        Assert.Contains("a task outlived the stop", FineLane.Replay(LostTaskAsync, found.Trace!).Bug, StringComparison.Ordinal);
+        Assert.Contains("a task outlived the stop", CoyoteRunner.Replay(LostTaskAsync, found.Trace!).Bug, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_lost_wakeup_is_found_as_a_deadlock()
     {
-        FineLaneOutcome found = FineLane.Search("planted lost wakeup", 200, LostWakeupAsync);
+        CoyoteOutcome found = CoyoteRunner.Search("planted lost wakeup", 200, LostWakeupAsync);
         Assert.Contains("Deadlock", found.Bug, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_stop_that_goes_round_for_ever_is_found_and_its_trace_replays()
     {
-        FineLaneOutcome found = FineLane.Search("planted lost request to stop", 200, LostRequestAsync);
+        CoyoteOutcome found = CoyoteRunner.Search("planted lost request to stop", 200, LostRequestAsync);
         Assert.Contains(nameof(StopReturns), found.Bug, StringComparison.Ordinal);
-        Assert.Contains(nameof(StopReturns), FineLane.Replay(LostRequestAsync, found.Trace!).Bug, StringComparison.Ordinal);
+        Assert.Contains(nameof(StopReturns), CoyoteRunner.Replay(LostRequestAsync, found.Trace!).Bug, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_promise_that_is_open_at_the_end_is_found()
     {
-        FineLaneOutcome found = FineLane.Search("planted open promise", 1, async () =>
+        CoyoteOutcome found = CoyoteRunner.Search("planted open promise", 1, async () =>
         {
             Promise.Make<EntryIsCommitted>();
             Promise.Make<EntryIsCommitted>();
@@ -114,7 +114,7 @@ public sealed class FineLaneTests
     }
 
     [Fact]
-    public void Promises_that_are_kept_are_no_failure() => FineLane.Explore("promises kept", 20, async () =>
+    public void Promises_that_are_kept_are_no_failure() => CoyoteRunner.Explore("promises kept", 20, async () =>
     {
         Task stop = Task.Run(static async () => await Task.Yield());
         Task[] promised = [Promise.EndsAsync<StopReturns>(stop), Promise.EndsAsync<StopReturns>(stop)];
@@ -125,7 +125,7 @@ public sealed class FineLaneTests
     [Fact]
     public void An_uncontrolled_wait_is_refused()
     {
-        FineLaneOutcome found = FineLane.Search("planted real time", 5, RealTimeWait.RunAsync);
+        CoyoteOutcome found = CoyoteRunner.Search("planted real time", 5, RealTimeWait.RunAsync);
         Assert.Contains("Task.WaitAsync", found.Bug, StringComparison.Ordinal);
     }
 

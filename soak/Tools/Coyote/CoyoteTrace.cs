@@ -10,16 +10,16 @@ using System.Globalization;
 namespace SimGraph.Soak.Tools.Coyote;
 
 /// <summary>A failing schedule and the test that it is one of.</summary>
-internal sealed record FineLaneTrace
+internal sealed record CoyoteTrace
 {
     /// <summary>Holds the path of the trace that a test replays.</summary>
-    public const string ReplayVariable = "SIMGRAPH_FINE_LANE_REPLAY";
+    public const string ReplayVariable = "SIMGRAPH_COYOTE_REPLAY";
 
     /// <summary>Holds the path of the file for what came of it.</summary>
-    public const string VerdictVariable = "SIMGRAPH_FINE_LANE_VERDICT";
+    public const string VerdictVariable = "SIMGRAPH_COYOTE_VERDICT";
 
     /// <summary>Holds the folder for traces; otherwise they are written beside the test program.</summary>
-    public const string FolderVariable = "SIMGRAPH_FINE_LANE_TRACES";
+    public const string FolderVariable = "SIMGRAPH_COYOTE_TRACES";
 
     /// <summary>The first line of a verdict; the failure follows, if there is one.</summary>
     public const string VerdictHead = "simgraph-fine-lane-verdict 1";
@@ -52,7 +52,7 @@ internal sealed record FineLaneTrace
 
     /// <summary>False if the text is something else.</summary>
     /// <exception cref="FormatException">It says that it is such a trace, and is damaged.</exception>
-    public static bool TryParse(string text, [NotNullWhen(true)] out FineLaneTrace? parsed)
+    public static bool TryParse(string text, [NotNullWhen(true)] out CoyoteTrace? parsed)
     {
         parsed = null;
         string[] lines = text.ReplaceLineEndings("\n").Split('\n');
@@ -72,7 +72,7 @@ internal sealed record FineLaneTrace
         {
             throw new FormatException($"line {InputLine + 1} should say how many lines of input follow before an empty one");
         }
-        parsed = new FineLaneTrace
+        parsed = new CoyoteTrace
         {
             Program = Value(1, "program"),
             Configuration = Value(2, "configuration"),
@@ -87,4 +87,8 @@ internal sealed record FineLaneTrace
 
     private string[] InputLines() => Input is null ? []
         : [string.Create(CultureInfo.InvariantCulture, $"input {Input.Count(static character => character == '\n') + 1}"), Input];
+
+    /// <summary>Reads a variable <c>SIMGRAPH_COYOTE_X</c>, or its other name <c>SIMGRAPH_FINE_LANE_X</c>.</summary>
+    public static string? Setting(string name) => Environment.GetEnvironmentVariable(name)
+        ?? Environment.GetEnvironmentVariable(name.Replace("COYOTE", "FINE_LANE", StringComparison.Ordinal));
 }
