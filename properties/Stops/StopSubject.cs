@@ -46,6 +46,5 @@ internal abstract class StopSubject
     /// <summary>Makes one, not started.</summary>
     public abstract StopComponent Create(StopLab lab, IPlatform platform);
 
-    /// <inheritdoc/>
     public override string ToString() => Name;
 }

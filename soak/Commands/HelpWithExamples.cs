@@ -16,7 +16,6 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
         _examples = examples;
     }
 
-    /// <inheritdoc/>
     public override bool ClearsParseErrors => true;
 
     public static void AddTo(RootCommand root, Dictionary<string, Example[]> examples)
@@ -25,7 +24,6 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
         option.Action = new HelpWithExamples((SynchronousCommandLineAction)option.Action!, examples);
     }
 
-    /// <inheritdoc/>
     public override int Invoke(ParseResult parseResult)
     {
         int exitCode = _help.Invoke(parseResult);

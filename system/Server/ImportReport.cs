@@ -9,7 +9,6 @@ internal sealed class ImportReport(TimeProvider clock) : IProgress<ImportProgres
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
     private long _toldAt = clock.GetTimestamp();
 
-    /// <inheritdoc/>
     public void Report(ImportProgress value)
     {
         if (clock.GetElapsedTime(_toldAt) < Pause)

@@ -21,7 +21,6 @@ internal sealed class ProcessSignals : IDisposable
     /// <summary>Ends with the first signal, with the exit code that it asks for.</summary>
     public Task<int> First => _signalled.Task;
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _interrupt.Dispose();

@@ -21,7 +21,6 @@ internal sealed class WaitingReport(TimeProvider clock, TextWriter? error = null
         return $"not done within {limit.TotalSeconds:0.###} s: {_last ?? "no member answered"}{hint}";
     }
 
-    /// <inheritdoc/>
     public void Report(string value)
     {
         _last = value;

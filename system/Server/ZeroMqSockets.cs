@@ -13,6 +13,5 @@ internal sealed class ZeroMqSockets(CurveKeys? keys) : IAsyncDisposable
     /// <summary>For the platform.</summary>
     public IMessageSockets Sockets => _sockets;
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync() => _sockets.DisposeAsync();
 }

@@ -6,11 +6,9 @@ namespace SimGraph.ZeroMq;
 /// <content>What waits to be sent, and for room.</content>
 internal sealed partial class NetMqSocket
 {
-    /// <inheritdoc/>
     public async ValueTask<SendOutcome> SendAsync(Message message, CancellationToken cancellationToken) =>
         await SendAsync(message, mayWait: Kind is MessageSocketKind.Dealer or MessageSocketKind.Push, cancellationToken);
 
-    /// <inheritdoc/>
     public async ValueTask<SendOutcome> TrySendAsync(Message message, CancellationToken cancellationToken) =>
         await SendAsync(message, mayWait: false, cancellationToken);
 

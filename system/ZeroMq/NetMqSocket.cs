@@ -67,12 +67,10 @@ internal sealed partial class NetMqSocket : IMessageSocket
         });
     }
 
-    /// <inheritdoc/>
     public MessageSocketKind Kind { get; }
 
     private bool Receives => Kind is not (MessageSocketKind.Publisher or MessageSocketKind.Push);
 
-    /// <inheritdoc/>
     public async ValueTask<NetworkAddress> BindAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
@@ -86,7 +84,6 @@ internal sealed partial class NetMqSocket : IMessageSocket
         return address with { Port = port };
     }
 
-    /// <inheritdoc/>
     public async ValueTask ConnectAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
@@ -112,7 +109,6 @@ internal sealed partial class NetMqSocket : IMessageSocket
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask<Message> ReceiveAsync(CancellationToken cancellationToken)
     {
         MessagePatterns.RequireReceiving(Kind);
@@ -137,7 +133,6 @@ internal sealed partial class NetMqSocket : IMessageSocket
         return await receiver.Task;
     }
 
-    /// <inheritdoc/>
     public async ValueTask SubscribeAsync(ReadOnlyMemory<byte> topic, CancellationToken cancellationToken)
     {
         MessagePatterns.RequireSubscribing(Kind);
@@ -149,7 +144,6 @@ internal sealed partial class NetMqSocket : IMessageSocket
         });
     }
 
-    /// <inheritdoc/>
     public async ValueTask UnsubscribeAsync(ReadOnlyMemory<byte> topic, CancellationToken cancellationToken)
     {
         MessagePatterns.RequireSubscribing(Kind);
@@ -161,7 +155,6 @@ internal sealed partial class NetMqSocket : IMessageSocket
         });
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         Task closing;

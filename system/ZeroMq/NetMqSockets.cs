@@ -52,7 +52,6 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
     /// </summary>
     public CurveKeys? Keys { get; init; }
 
-    /// <inheritdoc/>
     public IMessageSocket Open(MessageSocketKind kind, MessageSocketOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);

@@ -40,7 +40,6 @@ internal sealed class PeerLimit : IDisposable
     /// <summary>The socket accepts connections there from now on.</summary>
     public void Bound(string endpoint) => _bound.Add(endpoint);
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _loop.Remove(_monitor, _reopening, _handshakes.Timer);

@@ -11,7 +11,6 @@ namespace SimGraph.Properties.Cluster;
 /// </summary>
 public sealed class ClusterBench : IClusterBench
 {
-    /// <inheritdoc/>
     public ScenarioOutcome Run(ScenarioRequest request, ClusterBenchLoad load)
     {
         ArgumentNullException.ThrowIfNull(request);

@@ -19,7 +19,6 @@ public sealed class CoyoteChoices(uint boundMax = uint.MaxValue) : IChoiceSource
     private readonly Generator _generator = Generator.Create();
     private readonly SeededChoices _within = new(seed: 0);
 
-    /// <inheritdoc/>
     public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound)
     {
         if (bound <= 1)

@@ -13,7 +13,6 @@ public sealed record DiscoveryFault(TimeSpan At, DiscoveryFaultKind Kind, int No
     /// <summary>True for the faults that change which links are cut: one of them at a time.</summary>
     public bool IsOfLinks => Kind is DiscoveryFaultKind.Isolate or DiscoveryFaultKind.Split or DiscoveryFaultKind.OneWayCut;
 
-    /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture, $"{At.TotalSeconds:0.000}s {Kind} n{Node + 1} for {Duration.TotalSeconds:0.000}s amount {Amount}");
 }

@@ -34,7 +34,6 @@ internal sealed class DiscoveryWatch(
 
     public void Begin(DiscoveryService service) => _service = service;
 
-    /// <inheritdoc/>
     public void Changed(MemberEvent change)
     {
         if (HasStopped)

@@ -43,6 +43,5 @@ internal sealed class InterleavedTasks(IPlatform platform, string name) : IAsync
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await _scope.StopAsync();
 }

@@ -10,21 +10,17 @@ internal sealed class InterleavingScenario(Interleaving program, bool repaired) 
     /// <summary>Many times what the longest of them takes.</summary>
     private const long StepsMost = 10_000;
 
-    /// <inheritdoc/>
     public string Name => $"interleavings-{program.Name}{(repaired ? "-repaired" : string.Empty)}";
 
-    /// <inheritdoc/>
     public string Description => repaired
         ? $"The repaired twin of interleavings-{program.Name}: holds in every order."
         : $"FAILS by design, for strategies to find (depth {program.Depth}): {program.Description}";
 
-    /// <inheritdoc/>
     public IReadOnlyList<string> RequiredProbes => [];
 
     /// <summary>The program's depth.</summary>
     public int Depth => program.Depth;
 
-    /// <inheritdoc/>
     public ScenarioOutcome Run(ScenarioRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);

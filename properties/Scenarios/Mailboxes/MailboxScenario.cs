@@ -21,17 +21,13 @@ public sealed class MailboxScenario : IScenario
     private const string StoppedFullProbe = "mailboxes.stopped-with-items";
     private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(1);
 
-    /// <inheritdoc/>
     public string Name => "mailboxes";
 
-    /// <inheritdoc/>
     public string Description =>
         "Producers and consumers around mailboxes, on machines that crash: small and quick, tests the simulator itself.";
 
-    /// <inheritdoc/>
     public IReadOnlyList<string> RequiredProbes { get; } = [FullProbe, StoppedFullProbe];
 
-    /// <inheritdoc/>
     public ScenarioOutcome Run(ScenarioRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);

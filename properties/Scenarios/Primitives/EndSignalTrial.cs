@@ -8,7 +8,6 @@ namespace SimGraph.Properties.Primitives;
 internal sealed class EndSignalTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(
     world, machine, platform, "end-signal")
 {
-    /// <inheritdoc/>
     public override async Task RunAsync()
     {
         var end = new EndSignal();

@@ -7,7 +7,6 @@ namespace SimGraph.Properties.Primitives;
 /// <summary>Joins tasks of which some fail or are cancelled.</summary>
 internal sealed class JoinTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "join")
 {
-    /// <inheritdoc/>
     public override async Task RunAsync()
     {
         TaskCompletionSource[] joined =

@@ -7,7 +7,6 @@ namespace SimGraph.Properties.Primitives;
 /// <summary>A token that follows two others, until it is let go.</summary>
 internal sealed class LinkTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "link")
 {
-    /// <inheritdoc/>
     public override Task RunAsync()
     {
         using var first = new CancellationTokenSource();

@@ -12,7 +12,6 @@ internal sealed class LockTrial(World world, Machine machine, IPlatform platform
     private AsyncLock _lock = new();
     private bool _held;
 
-    /// <inheritdoc/>
     public override async Task RunAsync()
     {
         _lock = new AsyncLock();

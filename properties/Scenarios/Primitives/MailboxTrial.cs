@@ -18,7 +18,6 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
     private int _posts;
     private bool _closed;
 
-    /// <inheritdoc/>
     public override async Task RunAsync()
     {
         _capacity = 1 + Draw(3);

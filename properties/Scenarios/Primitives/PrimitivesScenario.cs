@@ -14,18 +14,14 @@ namespace SimGraph.Properties.Primitives;
 /// <summary>Random use of the runtime's primitives, beside their models.</summary>
 public sealed class PrimitivesScenario : IScenario
 {
-    /// <inheritdoc/>
     public string Name => "primitives";
 
-    /// <inheritdoc/>
     public string Description =>
         "Task scopes, mailboxes, signals and locks, used at random and compared with models of them: no network, no disk, no crash.";
 
-    /// <inheritdoc/>
     public IReadOnlyList<string> RequiredProbes { get; } =
         [ScopeTrial.LateProbe, MailboxTrial.WithdrawnProbe, LockTrial.LateProbe, SignalTrial.RememberedProbe];
 
-    /// <inheritdoc/>
     public ScenarioOutcome Run(ScenarioRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);

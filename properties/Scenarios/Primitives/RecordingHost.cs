@@ -7,7 +7,6 @@ internal sealed class RecordingHost(ITaskHost host) : ITaskHost
 {
     private readonly List<(string Path, Exception Failure)> _reports = [];
 
-    /// <inheritdoc/>
     public TimeProvider Clock => host.Clock;
 
     /// <summary>Failures that were reported, and of what.</summary>
@@ -16,7 +15,6 @@ internal sealed class RecordingHost(ITaskHost host) : ITaskHost
     /// <summary>Whether the next task is not started.</summary>
     public PlannedException? RefusesNext { get; set; }
 
-    /// <inheritdoc/>
     public Task StartAsync(ScopedTask task, Func<Task> body)
     {
         if (RefusesNext is { } refusal)
@@ -28,6 +26,5 @@ internal sealed class RecordingHost(ITaskHost host) : ITaskHost
         return host.StartAsync(task, body);
     }
 
-    /// <inheritdoc/>
     public void ReportFailure(ScopedTask task, Exception exception) => _reports.Add((task.Path, exception));
 }

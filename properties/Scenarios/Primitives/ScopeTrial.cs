@@ -19,7 +19,6 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
     private int _tasks;
     private int _reports;
 
-    /// <inheritdoc/>
     public override async Task RunAsync()
     {
         _host = new RecordingHost(Platform.Tasks);

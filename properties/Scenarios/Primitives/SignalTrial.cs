@@ -13,7 +13,6 @@ internal sealed class SignalTrial(World world, Machine machine, IPlatform platfo
     private bool _set;
     private int _setters;
 
-    /// <inheritdoc/>
     public override async Task RunAsync()
     {
         _signal = new AsyncSignal();

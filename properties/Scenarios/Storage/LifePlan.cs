@@ -11,7 +11,6 @@ namespace SimGraph.Properties.Storage;
 /// <param name="End">How it ends.</param>
 internal sealed record LifePlan(WorkloadPlan Workload, DiskFaultOptions Faults, int EndsAfter, LifeEnd End)
 {
-    /// <inheritdoc/>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"ends by {End} after {EndsAfter} operations; {Workload}");
 }

@@ -56,7 +56,6 @@ internal sealed class Promptness : IDisposable
         return result;
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _subscription.Dispose();
 
     private void Cancelled() => _cancelledAt = _clock.Elapsed();

@@ -35,16 +35,12 @@ internal sealed class StorageScenario : PlannedScenario<StoragePlan>
         RequiredProbes = CommonProbes;
     }
 
-    /// <inheritdoc/>
     public override string Name { get; }
 
-    /// <inheritdoc/>
     public override string Description { get; }
 
-    /// <inheritdoc/>
     public override IReadOnlyList<string> RequiredProbes { get; }
 
-    /// <inheritdoc/>
     public override ScenarioOutcome Run(ScenarioRequest request, StoragePlan plan)
     {
         ArgumentNullException.ThrowIfNull(request);
@@ -64,6 +60,5 @@ internal sealed class StorageScenario : PlannedScenario<StoragePlan>
             .Run();
     }
 
-    /// <inheritdoc/>
     protected override StoragePlan Draw(PlanChoices choices, string profile) => new StoragePlanner(_subjects, choices, profile).Draw();
 }

@@ -7,7 +7,6 @@ namespace SimGraph.Simulation.Disk;
 /// <summary>A machine's disk as one of its processes sees it.</summary>
 internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDisk
 {
-    /// <inheritdoc/>
     public async ValueTask<IFile> OpenAsync(string path, FileOpenMode mode, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
@@ -21,14 +20,12 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
         return new SimulatedFile(disk, process, handle!, path);
     }
 
-    /// <inheritdoc/>
     public async ValueTask<bool> ExistsAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
         return await NamesAsync(path, changes: false, image => image.Find(path) is not null, cancellationToken);
     }
 
-    /// <inheritdoc/>
     public async ValueTask RenameAsync(string source, string target, CancellationToken cancellationToken)
     {
         DiskPath.Check(source);
@@ -44,7 +41,6 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
             cancellationToken);
     }
 
-    /// <inheritdoc/>
     public async ValueTask DeleteAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
@@ -59,14 +55,12 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
             cancellationToken);
     }
 
-    /// <inheritdoc/>
     public async ValueTask<IReadOnlyList<string>> ListAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
         return await NamesAsync(directory, changes: false, image => image.List(directory), cancellationToken);
     }
 
-    /// <inheritdoc/>
     public async ValueTask CreateDirectoryAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
@@ -81,7 +75,6 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
             cancellationToken);
     }
 
-    /// <inheritdoc/>
     public ValueTask FlushDirectoryAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
@@ -89,7 +82,6 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
             : disk.Begin(process, new FlushDirectoryOperation(disk, directory), disk.Faults.Flush).End;
     }
 
-    /// <inheritdoc/>
     public async ValueTask<IAsyncDisposable> LockAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);

@@ -21,10 +21,8 @@ internal sealed class SimulatedFile : IFile
         handle.Enter(path);
     }
 
-    /// <inheritdoc/>
     public string Path { get; }
 
-    /// <inheritdoc/>
     public long Length
     {
         get
@@ -34,7 +32,6 @@ internal sealed class SimulatedFile : IFile
         }
     }
 
-    /// <inheritdoc/>
     public ValueTask<int> ReadAsync(long offset, Memory<byte> buffer, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
@@ -48,7 +45,6 @@ internal sealed class SimulatedFile : IFile
         return _disk.Begin(_process, new ReadOperation(_disk, _inode, Path, offset, buffer), _disk.Faults.Read).Answer;
     }
 
-    /// <inheritdoc/>
     public ValueTask WriteAsync(long offset, ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
@@ -61,7 +57,6 @@ internal sealed class SimulatedFile : IFile
         return _disk.Begin(_process, new WriteOperation(_disk, _inode, Path, offset, buffer), _disk.Faults.Write).End;
     }
 
-    /// <inheritdoc/>
     public ValueTask FlushAsync(CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)
@@ -73,7 +68,6 @@ internal sealed class SimulatedFile : IFile
         return _disk.Begin(_process, new FlushOperation(_disk, _inode, Path), _disk.Faults.Flush).End;
     }
 
-    /// <inheritdoc/>
     public ValueTask SetLengthAsync(long length, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(length);
@@ -86,7 +80,6 @@ internal sealed class SimulatedFile : IFile
         return _disk.Begin(_process, new SetLengthOperation(_disk, _inode, Path, length), _disk.Faults.Write).End;
     }
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync()
     {
         _handle.Close();

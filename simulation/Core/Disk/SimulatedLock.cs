@@ -17,7 +17,6 @@ internal sealed class SimulatedLock : IAsyncDisposable
         handle.Enter(path);
     }
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync()
     {
         _handle.Close();

@@ -25,17 +25,14 @@ internal sealed class TrackedResult : IValueTaskSource
         return new ValueTask(this, 0);
     }
 
-    /// <inheritdoc/>
     public void GetResult(short token) => Ignored = null;
 
-    /// <inheritdoc/>
     public ValueTaskSourceStatus GetStatus(short token)
     {
         Ignored = null;
         return ValueTaskSourceStatus.Succeeded;
     }
 
-    /// <inheritdoc/>
     public void OnCompleted(Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
         Invariant.Check(false, "nobody waits for a result that is complete");
 }

@@ -43,7 +43,6 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         _entry = process.Ledger.Add(LedgerKind.MessageSocket, name);
     }
 
-    /// <inheritdoc/>
     public MessageSocketKind Kind { get; }
 
     public MessageSocketOptions Options { get; }
@@ -59,7 +58,6 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
     /// <summary>Owns the socket's tasks.</summary>
     public TaskScope Scope { get; }
 
-    /// <inheritdoc/>
     public async ValueTask<NetworkAddress> BindAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
         BeginEndpoint(cancellationToken);
@@ -77,7 +75,6 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         return listener.LocalAddress;
     }
 
-    /// <inheritdoc/>
     public ValueTask ConnectAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
         BeginEndpoint(cancellationToken);
@@ -88,7 +85,6 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         return _process.Machine.World.Scheduler.CompletedAsync("connects", _entry.Name);
     }
 
-    /// <inheritdoc/>
     public async ValueTask<SendOutcome> SendAsync(Message message, CancellationToken cancellationToken)
     {
         SendOutcome outcome = await TrySendAsync(message, cancellationToken);
@@ -107,7 +103,6 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         return outcome;
     }
 
-    /// <inheritdoc/>
     public ValueTask<SendOutcome> TrySendAsync(Message message, CancellationToken cancellationToken)
     {
         MessagePatterns.RequireSending(Kind, message);
@@ -116,7 +111,6 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         return ValueTask.FromResult(_pipes.TrySend(message));
     }
 
-    /// <inheritdoc/>
     public async ValueTask<Message> ReceiveAsync(CancellationToken cancellationToken)
     {
         MessagePatterns.RequireReceiving(Kind);
@@ -134,7 +128,6 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         }
     }
 
-    /// <inheritdoc/>
     public ValueTask SubscribeAsync(ReadOnlyMemory<byte> topic, CancellationToken cancellationToken)
     {
         MessagePatterns.RequireSubscribing(Kind);
@@ -147,7 +140,6 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         return ValueTask.CompletedTask;
     }
 
-    /// <inheritdoc/>
     public ValueTask UnsubscribeAsync(ReadOnlyMemory<byte> topic, CancellationToken cancellationToken)
     {
         MessagePatterns.RequireSubscribing(Kind);
@@ -160,7 +152,6 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         return ValueTask.CompletedTask;
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (!IsClosed)

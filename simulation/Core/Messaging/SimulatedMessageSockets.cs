@@ -9,7 +9,6 @@ internal sealed class SimulatedMessageSockets(Incarnation process, IPlatform pla
 {
     private int _opened;
 
-    /// <inheritdoc/>
     public IMessageSocket Open(MessageSocketKind kind, MessageSocketOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);

@@ -54,7 +54,6 @@ internal sealed class PendingCall<T> : IValueTaskSource<T>, IValueTaskSource
         Finish();
     }
 
-    /// <inheritdoc/>
     public ValueTaskSourceStatus GetStatus(short token)
     {
         CheckVersion(token);
@@ -64,7 +63,6 @@ internal sealed class PendingCall<T> : IValueTaskSource<T>, IValueTaskSource
             : ValueTaskSourceStatus.Faulted;
     }
 
-    /// <inheritdoc/>
     public void OnCompleted(Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags)
     {
         CheckVersion(token);
@@ -79,7 +77,6 @@ internal sealed class PendingCall<T> : IValueTaskSource<T>, IValueTaskSource
         }
     }
 
-    /// <inheritdoc/>
     public T GetResult(short token)
     {
         CheckVersion(token);
@@ -96,7 +93,6 @@ internal sealed class PendingCall<T> : IValueTaskSource<T>, IValueTaskSource
         return result;
     }
 
-    /// <inheritdoc/>
     void IValueTaskSource.GetResult(short token) => GetResult(token);
 
     private void Finish()

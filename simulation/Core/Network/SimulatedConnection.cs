@@ -60,10 +60,8 @@ internal sealed partial class SimulatedConnection : IConnection
         Vanished,
     }
 
-    /// <inheritdoc/>
     public NetworkAddress LocalAddress { get; }
 
-    /// <inheritdoc/>
     public NetworkAddress RemoteAddress { get; }
 
     /// <summary>Where it is.</summary>
@@ -103,7 +101,6 @@ internal sealed partial class SimulatedConnection : IConnection
     /// <summary>The process owns it from here on; the entry is its own.</summary>
     public void HandOut(LedgerEntry entry) => _entry = entry;
 
-    /// <inheritdoc/>
     public ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken)
     {
         if (buffer.IsEmpty)
@@ -144,7 +141,6 @@ internal sealed partial class SimulatedConnection : IConnection
         return _reading.ResultAsync();
     }
 
-    /// <inheritdoc/>
     public ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
         Invariant.Check(!_writing.IsWaiting, "a connection has one writer at a time");
@@ -178,7 +174,6 @@ internal sealed partial class SimulatedConnection : IConnection
         return _writing.EndAsync();
     }
 
-    /// <inheritdoc/>
     public void CompleteWrites()
     {
         if (_writesCompleted)
@@ -196,10 +191,8 @@ internal sealed partial class SimulatedConnection : IConnection
         }
     }
 
-    /// <inheritdoc/>
     public void Abort() => Close(State.Aborted);
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync()
     {
         // As the kernel does: what the process has not read makes the close a reset, because the peer's bytes are lost.

@@ -25,7 +25,6 @@ internal sealed class SimulatedListener : IListener
         _entry = process.Ledger.Add(LedgerKind.Listener, address.ToString());
     }
 
-    /// <inheritdoc/>
     public NetworkAddress LocalAddress { get; }
 
     /// <summary>Where it is.</summary>
@@ -37,7 +36,6 @@ internal sealed class SimulatedListener : IListener
     /// <summary>False while the backlog is full: connects are left unanswered.</summary>
     public bool HasRoom => _backlog.Count + _inHandshake < _network.Options.BacklogConnections;
 
-    /// <inheritdoc/>
     public ValueTask<IConnection> AcceptAsync(CancellationToken cancellationToken)
     {
         Invariant.Check(!_accepting.IsWaiting, "a listener has one caller of accept at a time");
@@ -62,7 +60,6 @@ internal sealed class SimulatedListener : IListener
         return _accepting.ResultAsync();
     }
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync()
     {
         if (!_isClosed)

@@ -10,7 +10,6 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
     private readonly DefectExploration _exploration = new(workspace, options);
     private readonly DefectTest _test = new(workspace, options);
 
-    /// <inheritdoc/>
     public async Task PrepareAsync(Action<string> onStage, CancellationToken cancellation)
     {
         onStage("copies the checkout");
@@ -26,7 +25,6 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
         workspace.KeepUnchanged();
     }
 
-    /// <inheritdoc/>
     public async Task<DefectOutcome> TryAsync(PlantedDefect defect, Action<string> onStage, CancellationToken cancellation)
     {
         string folder = workspace.NewTrialFolder(defect);

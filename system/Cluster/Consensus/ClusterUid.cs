@@ -11,6 +11,5 @@ public readonly record struct ClusterUid(ulong Value, bool IsOriginal)
     /// <summary>Whether there is one.</summary>
     public bool IsKnown => Value != 0;
 
-    /// <inheritdoc/>
     public override string ToString() => Value.ToString("x16", System.Globalization.CultureInfo.InvariantCulture);
 }

@@ -172,18 +172,14 @@ public sealed class Membership : IEquatable<Membership>
         return new Membership(Voters.Select(Identify), Learners.Select(Identify), Cluster.IsKnown ? Cluster : cluster);
     }
 
-    /// <inheritdoc/>
     public bool Equals(Membership? other) =>
         other is not null && Cluster == other.Cluster && Voters.AsSpan().SequenceEqual(other.Voters.AsSpan())
             && Learners.AsSpan().SequenceEqual(other.Learners.AsSpan());
 
-    /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as Membership);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Voters.Length, Learners.Length);
 
-    /// <inheritdoc/>
     public override string ToString() => $"voters {string.Join(' ', Voters.Select(static member => member.Id))}" +
         (Learners.IsEmpty ? string.Empty : $" learners {string.Join(' ', Learners.Select(static member => member.Id))}");
 

@@ -5,10 +5,8 @@ namespace SimGraph.Cluster.Consensus;
 /// <summary>Identity of a member of the cluster; 1 or greater. Never reused for another machine.</summary>
 public readonly record struct NodeId(int Value) : IComparable<NodeId>
 {
-    /// <inheritdoc/>
     public int CompareTo(NodeId other) => Value.CompareTo(other.Value);
 
-    /// <inheritdoc/>
     public override string ToString() => Value.ToString(CultureInfo.InvariantCulture);
 
     public static bool operator <(NodeId left, NodeId right) => left.Value < right.Value;

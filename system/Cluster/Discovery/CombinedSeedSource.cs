@@ -5,7 +5,6 @@ namespace SimGraph.Cluster.Discovery;
 /// <summary>The seeds of several sources, in their order.</summary>
 public sealed class CombinedSeedSource(params IReadOnlyList<ISeedSource> sources) : ISeedSource
 {
-    /// <inheritdoc/>
     public async Task<IReadOnlyList<NetworkAddress>> FindAsync(CancellationToken cancellationToken)
     {
         var seeds = new List<NetworkAddress>();

@@ -33,7 +33,6 @@ public sealed class DnsSeedSource : ISeedSource
         _logger = platform.Logging.CreateLogger("SimGraph.Discovery");
     }
 
-    /// <inheritdoc/>
     public async Task<IReadOnlyList<NetworkAddress>> FindAsync(CancellationToken cancellationToken)
     {
         var seeds = new List<NetworkAddress>();

@@ -35,7 +35,6 @@ public sealed class StaticSeedSource : ISeedSource
         return distinct;
     }
 
-    /// <inheritdoc/>
     public Task<IReadOnlyList<NetworkAddress>> FindAsync(CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();

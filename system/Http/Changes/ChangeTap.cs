@@ -11,7 +11,6 @@ namespace SimGraph.Http.Changes;
 /// <param name="inner">Another observer, which sees everything too.</param>
 public sealed class ChangeTap(IGraphChangeSink changes, IReplicaObserver? inner = null) : ReplicaTap(inner)
 {
-    /// <inheritdoc/>
     public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)
     {
         ArgumentNullException.ThrowIfNull(state);
@@ -19,7 +18,6 @@ public sealed class ChangeTap(IGraphChangeSink changes, IReplicaObserver? inner 
         base.Started(hard, last, state);
     }
 
-    /// <inheritdoc/>
     public override void Applied(LogEntry entry, ReplicatedStateMachine state)
     {
         ArgumentNullException.ThrowIfNull(entry);
@@ -32,7 +30,6 @@ public sealed class ChangeTap(IGraphChangeSink changes, IReplicaObserver? inner 
         base.Applied(entry, state);
     }
 
-    /// <inheritdoc/>
     public override void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state)
     {
         changes.Replaced(position.Index);

@@ -9,14 +9,12 @@ namespace SimGraph.Http.Changes;
 /// <param name="changes">Is told of them.</param>
 public sealed class FollowerTap(IGraphChangeSink changes) : IReadReplicaObserver
 {
-    /// <inheritdoc/>
     public void Started(ReplicatedStateMachine state)
     {
         ArgumentNullException.ThrowIfNull(state);
         changes.Replaced(state.AppliedIndex);
     }
 
-    /// <inheritdoc/>
     public void Applied(LogEntry entry, ReplicatedStateMachine state)
     {
         ArgumentNullException.ThrowIfNull(entry);
@@ -27,6 +25,5 @@ public sealed class FollowerTap(IGraphChangeSink changes) : IReadReplicaObserver
         }
     }
 
-    /// <inheritdoc/>
     public void StateInstalled(LogPosition position, ReplicatedStateMachine state) => changes.Replaced(position.Index);
 }

@@ -13,7 +13,6 @@ internal sealed class HistogramFamily(string name, string help) : MetricFamily(n
     /// <summary>A count for each bound, and the sum.</summary>
     protected override int Width => Bounds.Length + 1;
 
-    /// <inheritdoc/>
     protected override void Add(double[] numbers, double value)
     {
         for (int i = 0; i < Bounds.Length; i++)
@@ -24,7 +23,6 @@ internal sealed class HistogramFamily(string name, string help) : MetricFamily(n
         numbers[^1] += value;
     }
 
-    /// <inheritdoc/>
     protected override void Write(StringBuilder page, string labels, double[] numbers)
     {
         string others = labels.Length == 0 ? string.Empty : $"{labels},";

@@ -68,7 +68,6 @@ public sealed class MetricsPage : IDisposable
         return Encoding.UTF8.GetBytes(page.ToString());
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _listener.Dispose();
 
     private static void Record(double value, ReadOnlySpan<KeyValuePair<string, object?>> tags, object? state) =>

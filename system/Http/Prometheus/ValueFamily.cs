@@ -9,12 +9,9 @@ namespace SimGraph.Http.Prometheus;
 /// <param name="isSum">True when measurements are added up; false when the last one counts.</param>
 internal sealed class ValueFamily(string name, string type, string help, bool isSum) : MetricFamily(name, type, help)
 {
-    /// <inheritdoc/>
     protected override int Width => 1;
 
-    /// <inheritdoc/>
     protected override void Add(double[] numbers, double value) => numbers[0] = isSum ? numbers[0] + value : value;
 
-    /// <inheritdoc/>
     protected override void Write(StringBuilder page, string labels, double[] numbers) => WriteLine(page, Name, labels, numbers[0]);
 }

@@ -84,7 +84,6 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Applied(ulong index, GraphCommand command, GraphOutcome outcome)
     {
         ArgumentNullException.ThrowIfNull(command);
@@ -95,7 +94,6 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Replaced(ulong index)
     {
         lock (_gate)
@@ -130,7 +128,6 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
         await _scope.StopAsync(Options.StopLimit);
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await StopAsync();
 
     internal void Remove(Subscription subscription)

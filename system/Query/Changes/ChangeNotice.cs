@@ -30,7 +30,6 @@ public sealed record ChangeNotice
     /// </summary>
     public bool IsMissed => Command is null;
 
-    /// <inheritdoc/>
     public override string ToString() => IsMissed ? $"missed {First} to {Last}" : $"{First}: {Command}";
 
     internal static ChangeNotice Of(ulong index, GraphCommand command, GraphOutcome outcome) => new(index, index, command, outcome);

@@ -112,7 +112,6 @@ public sealed class WorkerPool : IAsyncDisposable
         _ownerStops.Dispose();
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await StopAsync();
 
     /// <summary>Takes work from a worker if there is room. False when there is none: the worker runs it itself.</summary>

@@ -23,10 +23,8 @@ internal readonly record struct DiscoveryAnswer(
 
     private const int FixedLength = sizeof(uint) + sizeof(ushort) + 1 + sizeof(ulong) + sizeof(ushort) + 1 + sizeof(ushort);
 
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.DiscoveryAnswer;
 
-    /// <inheritdoc/>
     public int Length
     {
         get
@@ -81,7 +79,6 @@ internal readonly record struct DiscoveryAnswer(
         return new DiscoveryAnswer(version, (DiscoveryVerdict)verdict, knownEpoch, reason, own, others);
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         writer.WriteUInt32(DiscoveryRequest.Magic);

@@ -73,7 +73,6 @@ internal sealed class DiscoveryConnection : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         _connection.Abort();

@@ -24,10 +24,8 @@ internal readonly record struct DiscoveryRequest(
 
     private const int FixedLength = sizeof(uint) + sizeof(ushort) + sizeof(ushort) + sizeof(int) + 1 + 1;
 
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.DiscoveryRequest;
 
-    /// <inheritdoc/>
     public int Length =>
         FixedLength + Encoding.UTF8.GetByteCount(ClusterId) + (Announced is { } record ? MemberRecordCodec.LengthOf(record) : 0);
 
@@ -55,7 +53,6 @@ internal readonly record struct DiscoveryRequest(
         return new DiscoveryRequest(version, clusterId, to, wantsList, announced);
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         writer.WriteUInt32(Magic);

@@ -73,7 +73,6 @@ internal sealed class DataFolder : IAsyncDisposable
         _identity = joined;
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await _lock.DisposeAsync();
 
     private static async Task<FolderIdentity?> ReadAsync(IDisk disk, string path, CancellationToken cancellationToken)

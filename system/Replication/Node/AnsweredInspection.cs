@@ -12,7 +12,6 @@ internal abstract class AnsweredInspection<TResult> : ReplicaInspection
     /// <summary>What is found when the node stops.</summary>
     protected abstract TResult Nothing { get; }
 
-    /// <inheritdoc/>
     public override void Refuse() => Answer(Nothing);
 
     /// <summary>Waits for the result, which then belongs to the caller.</summary>

@@ -8,31 +8,22 @@ namespace SimGraph.Replication.Node;
 /// <param name="inner">The other one; may be null.</param>
 public abstract class ReplicaTap(IReplicaObserver? inner) : IReplicaObserver
 {
-    /// <inheritdoc/>
     public virtual void Started(HardState hard, LogPosition last, ReplicatedStateMachine state) => inner?.Started(hard, last, state);
 
-    /// <inheritdoc/>
     public virtual void RoleChanged(ConsensusRole role, ulong term, NodeId? leader) => inner?.RoleChanged(role, term, leader);
 
-    /// <inheritdoc/>
     public virtual void MembershipChanged(Membership membership, ulong index) => inner?.MembershipChanged(membership, index);
 
-    /// <inheritdoc/>
     public virtual void LogPersisted(LogPosition? start, IReadOnlyList<LogEntry> entries) => inner?.LogPersisted(start, entries);
 
-    /// <inheritdoc/>
     public virtual void Acknowledged(LogPosition position, WriteAcknowledgement acknowledgement) =>
         inner?.Acknowledged(position, acknowledgement);
 
-    /// <inheritdoc/>
     public virtual void Committed(LogEntry entry) => inner?.Committed(entry);
 
-    /// <inheritdoc/>
     public virtual void Applied(LogEntry entry, ReplicatedStateMachine state) => inner?.Applied(entry, state);
 
-    /// <inheritdoc/>
     public virtual void StateFlushed(LogPosition position) => inner?.StateFlushed(position);
 
-    /// <inheritdoc/>
     public virtual void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state) => inner?.SnapshotInstalled(position, state);
 }

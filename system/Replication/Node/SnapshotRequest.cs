@@ -10,7 +10,6 @@ namespace SimGraph.Replication.Node;
 /// <param name="message">What the consensus core says to it.</param>
 internal sealed class SnapshotRequest(PeerSender sender, ConsensusMessage message) : ReplicaInspection
 {
-    /// <inheritdoc/>
     public override void LookAtState(ReplicatedStateMachine machine)
     {
         FrozenState state = machine.Freeze();
@@ -18,7 +17,6 @@ internal sealed class SnapshotRequest(PeerSender sender, ConsensusMessage messag
         sender.SendSnapshot(message, state);
     }
 
-    /// <inheritdoc/>
     public override void Refuse()
     {
         // A message may be lost.

@@ -135,14 +135,12 @@ internal sealed class ClientLink : ILentConnection
         }
     }
 
-    /// <inheritdoc/>
     public ValueTask BeginWriteAsync(FrameWriter frames)
     {
         Volatile.Write(ref _writeStarted, _clock.GetTimestamp() + 1);
         return _connection.WriteAsync(frames.Written, _ended);
     }
 
-    /// <inheritdoc/>
     public void EndWrite() => Volatile.Write(ref _writeStarted, 0);
 
     /// <summary>Aborts the connection if a write, or its end after it was retired, takes longer than the limit for it.</summary>

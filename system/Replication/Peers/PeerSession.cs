@@ -49,14 +49,12 @@ internal sealed class PeerSession(
         EndWrite();
     }
 
-    /// <inheritdoc/>
     public ValueTask BeginWriteAsync(FrameWriter frames)
     {
         AddPing(frames);
         return BeginAsync(frames);
     }
 
-    /// <inheritdoc/>
     public void EndWrite()
     {
         Volatile.Write(ref _writeStarted, 0);

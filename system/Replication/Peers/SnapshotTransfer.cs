@@ -63,6 +63,5 @@ internal sealed class SnapshotTransfer(ConsensusMessage message, FrozenState sta
         _marks.Clear();
     }
 
-    /// <inheritdoc/>
     public void Dispose() => state.Dispose();
 }

@@ -47,7 +47,6 @@ internal sealed class FrozenState(LogPosition position, Membership? membership, 
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => pinned.Dispose();
 
     private static void Append(LsmCursor cursor, ArrayBufferWriter<byte> into, int length)

@@ -9,10 +9,8 @@ internal readonly record struct ClientRequest(ulong Id, RequestKind Request, Rea
     /// <summary>Bytes in front of the body.</summary>
     public const int HeaderLength = sizeof(ulong) + 1;
 
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.ClientRequest;
 
-    /// <inheritdoc/>
     public int Length => HeaderLength + Body.Length;
 
     /// <summary>Decodes; the body is a copy.</summary>
@@ -30,7 +28,6 @@ internal readonly record struct ClientRequest(ulong Id, RequestKind Request, Rea
         return new ClientRequest(id, (RequestKind)kind, reader.ReadRest().ToArray());
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         writer.WriteUInt64(Id);

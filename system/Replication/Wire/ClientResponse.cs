@@ -9,10 +9,8 @@ internal readonly record struct ClientResponse(ulong Id, ResponseStatus Status, 
     /// <summary>Bytes in front of the body.</summary>
     public const int HeaderLength = sizeof(ulong) + 1;
 
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.ClientResponse;
 
-    /// <inheritdoc/>
     public int Length => HeaderLength + Body.Length;
 
     /// <summary>Decodes; the body is a copy.</summary>
@@ -30,7 +28,6 @@ internal readonly record struct ClientResponse(ulong Id, ResponseStatus Status, 
         return new ClientResponse(id, (ResponseStatus)status, reader.ReadRest().ToArray());
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         writer.WriteUInt64(Id);

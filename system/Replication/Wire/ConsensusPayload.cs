@@ -20,10 +20,8 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
     // Larger arrays go to the large object heap, whose growth starts full garbage collections.
     private const int SharedBytesMax = 64 * 1024;
 
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.Consensus;
 
-    /// <inheritdoc/>
     public int Length
     {
         get
@@ -83,7 +81,6 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
         return message;
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         ConsensusMessage message = Message;

@@ -54,21 +54,18 @@ internal sealed class FrameWriter : IBufferWriter<byte>
         }
     }
 
-    /// <inheritdoc/>
     public void Advance(int count)
     {
         Invariant.Check(count >= 0 && _length + count <= _buffer.Length, "a writer advances only over bytes it was given");
         _length += count;
     }
 
-    /// <inheritdoc/>
     public Memory<byte> GetMemory(int sizeHint = 0)
     {
         Reserve(Math.Max(sizeHint, 1));
         return _buffer.AsMemory(_length);
     }
 
-    /// <inheritdoc/>
     public Span<byte> GetSpan(int sizeHint = 0)
     {
         Reserve(Math.Max(sizeHint, 1));

@@ -16,10 +16,8 @@ internal readonly record struct HandshakeReply(
 
     private const int FixedLength = sizeof(uint) + sizeof(ushort) + sizeof(int) + 1 + sizeof(ushort);
 
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.HandshakeReply;
 
-    /// <inheritdoc/>
     public int Length => FixedLength + Encoding.UTF8.GetByteCount(Reason) + (Folder is null ? 0 : FolderClaim.Length);
 
     /// <exception cref="ProtocolException">Not a handshake reply.</exception>
@@ -43,7 +41,6 @@ internal readonly record struct HandshakeReply(
             : throw new ProtocolException($"handshake reply: unknown verdict {(byte)reply.Verdict}");
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         writer.WriteUInt32(HandshakeRequest.Magic);

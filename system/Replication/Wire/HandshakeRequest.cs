@@ -36,10 +36,8 @@ internal readonly record struct HandshakeRequest(
 
     private const int FixedLength = sizeof(uint) + sizeof(ushort) + 1 + sizeof(int) + sizeof(int) + sizeof(ushort);
 
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.HandshakeRequest;
 
-    /// <inheritdoc/>
     public int Length => FixedLength + Encoding.UTF8.GetByteCount(ClusterId) +
         (Version >= AddressVersion ? sizeof(ushort) + Encoding.UTF8.GetByteCount(Address) : 0)
             + (HasFolder(Version, Role) ? FolderClaim.Length : 0);
@@ -77,7 +75,6 @@ internal readonly record struct HandshakeRequest(
         return new HandshakeRequest(version, (HandshakeRole)role, from, to, clusterId, address, folder);
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         writer.WriteUInt32(Magic);

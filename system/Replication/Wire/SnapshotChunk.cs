@@ -4,12 +4,9 @@ namespace SimGraph.Replication.Wire;
 /// <param name="Data">At least one byte.</param>
 internal readonly record struct SnapshotChunk(ReadOnlyMemory<byte> Data) : IFramePayload
 {
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.SnapshotChunk;
 
-    /// <inheritdoc/>
     public int Length => Data.Length;
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer) => writer.WriteBytes(Data.Span);
 }

@@ -6,10 +6,8 @@ namespace SimGraph.Replication.Wire;
 /// transfer, must not go unnoticed.</param>
 internal readonly record struct SnapshotEnd(ulong DataLength, ulong DataHash) : IFramePayload
 {
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.SnapshotEnd;
 
-    /// <inheritdoc/>
     public int Length => 2 * sizeof(ulong);
 
     /// <exception cref="ProtocolException">Not the end of a snapshot.</exception>
@@ -21,7 +19,6 @@ internal readonly record struct SnapshotEnd(ulong DataLength, ulong DataHash) : 
         return end;
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         writer.WriteUInt64(DataLength);

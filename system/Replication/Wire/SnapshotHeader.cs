@@ -11,10 +11,8 @@ namespace SimGraph.Replication.Wire;
 /// Never 0.</param>
 internal readonly record struct SnapshotHeader(LogPosition Position, ulong Transfer) : IFramePayload
 {
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.SnapshotHeader;
 
-    /// <inheritdoc/>
     public int Length => 3 * sizeof(ulong);
 
     /// <exception cref="ProtocolException">Not a snapshot header.</exception>
@@ -26,7 +24,6 @@ internal readonly record struct SnapshotHeader(LogPosition Position, ulong Trans
         return header.Transfer != 0 ? header : throw new ProtocolException("snapshot header: transfers are numbered from 1");
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         writer.WriteUInt64(Position.Index);

@@ -8,10 +8,8 @@ namespace SimGraph.Replication.Wire;
 /// <param name="DataHash">Their hash, as in <see cref="SnapshotEnd"/>.</param>
 internal readonly record struct SnapshotResume(ulong Transfer, ulong DataLength, ulong DataHash) : IFramePayload
 {
-    /// <inheritdoc/>
     public FrameKind Kind => FrameKind.SnapshotResume;
 
-    /// <inheritdoc/>
     public int Length => 3 * sizeof(ulong);
 
     /// <exception cref="ProtocolException">Not an answer to a snapshot header.</exception>
@@ -23,7 +21,6 @@ internal readonly record struct SnapshotResume(ulong Transfer, ulong DataLength,
         return resume;
     }
 
-    /// <inheritdoc/>
     public void WriteTo(FrameWriter writer)
     {
         writer.WriteUInt64(Transfer);

@@ -20,11 +20,9 @@ internal sealed partial class BootTimeClock : TimeProvider
     /// <summary>CLOCK_MONOTONIC_RAW of macOS, which is mach_continuous_time in nanoseconds.</summary>
     private const int MacOSMonotonicRaw = 4;
 
-    /// <inheritdoc/>
     public override long TimestampFrequency =>
         OperatingSystem.IsLinux() || OperatingSystem.IsMacOS() ? NanosecondsPerSecond : base.TimestampFrequency;
 
-    /// <inheritdoc/>
     public override long GetTimestamp()
     {
         if (OperatingSystem.IsLinux())

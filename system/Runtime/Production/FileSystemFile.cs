@@ -11,10 +11,8 @@ namespace SimGraph.Runtime.Production;
 /// </remarks>
 internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
 {
-    /// <inheritdoc/>
     public string Path { get; } = path;
 
-    /// <inheritdoc/>
     public long Length
     {
         get
@@ -31,7 +29,6 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask<int> ReadAsync(long offset, Memory<byte> buffer, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
@@ -62,7 +59,6 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         return total;
     }
 
-    /// <inheritdoc/>
     public async ValueTask WriteAsync(long offset, ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
@@ -85,7 +81,6 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask FlushAsync(CancellationToken cancellationToken)
     {
         ThrowIfDisposed();
@@ -100,7 +95,6 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask WriteDurablyAsync(long offset, ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
@@ -116,7 +110,6 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask SetLengthAsync(long length, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(length);
@@ -131,7 +124,6 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         }
     }
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync()
     {
         // The handle counts the calls in flight: they end first.

@@ -39,7 +39,6 @@ internal sealed partial class FileSystemLock(SafeFileHandle handle) : IAsyncDisp
     /// <summary>Releases the lock.</summary>
     internal void Release() => handle.Dispose();
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync()
     {
         Release();

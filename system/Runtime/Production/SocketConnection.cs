@@ -25,13 +25,10 @@ internal sealed class SocketConnection : IConnection
         RemoteAddress = remote ?? AddressOf(socket.RemoteEndPoint);
     }
 
-    /// <inheritdoc/>
     public NetworkAddress LocalAddress { get; }
 
-    /// <inheritdoc/>
     public NetworkAddress RemoteAddress { get; }
 
-    /// <inheritdoc/>
     public async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken)
     {
         if (buffer.IsEmpty)
@@ -50,7 +47,6 @@ internal sealed class SocketConnection : IConnection
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
         if (Volatile.Read(ref _writesCompleted) != 0)
@@ -78,7 +74,6 @@ internal sealed class SocketConnection : IConnection
         }
     }
 
-    /// <inheritdoc/>
     public void CompleteWrites()
     {
         if (Interlocked.Exchange(ref _writesCompleted, 1) != 0)
@@ -96,7 +91,6 @@ internal sealed class SocketConnection : IConnection
         }
     }
 
-    /// <inheritdoc/>
     public void Abort()
     {
         if (Interlocked.Exchange(ref _closed, 1) != 0)
@@ -116,7 +110,6 @@ internal sealed class SocketConnection : IConnection
         _socket.Dispose();
     }
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _closed, 1) == 0)

@@ -18,10 +18,8 @@ internal sealed class SocketListener : IListener
         LocalAddress = new NetworkAddress(host, ((IPEndPoint)socket.LocalEndPoint!).Port);
     }
 
-    /// <inheritdoc/>
     public NetworkAddress LocalAddress { get; }
 
-    /// <inheritdoc/>
     public async ValueTask<IConnection> AcceptAsync(CancellationToken cancellationToken)
     {
         Socket? accepted = null;
@@ -45,7 +43,6 @@ internal sealed class SocketListener : IListener
         }
     }
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _disposed, 1) == 0)

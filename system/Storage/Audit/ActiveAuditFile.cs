@@ -29,6 +29,5 @@ internal sealed class ActiveAuditFile(IFile file, ulong first, long length, Date
         Length += lines.Length;
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await file.DisposeAsync();
 }

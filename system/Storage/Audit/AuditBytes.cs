@@ -26,6 +26,5 @@ internal abstract class AuditBytes(IFile file) : IAsyncDisposable
         return compressed ? new CompressedAuditBytes(file) : new PlainAuditBytes(file, bytesMax);
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await File.DisposeAsync();
 }

@@ -8,6 +8,5 @@ namespace SimGraph.Storage.Audit;
 /// <param name="Reason">What is wrong.</param>
 public sealed record AuditDefect(string File, long Line, ulong Sequence, long Offset, string Reason)
 {
-    /// <inheritdoc/>
     public override string ToString() => $"{File}, line {Line} (event {Sequence}, offset {Offset}): {Reason}";
 }

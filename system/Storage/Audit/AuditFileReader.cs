@@ -47,6 +47,5 @@ internal sealed class AuditFileReader(AuditLineReader lines, AuditChain chain) :
         return true;
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await lines.DisposeAsync();
 }

@@ -71,7 +71,6 @@ internal sealed class AuditLineReader(AuditBytes bytes) : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await bytes.DisposeAsync();
 
     private bool Fail(string damage)

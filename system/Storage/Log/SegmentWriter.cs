@@ -126,7 +126,6 @@ internal sealed class SegmentWriter : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await _file.DisposeAsync();
 
     /// <summary>Creates a file that holds a segment's head, durable but for its name.</summary>

@@ -123,7 +123,6 @@ public sealed class LsmCursor : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync()
     {
         if (!_disposed)

@@ -10,26 +10,20 @@ internal sealed class CsvGraphWriter(Stream nodes, char nodeSeparator, Stream ed
     private readonly CsvTable _nodes = new(nodes, nodeSeparator, [":ID"], ":LABEL");
     private readonly CsvTable _edges = new(edges, edgeSeparator, [":START_ID", ":END_ID"], ":TYPE");
 
-    /// <inheritdoc/>
     public override void Survey(GraphNode node) => _nodes.Survey(LabelCell.Write(node.Labels), node.Properties);
 
-    /// <inheritdoc/>
     public override void Survey(GraphEdge edge) => _edges.Survey(edge.Type, edge.Properties);
 
-    /// <inheritdoc/>
     public override void Begin(GraphContent content)
     {
         _nodes.Begin();
         _edges.Begin();
     }
 
-    /// <inheritdoc/>
     public override void Write(GraphNode node) => _nodes.Write([node.Id], LabelCell.Write(node.Labels), node.Properties);
 
-    /// <inheritdoc/>
     public override void Write(GraphEdge edge) => _edges.Write([edge.From, edge.To], edge.Type, edge.Properties);
 
-    /// <inheritdoc/>
     public override void End()
     {
         _nodes.End();

@@ -106,7 +106,6 @@ internal sealed class CsvRows : IDisposable
     /// <summary>Whether a cell has nothing, not even quotes: these are an empty text.</summary>
     public bool IsEmpty(int index) => _isPadded ? HasOnlyBlanks(index) : _reader.GetRawSpan(index).IsEmpty;
 
-    /// <inheritdoc/>
     public void Dispose() => _reader.Dispose();
 
     private static string Unpadded(string cell) => cell.TrimStart(' ');

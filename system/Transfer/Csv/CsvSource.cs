@@ -11,13 +11,10 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
     private readonly List<(string Key, PropertyValue Value)> _properties = [];
     private CsvDialect _dialect;
 
-    /// <inheritdoc/>
     public override bool DiffersFromFirstReader => _dialect != CsvDialect.Standard;
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceNode?> ReadNodes() => ReadRows(wantsEdges: false, ReadNode);
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceEdge?> ReadEdges() => ReadRows(wantsEdges: true, ReadEdge);
 
     private IEnumerable<T?> ReadRows<T>(bool wantsEdges, Func<CsvHeader, CsvRows, T> read)

@@ -8,10 +8,8 @@ internal sealed class EdgeListSource(ImportFile file) : ImportSource(file)
 {
     private readonly string _type = GraphLimits.CheckedName(file.Tag ?? DefaultType, "type");
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceNode?> ReadNodes() => [];
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceEdge?> ReadEdges()
     {
         using NumberRows rows = new(File);

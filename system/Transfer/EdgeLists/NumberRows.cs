@@ -61,6 +61,5 @@ internal sealed class NumberRows(ImportFile file) : IDisposable
     /// <summary>A decimal number of the line, as the value of a property.</summary>
     public PropertyValue Number(int index, string key) => CellValue.Read(key, CellKind.Number, _cells[index]);
 
-    /// <inheritdoc/>
     public void Dispose() => _reader.Dispose();
 }

@@ -8,7 +8,6 @@ internal sealed class VertexListSource(ImportFile file) : ImportSource(file)
 {
     private readonly LabelSet _labels = file.Tag is { } tag ? LabelSet.Of(tag) : LabelSet.Empty;
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceNode?> ReadNodes()
     {
         using NumberRows rows = new(File);
@@ -26,6 +25,5 @@ internal sealed class VertexListSource(ImportFile file) : ImportSource(file)
         Ignore("comment lines", rows.Comments);
     }
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceEdge?> ReadEdges() => [];
 }

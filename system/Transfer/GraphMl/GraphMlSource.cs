@@ -7,13 +7,10 @@ namespace SimGraph.Transfer.GraphMl;
 /// <summary>Reads GraphML without nested graphs and hyperedges.</summary>
 internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
 {
-    /// <inheritdoc/>
     public override bool DiffersFromFirstReader => true;
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceNode?> ReadNodes() => Read(ElementKind.Node, static reader => reader.ReadNode());
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceEdge?> ReadEdges() => Read(ElementKind.Edge, reader => reader.ReadEdge(File.Tag ?? DefaultType));
 
     private IEnumerable<T?> Read<T>(ElementKind kind, Func<GraphMlReader, T> read)

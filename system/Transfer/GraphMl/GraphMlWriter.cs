@@ -26,10 +26,8 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
     private bool _hasDirectedEdges;
     private bool _isUndirected;
 
-    /// <inheritdoc/>
     public override void Survey(GraphNode node) => Survey(ElementKind.Node, node.Properties);
 
-    /// <inheritdoc/>
     public override void Survey(GraphEdge edge)
     {
         _hasDirectedEdges |= !edge.Properties.TryGet(GraphMlElement.DirectedKey, out PropertyValue directed)
@@ -37,7 +35,6 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
         Survey(ElementKind.Edge, edge.Properties);
     }
 
-    /// <inheritdoc/>
     public override void Begin(GraphContent content)
     {
         // networkx refuses a graph with both kinds of edges, so in such a graph the direction remains an ordinary property.
@@ -58,7 +55,6 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
         _writer.WriteAttributeString("edgedefault", _isUndirected ? "undirected" : "directed");
     }
 
-    /// <inheritdoc/>
     public override void Write(GraphNode node)
     {
         StartLine("node");
@@ -72,7 +68,6 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
         Write(ElementKind.Node, node.Properties);
     }
 
-    /// <inheritdoc/>
     public override void Write(GraphEdge edge)
     {
         StartLine("edge");
@@ -84,7 +79,6 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
         Write(ElementKind.Edge, edge.Properties);
     }
 
-    /// <inheritdoc/>
     public override void End()
     {
         _writer.WriteEndElement();

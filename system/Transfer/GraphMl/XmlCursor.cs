@@ -146,7 +146,6 @@ internal sealed class XmlCursor : IDisposable
     /// <summary>Creates the exception that refuses the file at the current line.</summary>
     public ImportException Refused(string reason) => new(_name, Line, reason);
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _reader.Dispose();

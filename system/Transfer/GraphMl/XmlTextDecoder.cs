@@ -51,7 +51,6 @@ internal sealed partial class XmlTextDecoder : TextReader
     /// <summary>Starts counting toward <see cref="TokenLengthMax"/> again.</summary>
     public void BeginToken() => _tokenStart = Position;
 
-    /// <inheritdoc/>
     public override int Read(char[] buffer, int index, int count)
     {
         if (Position - _tokenStart > TokenLengthMax)

@@ -6,11 +6,9 @@ namespace SimGraph.Transfer.Importing;
 /// <summary>A client of a cluster.</summary>
 internal sealed class ClusterConnection(GraphClient client) : IGraphConnection
 {
-    /// <inheritdoc/>
     public Task<GraphOutcome> WriteAsync(GraphCommand command, CancellationToken cancellationToken) =>
         client.WriteAsync(command, cancellationToken);
 
-    /// <inheritdoc/>
     public Task<GraphAnswer> ReadAsync(GraphQuery query, CancellationToken cancellationToken) =>
         client.ReadAsync(query, cancellationToken);
 }

@@ -14,7 +14,6 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
     private static readonly string[] NodeMembers = ["node", "labels", "properties"];
     private static readonly string[] EdgeMembers = ["edge", "from", "to", "type", "properties"];
 
-    /// <inheritdoc/>
     protected override IEnumerable<IndexDefinition> ReadIndexes()
     {
         foreach ((GraphOperation operation, _, _) in ReadLines(isWhole: false))
@@ -28,7 +27,6 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
         }
     }
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceNode?> ReadNodes()
     {
         foreach ((GraphOperation operation, ElementId id, long line) in ReadLines(isWhole: false))
@@ -44,7 +42,6 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
         }
     }
 
-    /// <inheritdoc/>
     protected override IEnumerable<SourceEdge?> ReadEdges()
     {
         foreach ((GraphOperation operation, _, long line) in ReadLines(isWhole: true))

@@ -11,17 +11,14 @@ internal sealed class JsonLinesWriter(Stream target) : GraphFileWriter
     private const int BufferBytes = 64 * 1024;
     private readonly ArrayBufferWriter<byte> _buffer = new();
 
-    /// <inheritdoc/>
     public override void Survey(GraphNode node)
     {
     }
 
-    /// <inheritdoc/>
     public override void Survey(GraphEdge edge)
     {
     }
 
-    /// <inheritdoc/>
     public override void Begin(GraphContent content)
     {
         WriteLine(writer =>
@@ -42,13 +39,10 @@ internal sealed class JsonLinesWriter(Stream target) : GraphFileWriter
         }
     }
 
-    /// <inheritdoc/>
     public override void Write(GraphNode node) => WriteLine(writer => GraphJson.Write(writer, node));
 
-    /// <inheritdoc/>
     public override void Write(GraphEdge edge) => WriteLine(writer => GraphJson.Write(writer, edge));
 
-    /// <inheritdoc/>
     public override void End() => Flush();
 
     private void WriteLine(Action<Utf8JsonWriter> write)

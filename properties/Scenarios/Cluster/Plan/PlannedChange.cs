@@ -8,6 +8,5 @@ namespace SimGraph.Properties.Cluster.Plan;
 /// <param name="Ordinal">Chooses among the voters, modulo their number.</param>
 public sealed record PlannedChange(TimeSpan At, ChangeKind Kind, int Ordinal)
 {
-    /// <inheritdoc/>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{At.TotalSeconds:0.000}s {Kind} #{Ordinal}");
 }

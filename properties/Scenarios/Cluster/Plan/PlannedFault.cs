@@ -11,7 +11,6 @@ namespace SimGraph.Properties.Cluster.Plan;
 /// <param name="Amount">How much: milliseconds of a jump, parts per million of a drift.</param>
 public sealed record PlannedFault(TimeSpan At, FaultKind Kind, FaultTarget Target, int Ordinal, TimeSpan Duration, int Amount)
 {
-    /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"{At.TotalSeconds:0.000}s {Kind} {Target}#{Ordinal} for {Duration.TotalSeconds:0.000}s amount {Amount}");

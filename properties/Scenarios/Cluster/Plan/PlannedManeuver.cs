@@ -9,7 +9,6 @@ namespace SimGraph.Properties.Cluster.Plan;
 /// <param name="Duration">How long its last step lasts.</param>
 public sealed record PlannedManeuver(TimeSpan At, ManeuverKind Kind, TimeSpan Duration)
 {
-    /// <inheritdoc/>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{At.TotalSeconds:0.000}s {Kind} for {Duration.TotalSeconds:0.000}s");
 }

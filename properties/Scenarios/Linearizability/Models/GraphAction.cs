@@ -43,12 +43,10 @@ internal sealed record GraphAction(GraphActionKind Kind, string Node, string Key
         Names = [.. names.Order(StringComparer.Ordinal)],
     };
 
-    /// <inheritdoc/>
     public bool Equals(GraphAction? other) =>
         other is not null && Kind == other.Kind && Node == other.Node && Key == other.Key && Other == other.Other
             && Argument == other.Argument
         && Outcome == other.Outcome && Number == other.Number && Names.AsSpan().SequenceEqual(other.Names.AsSpan());
 
-    /// <inheritdoc/>
     public override int GetHashCode() => (int)StateHash.Of(Node, Argument) ^ (int)Kind;
 }

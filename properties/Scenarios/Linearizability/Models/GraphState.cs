@@ -106,7 +106,6 @@ internal sealed class GraphState : IEquatable<GraphState>
         return state;
     }
 
-    /// <inheritdoc/>
     public bool Equals(GraphState? other) =>
         ReferenceEquals(this, other)
         || (other is not null && Hash == other.Hash && _linkCount == other._linkCount && _absent.SetEquals(other._absent)
@@ -114,10 +113,8 @@ internal sealed class GraphState : IEquatable<GraphState>
             && _links.Count == other._links.Count
             && _links.All(link => link.Value.SetEquals(other.LinkedFrom(link.Key))));
 
-    /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as GraphState);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => (int)Hash;
 
     private static ulong HashOfNumber(string cell, long number) => number == 0 ? 0 : StateHash.Mix(StateHash.Of(cell, number));

@@ -34,7 +34,6 @@ internal sealed record AuditContent(AuditVerification Check, IReadOnlyList<Audit
         return new AuditContent(check, records);
     }
 
-    /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"events {First} to {Last} in {Check.Files} files, the last of them '{(Records.Count > 0 ? Records[^1].Resource : "none")}'");

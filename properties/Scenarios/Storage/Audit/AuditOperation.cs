@@ -10,7 +10,6 @@ namespace SimGraph.Properties.Storage.Audit;
 /// <param name="Number">Decides how it is read.</param>
 internal sealed record AuditOperation(AuditOperationKind Kind, int Count, int Size, int Hours, int Number)
 {
-    /// <inheritdoc/>
     public override string ToString() => Kind switch
     {
         AuditOperationKind.Append => string.Create(CultureInfo.InvariantCulture, $"append {Count}x{Size}"),

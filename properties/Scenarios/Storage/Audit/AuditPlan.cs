@@ -59,17 +59,13 @@ internal sealed record AuditPlan(AuditOptions Options, bool StopsBusy, IReadOnly
     private static int DrawSize(Random random, StorageSize size) =>
         size == StorageSize.Large && random.Next(10) == 0 ? 20_000 : Sizes[random.Next(Sizes.Length)];
 
-    /// <inheritdoc/>
     [JsonIgnore]
     public override int Amount => Operations.Count;
 
-    /// <inheritdoc/>
     public override WorkloadPlan WithoutOperations() => this with { Operations = [] };
 
-    /// <inheritdoc/>
     public override IStorageWorkload Create() => new AuditWorkload(this);
 
-    /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"files of {Options.FileBytesMax}, {(Options.Compress ? "compressed" : "plain")}, kept "

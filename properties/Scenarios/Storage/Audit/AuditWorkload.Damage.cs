@@ -10,7 +10,6 @@ namespace SimGraph.Properties.Storage.Audit;
 
 internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
 {
-    /// <inheritdoc/>
     public async Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop)
     {
         AuditExpectation expected = Retiring((AuditExpectation)expectation);
@@ -50,7 +49,6 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
                 "audit.rot-unnoticed", $"the log holds {found}, but it ended with event {expected.Certain.Count}");
     }
 
-    /// <inheritdoc/>
     public async Task CheckWithoutAsync(IPlatform platform, object expectation, string path, CancellationToken stop)
     {
         AuditExpectation expected = Retiring((AuditExpectation)expectation);

@@ -20,16 +20,12 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
     private int _refused;
     private bool _failed;
 
-    /// <inheritdoc/>
     public object Expectation => _expectation;
 
-    /// <inheritdoc/>
     public string Describe() => $"audit log with {plan}";
 
-    /// <inheritdoc/>
     public void Adopt(object expectation) => _expectation = (AuditExpectation)expectation;
 
-    /// <inheritdoc/>
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         var jumping = new JumpingPlatform(platform);
@@ -86,7 +82,6 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         }
     }
 
-    /// <inheritdoc/>
     public async Task CheckAsync(IPlatform platform, object expectation, CancellationToken stop)
     {
         AuditExpectation expected = Retiring((AuditExpectation)expectation);

@@ -76,17 +76,13 @@ internal sealed record GraphPlan(LsmOptions Tree, int SegmentBytes, IReadOnlyLis
         return new GraphPlan(tree, segmentBytes, steps);
     }
 
-    /// <inheritdoc/>
     [JsonIgnore]
     public override int Amount => Steps.Sum(static step => Math.Max(1, step.Choices.Count));
 
-    /// <inheritdoc/>
     public override WorkloadPlan WithoutOperations() => this with { Steps = [] };
 
-    /// <inheritdoc/>
     public override IStorageWorkload Create() => new GraphWorkload(this);
 
-    /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"memtables of {Tree.MemtableBytes}, blocks of {Tree.BlockBytes}, cache of {Tree.BlockCacheBytes}, compression {Tree.Compress}, "

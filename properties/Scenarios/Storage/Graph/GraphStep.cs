@@ -8,7 +8,6 @@ namespace SimGraph.Properties.Storage.Graph;
 /// meet.</param>
 internal sealed record GraphStep(GraphStepKind Kind, IReadOnlyList<int[]> Choices)
 {
-    /// <inheritdoc/>
     public override string ToString() => Choices.Count == 0
         ? Kind.ToString()
         : string.Join(

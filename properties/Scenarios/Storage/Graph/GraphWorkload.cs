@@ -29,16 +29,12 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
     private LsmSnapshot? _snapshot;
     private GraphState? _snapshotModel;
 
-    /// <inheritdoc/>
     public object Expectation => _expectation;
 
-    /// <inheritdoc/>
     public string Describe() => $"graph with {plan}";
 
-    /// <inheritdoc/>
     public void Adopt(object expectation) => _expectation = (GraphExpectation)expectation;
 
-    /// <inheritdoc/>
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         await using var scope = new TaskScope(platform.Tasks, "workload");
@@ -83,7 +79,6 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         }
     }
 
-    /// <inheritdoc/>
     public async Task CheckAsync(IPlatform platform, object expectation, CancellationToken stop)
     {
         var expected = (GraphExpectation)expectation;

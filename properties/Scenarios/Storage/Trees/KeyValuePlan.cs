@@ -31,17 +31,13 @@ internal sealed record KeyValuePlan(LsmPlan Tree, int SegmentBytes, int InFlight
         return new KeyValuePlan(LsmPlan.Draw(random, size), segmentBytes, inFlightMax);
     }
 
-    /// <inheritdoc/>
     [JsonIgnore]
     public override int Amount => Tree.Amount;
 
-    /// <inheritdoc/>
     public override WorkloadPlan WithoutOperations() => this with { Tree = Tree with { Operations = [] } };
 
-    /// <inheritdoc/>
     public override IStorageWorkload Create() => new KeyValueWorkload(this);
 
-    /// <inheritdoc/>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"segments of {SegmentBytes}, {InFlightMax} in flight, {Tree}");
 }

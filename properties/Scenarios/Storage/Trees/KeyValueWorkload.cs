@@ -19,16 +19,12 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
     private LsmReaders? _readers;
     private bool _failed;
 
-    /// <inheritdoc/>
     public object Expectation => _expectation;
 
-    /// <inheritdoc/>
     public string Describe() => $"store with {plan}";
 
-    /// <inheritdoc/>
     public void Adopt(object expectation) => _expectation = (KeyValueExpectation)expectation;
 
-    /// <inheritdoc/>
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         await using var scope = new TaskScope(platform.Tasks, "workload");
@@ -74,7 +70,6 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         await _readers.ReleaseAsync();
     }
 
-    /// <inheritdoc/>
     public async Task CheckAsync(IPlatform platform, object expectation, CancellationToken stop)
     {
         try
@@ -87,7 +82,6 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         }
     }
 
-    /// <inheritdoc/>
     public async Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop)
     {
         var expected = (KeyValueExpectation)expectation;

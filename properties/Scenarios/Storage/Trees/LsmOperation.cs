@@ -8,7 +8,6 @@ namespace SimGraph.Properties.Storage.Trees;
 /// <param name="Changes">Changes of the batch.</param>
 internal sealed record LsmOperation(LsmOperationKind Kind, int Amount, IReadOnlyList<PlannedChange> Changes)
 {
-    /// <inheritdoc/>
     public override string ToString() => Kind == LsmOperationKind.Apply
         ? string.Create(CultureInfo.InvariantCulture, $"apply +{Amount} {{{string.Join(" ", Changes)}}}")
         : string.Create(CultureInfo.InvariantCulture, $"{Kind} {Amount}");

@@ -98,17 +98,13 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
         };
     }
 
-    /// <inheritdoc/>
     [JsonIgnore]
     public override int Amount => Operations.Count;
 
-    /// <inheritdoc/>
     public override WorkloadPlan WithoutOperations() => this with { Operations = [] };
 
-    /// <inheritdoc/>
     public override IStorageWorkload Create() => new LsmWorkload(this);
 
-    /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"memtables {Options.MemtableBytes}, tables {Options.TableBytes}, level 1 {Options.LevelOneBytes} x{Options.LevelRatio}, "

@@ -27,7 +27,6 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
     // What a tree shows that failed while its content was replaced: a restart decides which of the two it is.
     private TreeContent? _shown;
 
-    /// <inheritdoc/>
     public object Expectation
     {
         get
@@ -41,13 +40,10 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         }
     }
 
-    /// <inheritdoc/>
     public string Describe() => $"tree with {plan}";
 
-    /// <inheritdoc/>
     public void Adopt(object expectation) => _expectation = (TreeExpectation)expectation;
 
-    /// <inheritdoc/>
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         await using var scope = new TaskScope(platform.Tasks, "workload");
@@ -88,7 +84,6 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         CheckReleased(tree);
     }
 
-    /// <inheritdoc/>
     public async Task CheckAsync(IPlatform platform, object expectation, CancellationToken stop)
     {
         try
@@ -101,7 +96,6 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         }
     }
 
-    /// <inheritdoc/>
     public Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop) =>
         new LsmRecovery(plan.TreeOptions).CheckRottenAsync(platform, (TreeExpectation)expectation, stop);
 

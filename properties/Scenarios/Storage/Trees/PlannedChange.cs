@@ -9,7 +9,6 @@ namespace SimGraph.Properties.Storage.Trees;
 /// <param name="Size">Length of the value.</param>
 internal sealed record PlannedChange(PlannedChangeKind Kind, int Key, int End, int Size)
 {
-    /// <inheritdoc/>
     public override string ToString() => Kind switch
     {
         PlannedChangeKind.Put => string.Create(CultureInfo.InvariantCulture, $"+{Key}x{Size}"),

@@ -11,7 +11,6 @@ namespace SimGraph.Properties.Storage.Wal;
 /// <param name="Distance">How far from the log's end.</param>
 internal sealed record WalOperation(WalOperationKind Kind, int Count, int Size, int Distance)
 {
-    /// <inheritdoc/>
     public override string ToString() => Kind switch
     {
         WalOperationKind.Append => string.Create(CultureInfo.InvariantCulture, $"append {Count}x{Size}"),

@@ -61,17 +61,13 @@ internal sealed record WalPlan(
         return new WalPlan(segmentBytes, queueLength, preallocated, compressedFrom, stopsBusy, operations);
     }
 
-    /// <inheritdoc/>
     [JsonIgnore]
     public override int Amount => Operations.Count;
 
-    /// <inheritdoc/>
     public override WorkloadPlan WithoutOperations() => this with { Operations = [] };
 
-    /// <inheritdoc/>
     public override IStorageWorkload Create() => new WalWorkload(this);
 
-    /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"segments of {SegmentBytes}, queue of {QueueLength}, {Preallocated} zeros ahead, compressed from {CompressedFrom}, "

@@ -20,16 +20,12 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
     private int _refused;
     private bool _failed;
 
-    /// <inheritdoc/>
     public object Expectation => _expectation;
 
-    /// <inheritdoc/>
     public string Describe() => $"log with {plan}";
 
-    /// <inheritdoc/>
     public void Adopt(object expectation) => _expectation = (WalExpectation)expectation;
 
-    /// <inheritdoc/>
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         await using var scope = new TaskScope(platform.Tasks, "workload");
@@ -86,7 +82,6 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         }
     }
 
-    /// <inheritdoc/>
     public async Task CheckAsync(IPlatform platform, object expectation, CancellationToken stop)
     {
         var expected = (WalExpectation)expectation;
@@ -121,7 +116,6 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         await again.StopAsync();
     }
 
-    /// <inheritdoc/>
     public async Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop)
     {
         var expected = (WalExpectation)expectation;

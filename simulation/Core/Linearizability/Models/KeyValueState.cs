@@ -66,7 +66,6 @@ internal sealed class KeyValueState : IEquatable<KeyValueState>
         return true;
     }
 
-    /// <inheritdoc/>
     public bool Equals(KeyValueState? other)
     {
         if (other is null || Hash != other.Hash || Length != other.Length)
@@ -94,9 +93,7 @@ internal sealed class KeyValueState : IEquatable<KeyValueState>
         return true;
     }
 
-    /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as KeyValueState);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => (int)Hash;
 }

@@ -12,7 +12,6 @@ internal sealed class MutationTrial(
     private readonly Dictionary<string, Mutation> _mutations = mutations.ToDictionary(mutation => mutation.Id, StringComparer.Ordinal);
     private readonly DefectExploration _exploration = new(workspace, options);
 
-    /// <inheritdoc/>
     public Task PrepareAsync(Action<string> onStage, CancellationToken cancellation)
     {
         onStage("copies the program");
@@ -20,7 +19,6 @@ internal sealed class MutationTrial(
         return Task.CompletedTask;
     }
 
-    /// <inheritdoc/>
     public async Task<DefectOutcome> TryAsync(PlantedDefect defect, Action<string> onStage, CancellationToken cancellation)
     {
         Mutation mutation = _mutations[defect.Patch];

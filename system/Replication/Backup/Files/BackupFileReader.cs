@@ -95,7 +95,6 @@ internal sealed class BackupFileReader : IAsyncDisposable
         return body;
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await _file.DisposeAsync();
 
     private async Task BeginAsync(BackupFileHeader header, CancellationToken cancellationToken)

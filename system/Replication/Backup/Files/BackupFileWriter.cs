@@ -74,7 +74,6 @@ internal sealed class BackupFileWriter : IAsyncDisposable
         Drain();
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await _file.DisposeAsync();
 
     private void Add(ReadOnlySpan<byte> head, ReadOnlySpan<byte> body)

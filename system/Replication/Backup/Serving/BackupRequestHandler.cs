@@ -33,7 +33,6 @@ internal sealed class BackupRequestHandler(
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await ReleaseAsync();
 
     private async Task AnswerAsync(BackupRequest request, ulong id, ClientLink link, CancellationToken cancellationToken)

@@ -11,10 +11,8 @@ namespace SimGraph.Replication.Backup.Serving;
 /// </summary>
 internal sealed class EntriesInspection(LogPosition previous, int bytesMax) : AnsweredInspection<EntriesAnswer?>
 {
-    /// <inheritdoc/>
     protected override EntriesAnswer? Nothing => null;
 
-    /// <inheritdoc/>
     public override bool LookAtLog(ConsensusCore core, in AppliedState applied)
     {
         (EntriesOutcome outcome, IReadOnlyList<LogEntry> entries) = Find(core, applied.Position.Index);

@@ -6,10 +6,8 @@ namespace SimGraph.Replication.Backup.Serving;
 /// <summary>Freezes the state of a node.</summary>
 internal sealed class FreezeInspection : AnsweredInspection<FreezeResult>
 {
-    /// <inheritdoc/>
     protected override FreezeResult Nothing => default;
 
-    /// <inheritdoc/>
     public override void LookAtState(ReplicatedStateMachine machine) =>
         AnswerFrozen(machine, state => new FreezeResult(state, machine.Digest));
 }

@@ -43,7 +43,6 @@ internal sealed class FrozenReader(FrozenState state) : IAsyncDisposable
         return new ChunkAnswer(Next++, _ended, _ended ? _length : 0, _ended ? _hash : 0, _pairs.WrittenMemory);
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (_cursor is { } cursor)

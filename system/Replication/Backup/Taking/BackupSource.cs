@@ -78,7 +78,6 @@ internal sealed class BackupSource : IAsyncDisposable
     public Task<ClusterUid> ReleaseAsync(CancellationToken cancellationToken) =>
         AskAsync(new BackupRequest(BackupAction.Release), static body => ReleaseAnswer.Decode(body.Span).Cluster, cancellationToken);
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await _connection.CloseAsync();
 
     private EntriesAnswer RequireSameHistory(ReadOnlyMemory<byte> body, LogPosition previous)

@@ -94,7 +94,6 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
         return before with { Files = files, EndDigest = EndDigest, ClusterUid = ClusterUid };
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (_writer is { } writer)

@@ -9,10 +9,8 @@ namespace SimGraph.Replication.Fanout.Publishing;
 /// <summary>Takes what a replica misses out of a node: entries if its log holds them, else its whole state.</summary>
 internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze) : AnsweredInspection<CatchUpResult>
 {
-    /// <inheritdoc/>
     protected override CatchUpResult Nothing => default;
 
-    /// <inheritdoc/>
     public override bool LookAtLog(ConsensusCore core, in AppliedState applied)
     {
         ulong last = applied.Position.Index;
@@ -33,7 +31,6 @@ internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze
         return true;
     }
 
-    /// <inheritdoc/>
     public override void LookAtState(ReplicatedStateMachine machine) =>
         AnswerFrozen(machine, static state => new CatchUpResult(RefusalReason.None, null, state));
 }

@@ -60,7 +60,6 @@ internal sealed class StateTransfer(ReadOnlyMemory<byte> replica, ulong request,
         return _lastPayload;
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (_cursor is { } cursor)

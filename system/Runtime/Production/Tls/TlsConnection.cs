@@ -26,13 +26,10 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
     private bool _writesCompleted;
     private int _closed;
 
-    /// <inheritdoc/>
     public NetworkAddress LocalAddress => inner.LocalAddress;
 
-    /// <inheritdoc/>
     public NetworkAddress RemoteAddress => inner.RemoteAddress;
 
-    /// <inheritdoc/>
     public async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken)
     {
         if (buffer.IsEmpty)
@@ -52,7 +49,6 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
         return count;
     }
 
-    /// <inheritdoc/>
     public async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
         lock (_gate)
@@ -96,7 +92,6 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
         }
     }
 
-    /// <inheritdoc/>
     public void CompleteWrites()
     {
         lock (_gate)
@@ -111,14 +106,12 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
         }
     }
 
-    /// <inheritdoc/>
     public void Abort()
     {
         Interlocked.Exchange(ref _closed, 1);
         inner.Abort();
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         if (Interlocked.Exchange(ref _closed, 1) == 0)

@@ -35,10 +35,8 @@ internal sealed class TlsListener : IListener
         scope.Run("accept", AcceptAllAsync);
     }
 
-    /// <inheritdoc/>
     public NetworkAddress LocalAddress => _inner.LocalAddress;
 
-    /// <inheritdoc/>
     public async ValueTask<IConnection> AcceptAsync(CancellationToken cancellationToken)
     {
         while (await _ready.WaitToReceiveAsync(cancellationToken))
@@ -54,7 +52,6 @@ internal sealed class TlsListener : IListener
         throw new ObjectDisposedException(nameof(TlsListener));
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         _ready.Close();

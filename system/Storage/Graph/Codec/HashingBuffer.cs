@@ -14,10 +14,8 @@ public sealed class HashingBuffer : IBufferWriter<byte>
     /// <summary>Hash of everything written so far.</summary>
     public ulong Hash => _hash.GetCurrentHashAsUInt64();
 
-    /// <inheritdoc/>
     public void Advance(int count) => _hash.Append(_buffer.AsSpan(0, count));
 
-    /// <inheritdoc/>
     public Memory<byte> GetMemory(int sizeHint = 0)
     {
         if (sizeHint > _buffer.Length)
@@ -28,6 +26,5 @@ public sealed class HashingBuffer : IBufferWriter<byte>
         return _buffer;
     }
 
-    /// <inheritdoc/>
     public Span<byte> GetSpan(int sizeHint = 0) => GetMemory(sizeHint).Span;
 }

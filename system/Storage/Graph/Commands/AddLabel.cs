@@ -5,7 +5,6 @@ namespace SimGraph.Storage.Graph;
 /// </summary>
 public sealed record AddLabel(ElementReference Node, string Label) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.AddLabel;
 
     /// <summary>Which label.</summary>

@@ -13,7 +13,6 @@ namespace SimGraph.Storage.Graph;
 /// </param>
 public sealed record BuildIndex(ElementKind Target, string Key, int Limit = GraphLimits.OperationsPerCommandMax) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.BuildIndex;
 
     /// <summary>Nodes or edges.</summary>

@@ -11,7 +11,6 @@ namespace SimGraph.Storage.Graph;
 public sealed record CompareAndSetNodeProperty(
     ElementReference Node, string Key, PropertyValue? Expected, PropertyValue? Value) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.CompareAndSetNodeProperty;
 
     /// <summary>Which property.</summary>

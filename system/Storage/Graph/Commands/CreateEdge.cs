@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Creates a directed edge between two nodes, which may be the same. Its result is the id.</summary>
 public sealed record CreateEdge(ElementReference From, ElementReference To, string Type, PropertyMap Properties) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.CreateEdge;
 
     /// <summary>The type of the edge.</summary>

@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Creates a node. Its result is the id.</summary>
 public sealed record CreateNode(LabelSet Labels, PropertyMap Properties) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.CreateNode;
 
     /// <summary>Its labels.</summary>

@@ -7,7 +7,6 @@ namespace SimGraph.Storage.Graph;
 /// </summary>
 public sealed record DefineIndex(ElementKind Target, string Key) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.DefineIndex;
 
     /// <summary>Nodes or edges.</summary>

@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Deletes an edge. Fails when there is no such edge.</summary>
 public sealed record DeleteEdge(ElementReference Edge) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.DeleteEdge;
 
     internal override int BodyBytes => Edge.EncodedBytes;

@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Forgets an index, whatever its size. Fails with <see cref="GraphError.NoSuchIndex"/>.</summary>
 public sealed record DropIndex(ElementKind Target, string Key) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.DropIndex;
 
     /// <summary>Nodes or edges.</summary>

@@ -44,6 +44,5 @@ public readonly record struct ElementReference
     /// <summary>The id, once the results of the earlier operations are known.</summary>
     public ElementId Resolve(ReadOnlySpan<OperationResult> results) => _created ? results[(int)_value].Element : Id;
 
-    /// <inheritdoc/>
     public override string ToString() => _created ? $"#{_value}" : Id.ToString();
 }

@@ -124,7 +124,6 @@ public sealed class GraphCommand
         writer.Complete();
     }
 
-    /// <inheritdoc/>
     public override string ToString() => string.Join("; ", (IEnumerable<GraphOperation>)_operations);
 
     internal ReadOnlySpan<GraphOperation> AsSpan() => _operations;

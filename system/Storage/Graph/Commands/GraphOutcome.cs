@@ -95,17 +95,13 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
         writer.Complete();
     }
 
-    /// <inheritdoc/>
     public bool Equals(GraphOutcome? other) => other is not null
         && Error == other.Error && FailedOperation == other.FailedOperation && _results.AsSpan().SequenceEqual(other._results);
 
-    /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as GraphOutcome);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => ((int)Error << 16) ^ (FailedOperation + _results.Length);
 
-    /// <inheritdoc/>
     public override string ToString() =>
         IsApplied ? $"applied [{string.Join(", ", _results)}]" : $"{Error} at operation {FailedOperation}";
 

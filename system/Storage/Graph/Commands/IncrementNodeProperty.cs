@@ -6,7 +6,6 @@ namespace SimGraph.Storage.Graph;
 /// </summary>
 public sealed record IncrementNodeProperty(ElementReference Node, string Key, long Delta) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.IncrementNodeProperty;
 
     /// <summary>Which property.</summary>

@@ -34,7 +34,6 @@ public readonly record struct OperationResult
     /// <summary>It made the property this.</summary>
     public static OperationResult OfValue(long value) => new(OperationResultKind.Value, (ulong)value);
 
-    /// <inheritdoc/>
     public override string ToString() => Kind switch
     {
         OperationResultKind.Element => Element.ToString(),

@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Takes a property of an edge away. Succeeds when it has none of that key.</summary>
 public sealed record RemoveEdgeProperty(ElementReference Edge, string Key) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.RemoveEdgeProperty;
 
     /// <summary>Which property.</summary>

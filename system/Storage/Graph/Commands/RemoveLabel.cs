@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Takes a label of a node away. Succeeds when it does not have it.</summary>
 public sealed record RemoveLabel(ElementReference Node, string Label) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.RemoveLabel;
 
     /// <summary>Which label.</summary>

@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Takes a property of a node away. Succeeds when it has none of that key.</summary>
 public sealed record RemoveNodeProperty(ElementReference Node, string Key) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.RemoveNodeProperty;
 
     /// <summary>Which property.</summary>

@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Sets a property of an edge, whether it was there or not.</summary>
 public sealed record SetEdgeProperty(ElementReference Edge, string Key, PropertyValue Value) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.SetEdgeProperty;
 
     /// <summary>Which property.</summary>

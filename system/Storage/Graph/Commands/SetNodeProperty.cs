@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Sets a property of a node, whether it was there or not.</summary>
 public sealed record SetNodeProperty(ElementReference Node, string Key, PropertyValue Value) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.SetNodeProperty;
 
     /// <summary>Which property.</summary>

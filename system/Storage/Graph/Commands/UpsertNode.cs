@@ -7,7 +7,6 @@ namespace SimGraph.Storage.Graph;
 /// </summary>
 public sealed record UpsertNode(string? Label, string Key, PropertyValue Value, PropertyMap Properties) : GraphOperation
 {
-    /// <inheritdoc/>
     public override OperationKind Kind => OperationKind.UpsertNode;
 
     /// <summary>Only nodes with this label match, and a new node gets it; null: any node matches.</summary>

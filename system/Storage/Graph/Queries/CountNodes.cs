@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Asks how many nodes there are, with this label or at all. Answered by <see cref="CountAnswer"/>.</summary>
 public sealed record CountNodes(string? Label = null) : GraphQuery
 {
-    /// <inheritdoc/>
     public override QueryKind Kind => QueryKind.CountNodes;
 
     /// <summary>Nodes with this label only; null: all.</summary>

@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>An edge, or null when there is none with that id.</summary>
 public sealed record EdgeAnswer(GraphEdge? Edge) : GraphAnswer
 {
-    /// <inheritdoc/>
     public override AnswerKind Kind => AnswerKind.Edge;
 
     internal override void WriteBody(ref CanonicalWriter writer)

@@ -9,14 +9,11 @@ namespace SimGraph.Storage.Graph;
 /// <param name="Next">For a <see cref="FindByProperty"/> with more: where to go on. Null otherwise.</param>
 public sealed record ElementsAnswer(ImmutableArray<ElementId> Elements, bool More, PropertyPosition? Next = null) : GraphAnswer
 {
-    /// <inheritdoc/>
     public override AnswerKind Kind => AnswerKind.Elements;
 
-    /// <inheritdoc/>
     public bool Equals(ElementsAnswer? other) =>
         other is not null && More == other.More && Next == other.Next && Elements.AsSpan().SequenceEqual(other.Elements.AsSpan());
 
-    /// <inheritdoc/>
     public override int GetHashCode() => Elements.Length;
 
     internal static ElementsAnswer ReadBody(ref CanonicalReader reader)

@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>The query could not be answered.</summary>
 public sealed record FailedAnswer(GraphError Error) : GraphAnswer
 {
-    /// <inheritdoc/>
     public override AnswerKind Kind => AnswerKind.Failed;
 
     internal static FailedAnswer ReadBody(ref CanonicalReader reader)

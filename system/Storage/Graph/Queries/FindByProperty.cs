@@ -14,7 +14,6 @@ public sealed record FindByProperty(
     ElementKind Target, string Key, PropertyCondition Condition, PropertyPosition? After = null,
     int Limit = GraphLimits.ElementsPerAnswerMax) : GraphQuery
 {
-    /// <inheritdoc/>
     public override QueryKind Kind => QueryKind.FindByProperty;
 
     /// <summary>Nodes or edges.</summary>

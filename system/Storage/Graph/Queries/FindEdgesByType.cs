@@ -6,7 +6,6 @@ namespace SimGraph.Storage.Graph;
 /// <param name="Limit">How many at most, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>.</param>
 public sealed record FindEdgesByType(string Type, ElementId After = default, int Limit = GraphLimits.ElementsPerAnswerMax) : GraphQuery
 {
-    /// <inheritdoc/>
     public override QueryKind Kind => QueryKind.FindEdgesByType;
 
     /// <summary>The type.</summary>

@@ -16,7 +16,6 @@ public sealed record Neighbours(
     ElementId After = default,
     int Limit = GraphLimits.NeighboursPerAnswerMax) : GraphQuery
 {
-    /// <inheritdoc/>
     public override QueryKind Kind => QueryKind.Neighbours;
 
     /// <summary>Which of its edges.</summary>

@@ -9,14 +9,11 @@ public sealed record NeighboursAnswer(ImmutableArray<Neighbour> Neighbours, bool
     // Two ids and the smallest type.
     private const int NeighbourBytesMin = 19;
 
-    /// <inheritdoc/>
     public override AnswerKind Kind => AnswerKind.Neighbours;
 
-    /// <inheritdoc/>
     public bool Equals(NeighboursAnswer? other) =>
         other is not null && More == other.More && Neighbours.AsSpan().SequenceEqual(other.Neighbours.AsSpan());
 
-    /// <inheritdoc/>
     public override int GetHashCode() => Neighbours.Length;
 
     internal static NeighboursAnswer ReadBody(ref CanonicalReader reader)

@@ -3,7 +3,6 @@ namespace SimGraph.Storage.Graph;
 /// <summary>A node, or null when there is none with that id.</summary>
 public sealed record NodeAnswer(GraphNode? Node) : GraphAnswer
 {
-    /// <inheritdoc/>
     public override AnswerKind Kind => AnswerKind.Node;
 
     internal override void WriteBody(ref CanonicalWriter writer)

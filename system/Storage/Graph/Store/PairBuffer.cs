@@ -133,17 +133,14 @@ internal sealed class PairBuffer(int capacity = PairBuffer.BytesMin) : IBufferWr
     /// <summary>A copy of the key.</summary>
     public byte[] CopyKey() => Key.ToArray();
 
-    /// <inheritdoc/>
     public void Advance(int count) => _length += count;
 
-    /// <inheritdoc/>
     public Memory<byte> GetMemory(int sizeHint = 0)
     {
         Reserve(Math.Max(sizeHint, 1));
         return _bytes.AsMemory(_length);
     }
 
-    /// <inheritdoc/>
     public Span<byte> GetSpan(int sizeHint = 0)
     {
         Reserve(Math.Max(sizeHint, 1));

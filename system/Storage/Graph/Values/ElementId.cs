@@ -25,9 +25,7 @@ public readonly record struct ElementId(ulong Value) : IComparable<ElementId>
 
     public static bool operator >=(ElementId left, ElementId right) => left.Value >= right.Value;
 
-    /// <inheritdoc/>
     public int CompareTo(ElementId other) => Value.CompareTo(other.Value);
 
-    /// <inheritdoc/>
     public override string ToString() => Value.ToString(CultureInfo.InvariantCulture);
 }

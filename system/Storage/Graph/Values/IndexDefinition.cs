@@ -16,7 +16,6 @@ public readonly record struct IndexDefinition(ElementKind Target, string Key) : 
     /// <summary>True when the value may be in an index.</summary>
     public static bool Accepts(PropertyValue value) => value.Payload.Length <= GraphLimits.IndexedValueBytesMax;
 
-    /// <inheritdoc/>
     public int CompareTo(IndexDefinition other) =>
         Target != other.Target ? Target.CompareTo(other.Target) : string.CompareOrdinal(Key, other.Key);
 }

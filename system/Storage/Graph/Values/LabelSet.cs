@@ -14,7 +14,6 @@ public sealed class LabelSet : IReadOnlyList<string>, IEquatable<LabelSet>
     /// <summary>No labels.</summary>
     public static LabelSet Empty { get; } = new([]);
 
-    /// <inheritdoc/>
     public int Count => _labels.Length;
 
     /// <summary>Bytes of the canonical encoding.</summary>
@@ -32,7 +31,6 @@ public sealed class LabelSet : IReadOnlyList<string>, IEquatable<LabelSet>
         }
     }
 
-    /// <inheritdoc/>
     public string this[int index] => _labels[index];
 
     /// <summary>The set of these labels; duplicates count once.</summary>
@@ -63,19 +61,14 @@ public sealed class LabelSet : IReadOnlyList<string>, IEquatable<LabelSet>
     /// <summary>True when the label is in the set.</summary>
     public bool Contains(string label) => Array.BinarySearch(_labels, label, StringComparer.Ordinal) >= 0;
 
-    /// <inheritdoc/>
     public bool Equals(LabelSet? other) => other is not null && _labels.AsSpan().SequenceEqual(other._labels);
 
-    /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as LabelSet);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => _labels.Length;
 
-    /// <inheritdoc/>
     public IEnumerator<string> GetEnumerator() => ((IEnumerable<string>)_labels).GetEnumerator();
 
-    /// <inheritdoc/>
     public override string ToString() => string.Join(':', _labels);
 
     /// <summary>Labels that the reader has checked to be distinct and in order; owned by the set from here on.</summary>

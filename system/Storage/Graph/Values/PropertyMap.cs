@@ -23,7 +23,6 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
     /// <summary>No properties.</summary>
     public static PropertyMap Empty { get; } = new([], [], sizeof(ushort));
 
-    /// <inheritdoc/>
     public int Count => _keys.Length;
 
     /// <summary>Bytes of the canonical encoding.</summary>
@@ -32,7 +31,6 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
     /// <summary>True when an element may have them.</summary>
     internal bool IsWithinLimits => Count <= GraphLimits.PropertiesPerElementMax && EncodedBytes <= GraphLimits.PropertiesBytesMax;
 
-    /// <inheritdoc/>
     public KeyValuePair<string, PropertyValue> this[int index] => new(_keys[index], _values[index]);
 
     /// <summary>The map of these properties.</summary>
@@ -76,17 +74,13 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
         return at >= 0;
     }
 
-    /// <inheritdoc/>
     public bool Equals(PropertyMap? other) =>
         other is not null && _keys.AsSpan().SequenceEqual(other._keys) && _values.AsSpan().SequenceEqual(other._values);
 
-    /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as PropertyMap);
 
-    /// <inheritdoc/>
     public override int GetHashCode() => EncodedBytes;
 
-    /// <inheritdoc/>
     public IEnumerator<KeyValuePair<string, PropertyValue>> GetEnumerator()
     {
         for (int i = 0; i < _keys.Length; i++)
@@ -95,7 +89,6 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
         }
     }
 
-    /// <inheritdoc/>
     public override string ToString() => "{" + string.Join(", ", this) + "}";
 
     /// <summary>

@@ -196,18 +196,14 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         return array;
     }
 
-    /// <inheritdoc/>
     public bool Equals(PropertyValue other) =>
         _kind == other._kind && _bits == other._bits && Payload.SequenceEqual(other.Payload);
 
-    /// <inheritdoc/>
     public override bool Equals(object? obj) => obj is PropertyValue other && Equals(other);
 
-    /// <inheritdoc/>
     public override int GetHashCode() =>
         ((int)_kind * 397) ^ (_payload is null ? _bits.GetHashCode() : (int)XxHash3.HashToUInt64(_payload));
 
-    /// <inheritdoc/>
     public override string ToString() => _kind switch
     {
         PropertyKind.Text => $"'{AsText()}'",

@@ -83,7 +83,6 @@ internal sealed class Disturbance(ServerCluster cluster, DisturbanceKind kind, S
         }
     }
 
-    /// <inheritdoc/>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{kind} (leader {leader.Number}, other {other.Number}, amount {amount:0.00})");
 

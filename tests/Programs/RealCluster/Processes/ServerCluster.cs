@@ -102,7 +102,6 @@ internal sealed class ServerCluster : IAsyncDisposable
     /// <summary>The data of a node.</summary>
     public string FolderOf(int node) => FolderOf(Folder, node);
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         foreach (ServerNode node in Nodes)

@@ -156,7 +156,6 @@ internal sealed class ServerNode : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         lock (_gate)

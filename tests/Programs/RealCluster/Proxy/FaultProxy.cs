@@ -64,7 +64,6 @@ internal sealed class FaultProxy : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         HealAll();

@@ -45,7 +45,6 @@ internal sealed class ProxyLink : IAsyncDisposable
         reset.Cancel();
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();

@@ -8,6 +8,5 @@ namespace SimGraph.Tests.Properties.Plans;
 /// <param name="Met">Faults and probes that some of them must meet, or the property is empty.</param>
 internal sealed record PlanSubject(IPlannedScenario Scenario, int Plans, params string[] Met)
 {
-    /// <inheritdoc/>
     public override string ToString() => Scenario.Name;
 }
