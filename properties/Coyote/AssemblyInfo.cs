@@ -1,5 +1,5 @@
 using Xunit.Sdk;
 using Xunit.v3;
 
-// Coyote hands one thread at a time to each operation; engines side by side only slow each other down.
+// Coyote runs only one thread at a time; engines that run in parallel only slow each other down.
 [assembly: Parallelization(Mode = ParallelMode.None)]

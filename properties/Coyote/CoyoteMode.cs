@@ -1,11 +1,11 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>Where this program's schedules can change over.</summary>
+/// <summary>Where Coyote may switch between tasks in this test assembly.</summary>
 internal static class CoyoteMode
 {
-    /// <summary>True if it is at accesses to fields, too.</summary>
+    /// <summary>Whether field accesses are scheduling points too.</summary>
     internal static bool MemoryAccesses => false;
 
-    /// <summary>Of that many schedules of a scenario this program runs one.</summary>
+    /// <summary>The schedule count of each scenario is divided by this number.</summary>
     internal static int SchedulesDivisor => 1;
 }

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests;
 
-/// <summary>The fine lane itself: it must find bugs that are there, replay them, and refuse what it cannot control.</summary>
+/// <summary>Tests of the Coyote runner itself: it must find planted bugs, replay them, and reject code that it cannot control.</summary>
 public sealed class CoyoteTests
 {
     [Fact]
@@ -37,7 +37,7 @@ public sealed class CoyoteTests
     }
 
     [Fact]
-    public void Renewed_engines_go_on_with_the_seeds_and_add_up()
+    public void Renewed_engines_continue_the_seeds_and_sum_their_outcomes()
     {
         List<int> DrawsOf(int schedulesPerEngine, out CoyoteOutcome outcome)
         {
@@ -63,7 +63,7 @@ public sealed class CoyoteTests
     }
 
     [Fact]
-    public void A_bug_behind_the_first_engine_is_found_and_its_trace_replays()
+    public void A_bug_after_the_first_engine_is_found_and_its_trace_replays()
     {
         static async Task RareAsync()
         {
@@ -72,7 +72,7 @@ public sealed class CoyoteTests
         }
 
         CoyoteOutcome found = CoyoteRunner.Search("planted rarity", 2000, RareAsync, new CoyoteLimits { SchedulesPerEngine = 4 });
-        Assert.True(found.Schedules > 4, "the first engine found it: this test says nothing");
+        Assert.True(found.Schedules > 4, "the first engine found it: this test proves nothing");
         Assert.Contains("one in fifty", found.Bug, StringComparison.Ordinal);
         Assert.Contains("one in fifty", CoyoteRunner.Replay(RareAsync, found.Trace!).Bug, StringComparison.Ordinal);
     }
@@ -93,7 +93,7 @@ public sealed class CoyoteTests
     }
 
     [Fact]
-    public void A_stop_that_goes_round_for_ever_is_found_and_its_trace_replays()
+    public void A_stop_that_spins_forever_is_found_and_its_trace_replays()
     {
         CoyoteOutcome found = CoyoteRunner.Search("planted lost request to stop", 200, LostRequestAsync);
         Assert.Contains(nameof(StopReturns), found.Bug, StringComparison.Ordinal);
@@ -114,7 +114,7 @@ public sealed class CoyoteTests
     }
 
     [Fact]
-    public void Promises_that_are_kept_are_no_failure() => CoyoteRunner.Explore("promises kept", 20, async () =>
+    public void Kept_promises_are_not_a_failure() => CoyoteRunner.Explore("promises kept", 20, async () =>
     {
         Task stop = Task.Run(static async () => await Task.Yield());
         Task[] promised = [Promise.EndsAsync<StopReturns>(stop), Promise.EndsAsync<StopReturns>(stop)];
@@ -181,7 +181,7 @@ public sealed class CoyoteTests
             {
                 SchedulingPoint.Yield();
 
-                // Who asked it to stop since it looked was not heard.
+                // The planted bug: this overwrites a stop request made since the check.
                 Volatile.Write(ref state, Running);
             }
         });
@@ -227,7 +227,7 @@ public sealed class CoyoteTests
         await setter;
     }
 
-    /// <summary>Looks at the stop flag before it enters the task into its list, as the modelled database did.</summary>
+    /// <summary>Checks the stop flag before it adds the task to its list, without holding a lock across both.</summary>
     private sealed class NaiveScope
     {
         private readonly object _gate = new();

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests;
 
-/// <summary>Without rewriting every test here would pass by exploring nothing.</summary>
+/// <summary>Without rewriting, every test here would pass by exploring nothing.</summary>
 public sealed class RewritingTests
 {
     [Theory]

@@ -1,13 +1,14 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>Where this program's schedules can change over.</summary>
+/// <summary>Where Coyote may switch between tasks in this test assembly.</summary>
 internal static class CoyoteMode
 {
-    /// <summary>True if it is at accesses to fields, too.</summary>
+    /// <summary>Whether field accesses are scheduling points too.</summary>
     internal static bool MemoryAccesses => true;
 
     /// <summary>
-    /// Of that many schedules of a scenario this program runs one: they are longer here, and the ordinary lane runs them all.
+    /// The schedule count of each scenario is divided by this number: schedules are longer here, and the ordinary Coyote tests run the full
+    /// count.
     /// </summary>
     internal static int SchedulesDivisor => 6;
 }

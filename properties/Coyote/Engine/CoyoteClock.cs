@@ -1,5 +1,5 @@
-// Time that moves only when a scenario says so. A timer's callback runs on the stack of the task that moved the clock, which makes its
-// place in the schedule one of Coyote's choices.
+// Time advances only when a scenario advances it. A timer callback runs on the stack of the task that advanced the clock, so Coyote chooses
+// its place in the schedule.
 
 namespace SimGraph.Coyote.Tests.Engine;
 
@@ -44,7 +44,7 @@ internal sealed class CoyoteClock : TimeProvider
         return timer;
     }
 
-    /// <summary>Moves time to the earliest timer that is due within the horizon and fires it. False if there is none.</summary>
+    /// <summary>Advances time to the earliest timer due within the horizon and fires it. Returns false if there is none.</summary>
     internal bool FireNext(TimeSpan horizon)
     {
         VirtualTimer? next;

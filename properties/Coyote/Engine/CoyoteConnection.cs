@@ -86,12 +86,12 @@ internal sealed class CoyoteConnection : IConnection
     internal static (CoyoteConnection Near, CoyoteConnection Far) CreatePair(
         NetworkAddress near, NetworkAddress far, Action<CoyoteConnection> disposed)
     {
-        var there = new Mailbox<byte[]>(BlocksMax);
-        var back = new Mailbox<byte[]>(BlocksMax);
+        var outbound = new Mailbox<byte[]>(BlocksMax);
+        var inbound = new Mailbox<byte[]>(BlocksMax);
         var wire = new Wire();
         return (
-            new CoyoteConnection(near, far, back, there, wire, disposed),
-            new CoyoteConnection(far, near, there, back, wire, disposed));
+            new CoyoteConnection(near, far, inbound, outbound, wire, disposed),
+            new CoyoteConnection(far, near, outbound, inbound, wire, disposed));
     }
 
     private void ThrowIfReset()

@@ -1,5 +1,5 @@
-// Files in memory. Each call waits once before it takes effect, which is where Coyote lets others in between. It fails on request; power
-// loss is the business of the simulator's disk.
+// Each call yields once before it takes effect, which lets Coyote schedule other tasks. Flush failures can be injected; power loss is
+// modelled only by the simulator's disk.
 
 using SimGraph.Runtime.Disk;
 
@@ -16,7 +16,7 @@ internal sealed class CoyoteDisk : IDisk
     /// <summary>Files that were opened and not disposed.</summary>
     internal int OpenFiles => Volatile.Read(ref _openFiles);
 
-    /// <summary>Lets the flush after so many others fail, once.</summary>
+    /// <summary>Makes one flush fail, after this many have succeeded.</summary>
     internal void FailFlushAfter(int flushes)
     {
         lock (_gate)
@@ -34,7 +34,7 @@ internal sealed class CoyoteDisk : IDisk
             bool exists = _files.TryGetValue(path, out Content? content);
             if (exists && mode == FileOpenMode.CreateNew)
             {
-                throw new DiskException(DiskError.AlreadyExists, path, "exists already");
+                throw new DiskException(DiskError.AlreadyExists, path, "already exists");
             }
 
             if (!exists && mode == FileOpenMode.Existing)

@@ -1,22 +1,22 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>How long the schedules of a search may be.</summary>
+/// <summary>Limits on the schedules of a search.</summary>
 internal sealed record CoyoteLimits
 {
     /// <summary>
-    /// After so many schedules the engine is renewed: it keeps the text of every trace until it is disposed. A multiple of four keeps the
-    /// turns of its strategies.
+    /// The engine is replaced after this many schedules, because it keeps the text of every trace until it is disposed. A multiple of four
+    /// preserves the rotation of its strategies.
     /// </summary>
     internal int SchedulesPerEngine { get; init; } = 2000;
 
-    /// <summary>Steps after which every strategy lets all tasks have their turn.</summary>
+    /// <summary>Steps after which every strategy schedules tasks fairly.</summary>
     internal uint UnfairSteps { get; init; } = 4000;
 
-    /// <summary>Steps after which a schedule is cut.</summary>
+    /// <summary>Steps after which a schedule is cut off.</summary>
     internal uint Steps { get; init; } = 40_000;
 
     /// <summary>
-    /// Steps on the fair part of a schedule for which a promise may be open. One that is only kept late must not reach it.
+    /// Steps in the fair part of a schedule for which a promise may stay open. Must be high enough for a promise that is merely kept late.
     /// </summary>
     internal uint PromiseSteps { get; init; } = 20_000;
 }

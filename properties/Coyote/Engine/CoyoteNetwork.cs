@@ -1,12 +1,12 @@
-// Connections in memory: each direction is a mailbox of byte blocks. A write is delivered at once; when it is seen is Coyote's choice,
-// because each call waits once before it takes effect.
+// Each direction of a connection is a mailbox of byte blocks. A write is delivered immediately; Coyote chooses when it is observed, because
+// each call yields once before it takes effect.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>An in-memory network of all machines of a scenario. Thread-safe.</summary>
+/// <summary>An in-memory network shared by all machines of a scenario. Thread-safe.</summary>
 internal sealed class CoyoteNetwork : INetwork
 {
     private const int BacklogMax = 16;
@@ -14,7 +14,7 @@ internal sealed class CoyoteNetwork : INetwork
     private readonly SortedDictionary<string, Listener> _listeners = new(StringComparer.Ordinal);
     private readonly List<CoyoteConnection> _connections = [];
 
-    /// <summary>Ends of connections that were not disposed.</summary>
+    /// <summary>Connection ends that have not been disposed.</summary>
     internal int OpenConnections
     {
         get
@@ -26,7 +26,6 @@ internal sealed class CoyoteNetwork : INetwork
         }
     }
 
-    /// <summary>Ports that are open.</summary>
     internal int OpenListeners
     {
         get
@@ -72,13 +71,13 @@ internal sealed class CoyoteNetwork : INetwork
             near.Abort();
             await near.DisposeAsync();
             await far.DisposeAsync();
-            throw new NetworkException(NetworkError.Refused, $"nobody listens at {address}");
+            throw new NetworkException(NetworkError.Refused, $"no listener at {address}");
         }
 
         return near;
     }
 
-    /// <summary>Resets every connection, as a switch that loses power does.</summary>
+    /// <summary>Resets every connection, as if a switch had lost power.</summary>
     internal void ResetAll()
     {
         CoyoteConnection[] connections;

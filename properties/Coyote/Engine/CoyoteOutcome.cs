@@ -1,21 +1,19 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>What a search or a replay came to.</summary>
+/// <summary>The result of a search or a replay.</summary>
 internal sealed record CoyoteOutcome
 {
-    /// <summary>The seed of the first schedule; each one after it adds one.</summary>
+    /// <summary>The seed of the first schedule; each later schedule increments it.</summary>
     internal required uint Seed { get; init; }
 
-    /// <summary>Schedules that were run.</summary>
     internal required int Schedules { get; init; }
 
-    /// <summary>Schedules that differ from each other; those of different engines count as different.</summary>
+    /// <summary>The number of distinct schedules; schedules of different engines always count as distinct.</summary>
     internal required int Paths { get; init; }
 
-    /// <summary>Steps of the longest schedule.</summary>
     internal required int LongestSteps { get; init; }
 
-    /// <summary>Schedules that were cut at the step limit.</summary>
+    /// <summary>Schedules that were cut off at the step limit.</summary>
     internal required int Unfinished { get; init; }
 
     /// <summary>Coyote's report of the failure, or null.</summary>
@@ -27,7 +25,7 @@ internal sealed record CoyoteOutcome
     /// <summary>Where the failing schedule was written.</summary>
     internal string? TraceFile { get; init; }
 
-    /// <summary>Before the first schedule.</summary>
+    /// <summary>The outcome before any schedule has run.</summary>
     internal static CoyoteOutcome Nothing(uint seed) => new()
     {
         Seed = seed,
@@ -37,7 +35,7 @@ internal sealed record CoyoteOutcome
         Unfinished = 0,
     };
 
-    /// <summary>This outcome and that of the engine that went on after it.</summary>
+    /// <summary>Combines this outcome with that of the next engine.</summary>
     internal CoyoteOutcome Then(CoyoteOutcome next) => next with
     {
         Seed = Seed,

@@ -10,7 +10,7 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>One machine of a scenario: memory only, every wait on something that Coyote controls. Make it inside the scenario.</summary>
+/// <summary>One machine of a scenario. It is entirely in memory, and Coyote controls every wait. Create it inside the scenario.</summary>
 internal sealed class CoyotePlatform(
     string name, CoyoteClock clock, CoyoteNetwork network, CoyoteSockets? sockets = null, IProbes? probes = null) : IPlatform
 {
@@ -34,10 +34,10 @@ internal sealed class CoyotePlatform(
 
     public INameResolver Names { get; } = new CoyoteNames();
 
-    /// <summary>The machine's files; they stay when a component is stopped and opened again.</summary>
+    /// <summary>The machine's files; they persist when a component is stopped and reopened.</summary>
     internal CoyoteDisk Files { get; } = new();
 
-    /// <summary>Every name is that of a machine.</summary>
+    /// <summary>Resolves every name to itself.</summary>
     private sealed class CoyoteNames : INameResolver
     {
         public ValueTask<IReadOnlyList<string>> ResolveAsync(string name, CancellationToken cancellationToken) =>

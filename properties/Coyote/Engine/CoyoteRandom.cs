@@ -3,7 +3,7 @@ using SimGraph.Runtime.Randomness;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>Random numbers that are choices of Coyote's, so that a trace replays them.</summary>
+/// <summary>Random numbers chosen by Coyote, so that a trace replays them.</summary>
 internal sealed class CoyoteRandom : Random, IRandomSource
 {
     private readonly Generator _generator = Generator.Create();

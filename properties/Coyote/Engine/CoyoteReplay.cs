@@ -1,4 +1,4 @@
-// Writes failing schedules, and replays one when `simgraph repro` asks for it (see CoyoteTrace).
+// Writes failing schedules, and replays one when `simgraph repro` requests it (see CoyoteTrace).
 
 using System.Reflection;
 using Microsoft.Coyote.Rewriting;
@@ -7,17 +7,17 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>The one schedule that this process was asked to run.</summary>
+/// <summary>The single schedule that this process is to replay.</summary>
 internal sealed record CoyoteReplay(CoyoteTrace Asked, string VerdictFile)
 {
-    /// <summary>Null in an ordinary run.</summary>
+    /// <summary>The requested replay, or null in an ordinary run.</summary>
     internal static CoyoteReplay? Current =>
         CoyoteTrace.Setting(CoyoteTrace.ReplayVariable) is { Length: > 0 } file
         && CoyoteTrace.TryParse(File.ReadAllText(file), out CoyoteTrace? trace)
             ? new CoyoteReplay(trace, CoyoteTrace.Setting(CoyoteTrace.VerdictVariable) ?? file + ".verdict")
             : null;
 
-    /// <summary>Writes a failing schedule to a file that repro takes.</summary>
+    /// <summary>Writes a failing schedule to a file that <c>simgraph repro</c> accepts.</summary>
     internal static string Write(string name, string trace, string? input = null)
     {
         Assembly program = typeof(CoyoteReplay).Assembly;
@@ -37,7 +37,7 @@ internal sealed record CoyoteReplay(CoyoteTrace Asked, string VerdictFile)
         return file;
     }
 
-    /// <summary>Replays if this is the scenario that was asked for; another one of the same test runs no schedule.</summary>
+    /// <summary>Replays the trace if this is the requested scenario; other scenarios of the same test run no schedule.</summary>
     internal CoyoteOutcome Run(string name, Func<string, CoyoteOutcome> replay)
     {
         if (name != Asked.Name || !RewritingEngine.IsAssemblyRewritten(typeof(CoyoteReplay).Assembly))

@@ -1,9 +1,9 @@
-// Runs a scenario under Coyote's testing engine: the same scenario on many schedules, each a pure function of a seed. Strict: whatever
-// Coyote does not control (a real timer, a pool thread, a wall clock) is a failure and not a warning, because such a schedule could not be
-// replayed.
+// Runs a scenario under Coyote's testing engine on many schedules, each a pure function of a seed. The engine is strict: anything that
+// Coyote does not control (a real timer, a pool thread, a wall clock) is a failure rather than a warning, because such a schedule could not
+// be replayed.
 //
-// SIMGRAPH_COYOTE_SEED and SIMGRAPH_COYOTE_FACTOR change the first seed and multiply the number of schedules. `simgraph soak` brings
-// seeds of its own.
+// SIMGRAPH_COYOTE_SEED sets the first seed and SIMGRAPH_COYOTE_FACTOR multiplies the number of schedules. `simgraph soak` supplies its own
+// seeds.
 
 using System.Globalization;
 using Microsoft.Coyote;
@@ -25,7 +25,7 @@ internal static class CoyoteRunner
 
     private static uint Factor => ReadSetting("SIMGRAPH_COYOTE_FACTOR", 1);
 
-    /// <summary>Runs the scenario on that many schedules, times the factor, and fails with the bug report if one of them fails.</summary>
+    /// <summary>Runs the scenario on the given number of schedules, times the factor, and fails with the bug report if one fails.</summary>
     internal static CoyoteOutcome Explore(string name, int schedules, Func<Task> scenario, CoyoteLimits? limits = null)
     {
         if (SuiteExploration.Current is { } session)
@@ -38,7 +38,7 @@ internal static class CoyoteRunner
         return outcome;
     }
 
-    /// <summary>Fails with the bug report if a schedule failed, or was not run to its end.</summary>
+    /// <summary>Fails with the bug report if a schedule failed or did not finish.</summary>
     internal static void Check(string name, CoyoteOutcome outcome)
     {
         if (outcome.Bug is not null)
@@ -49,18 +49,18 @@ internal static class CoyoteRunner
                 + $"To run this schedule again: dotnet run --project soak -- repro {outcome.TraceFile}");
         }
 
-        // A schedule cut at the step limit has checked only its beginning.
+        // A schedule cut off at the step limit has checked only its beginning.
         Assert.True(
             outcome.Unfinished == 0,
-            $"'{name}': {outcome.Unfinished} of {outcome.Schedules} schedules did not end within the limit of steps");
+            $"'{name}': {outcome.Unfinished} of {outcome.Schedules} schedules did not end within the step limit");
     }
 
-    /// <summary>Runs the scenario until it fails or the schedules, times the factor, are used up, and says what came of it.</summary>
-    /// <param name="name">Of the scenario, and of the file of a failing trace.</param>
-    /// <param name="schedules">How many, before the factor.</param>
-    /// <param name="scenario">Run once for each schedule.</param>
-    /// <param name="limits">Those of the lane unless stated.</param>
-    /// <param name="input">What the scenario was made from, if it is not in this program: it is kept with a failing trace.</param>
+    /// <summary>Runs the scenario until a schedule fails or all schedules have run, and returns the outcome.</summary>
+    /// <param name="name">Names the scenario and the file of a failing trace.</param>
+    /// <param name="schedules">The number of schedules, before the factor is applied.</param>
+    /// <param name="scenario">The scenario, which runs once per schedule.</param>
+    /// <param name="limits">The limits, or null for the defaults.</param>
+    /// <param name="input">The input that the scenario was built from, if it is external. It is saved with a failing trace.</param>
     internal static CoyoteOutcome Search(
         string name, int schedules, Func<Task> scenario, CoyoteLimits? limits = null, string? input = null)
     {
@@ -72,7 +72,7 @@ internal static class CoyoteRunner
 
         if (SuiteExploration.Current is { } session)
         {
-            // The caller of a search judges its outcome, so a session can use only those that are known to fail.
+            // The caller of a search checks the outcome, so a session can use only the searches that are known to fail.
             return name.StartsWith("planted", StringComparison.Ordinal) ? Serve(session, name, schedules, scenario, limits)
                 : CoyoteOutcome.Nothing(seed: 0);
         }
@@ -84,13 +84,14 @@ internal static class CoyoteRunner
         return outcome;
     }
 
-    /// <summary>Runs the one schedule of a trace.</summary>
+    /// <summary>Replays the schedule of a trace.</summary>
     internal static CoyoteOutcome Replay(Func<Task> scenario, string trace, CoyoteLimits? limits = null) =>
         Run(Strict(limits ?? new CoyoteLimits()).WithReproducibleTrace(trace), scenario, traceName: null);
 
     private static uint CountOf(int schedules) => (uint)Math.Max(1, schedules / CoyoteMode.SchedulesDivisor);
 
-    // The session ignores what the test asserts afterwards: such shares of schedules hold for the fixed seed, but not for every seed.
+    // The session ignores the test's later assertions: their thresholds on the share of schedules hold for the fixed seed, but not for
+    // every seed.
     private static CoyoteOutcome Serve(SuiteExploration session, string name, int schedules, Func<Task> scenario, CoyoteLimits limits)
     {
         session.Serve(name, seed =>

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>Machines on one clock and one network. Make it inside the scenario.</summary>
+/// <summary>Machines that share a clock and a network. Create it inside the scenario.</summary>
 internal sealed class CoyoteSite(int pausesPerTimer = 30)
 {
     private static readonly TimeSpan Horizon = TimeSpan.FromSeconds(10);
@@ -12,7 +12,6 @@ internal sealed class CoyoteSite(int pausesPerTimer = 30)
     private readonly CoyoteSockets _sockets = new();
     private readonly List<CoyotePlatform> _machines = [];
 
-    /// <summary>A machine of it.</summary>
     internal CoyotePlatform AddMachine(string name)
     {
         var machine = new CoyotePlatform(name, _clock, _network, _sockets);
@@ -20,10 +19,10 @@ internal sealed class CoyoteSite(int pausesPerTimer = 30)
         return machine;
     }
 
-    /// <summary>Resets every connection, as a switch that loses power does.</summary>
+    /// <summary>Resets every connection, as if a switch had lost power.</summary>
     internal void ResetConnections() => _network.ResetAll();
 
-    /// <summary>Lets timers fire, one after the other, until something is so.</summary>
+    /// <summary>Fires timers one at a time until the condition holds or the maximum is reached.</summary>
     internal async Task DriveTimeAsync(int timersMax, Func<bool> until)
     {
         for (int timer = 0; timer < timersMax && !until(); timer++)
@@ -31,7 +30,7 @@ internal sealed class CoyoteSite(int pausesPerTimer = 30)
             _clock.FireNext(Horizon);
             await Task.Yield();
 
-            // Faster, time would leave the work no chance: every election would be overtaken by the next.
+            // If time advanced any faster, no work could finish: every election would be overtaken by the next.
             for (int pause = 0; pause < pausesPerTimer && !until(); pause++)
             {
                 SchedulingPoint.Yield();
@@ -39,7 +38,7 @@ internal sealed class CoyoteSite(int pausesPerTimer = 30)
         }
     }
 
-    /// <summary>Nothing of any component is open or waits for anything.</summary>
+    /// <summary>Asserts that no listener, connection, socket, timer or file is left open.</summary>
     internal void AssertNothingLeft()
     {
         Assert.Equal(0, _network.OpenListeners);

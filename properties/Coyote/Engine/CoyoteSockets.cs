@@ -1,5 +1,5 @@
-// Message sockets in memory, of the patterns that the system uses. A message is delivered at once, or dropped when nobody is there or the
-// receiver is at its mark; when it is seen is Coyote's choice, because each call waits once before it takes effect.
+// In-memory message sockets for the patterns that the system uses. A message is delivered immediately, or dropped if there is no receiver
+// or the receiver is at its high-water mark. Coyote chooses when it is observed, because each call yields once before it takes effect.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
@@ -13,7 +13,6 @@ internal sealed class CoyoteSockets : IMessageSockets
     private readonly object _gate = new();
     private readonly List<Socket> _sockets = [];
 
-    /// <summary>Sockets that were not disposed.</summary>
     internal int OpenSockets
     {
         get

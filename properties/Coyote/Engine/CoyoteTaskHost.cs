@@ -3,7 +3,7 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>Runs bodies as tasks that Coyote controls. A task that fails fails the schedule, unless the scenario expects it.</summary>
+/// <summary>Runs bodies as tasks that Coyote controls. A failed task fails the schedule, unless the scenario expects failures.</summary>
 internal sealed class CoyoteTaskHost(TimeProvider clock, bool failuresExpected = false) : ITaskHost
 {
     private int _failures;

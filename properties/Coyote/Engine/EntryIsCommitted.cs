@@ -1,4 +1,4 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>While time goes on, what a leader proposed is committed.</summary>
+/// <summary>As long as time advances, a leader's proposal is eventually committed.</summary>
 internal sealed class EntryIsCommitted : Promise;

@@ -1,4 +1,4 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>While time goes on, a leader is elected.</summary>
+/// <summary>As long as time advances, a leader is eventually elected.</summary>
 internal sealed class LeaderIsElected : Promise;

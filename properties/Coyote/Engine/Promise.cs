@@ -1,18 +1,17 @@
-// What must come about at some time, however long it takes. A check at the end of a scenario cannot say that: work that goes round for
-// ever never gets there, and is only seen as a schedule that was cut, without a trace. Coyote's monitor counts the steps for which a
-// promise is open. Too many of them on a fair schedule, or an end with the promise open, is a failure like any other.
+// A promise is a liveness property: something that must happen eventually. An assertion at the end of a scenario cannot check that, because
+// work that spins forever never reaches it and shows up only as a cut-off schedule without a trace. Coyote's monitor counts the steps for
+// which a promise is open. Too many steps on a fair schedule, or a promise still open at the end, is an ordinary failure.
 
 using Microsoft.Coyote.Specifications;
 using Monitor = Microsoft.Coyote.Specifications.Monitor;
 
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>Promises of one kind. It is open from the first that is made until as many have been kept.</summary>
+/// <summary>Monitors promises of one kind. It is hot while more have been made than kept.</summary>
 internal abstract class Promise : Monitor
 {
     private int _open;
 
-    /// <summary>A kind of promise is made.</summary>
     internal static void Make<T>()
         where T : Promise
     {
@@ -20,11 +19,10 @@ internal abstract class Promise : Monitor
         Specification.Monitor<T>(new Made());
     }
 
-    /// <summary>One that was made is kept.</summary>
     internal static void Keep<T>()
         where T : Promise => Specification.Monitor<T>(new Kept());
 
-    /// <summary>Promises that something ends.</summary>
+    /// <summary>Promises that the task completes.</summary>
     internal static async Task EndsAsync<T>(Task task)
         where T : Promise
     {
@@ -44,7 +42,7 @@ internal abstract class Promise : Monitor
         _open--;
         if (_open == 0)
         {
-            RaiseGotoStateEvent<Content>();
+            RaiseGotoStateEvent<Idle>();
         }
     }
 
@@ -55,7 +53,7 @@ internal abstract class Promise : Monitor
     [Start]
     [Cold]
     [OnEventDoAction(typeof(Made), nameof(Open))]
-    private sealed class Content : State;
+    private sealed class Idle : State;
 
     [Hot]
     [OnEventDoAction(typeof(Made), nameof(Open))]

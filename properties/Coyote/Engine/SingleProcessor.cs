@@ -5,8 +5,8 @@ using SimGraph.Soak.Nightly.Suites;
 namespace SimGraph.Coyote.Tests.Engine;
 
 /// <summary>
-/// Keeps the threads of this process on one processor. Coyote runs one thread at a time, and a thread that is woken on another
-/// processor waits there for its turn: on a busy machine, that takes most of the time.
+/// Pins the threads of this process to one processor. Coyote runs one thread at a time, and a thread woken on another processor must wait
+/// to be scheduled there, which dominates the run time on a busy machine.
 /// </summary>
 internal static class SingleProcessor
 {

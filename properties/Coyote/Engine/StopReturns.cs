@@ -1,4 +1,4 @@
 namespace SimGraph.Coyote.Tests.Engine;
 
-/// <summary>A stop that was asked for returns.</summary>
+/// <summary>A requested stop eventually returns.</summary>
 internal sealed class StopReturns : Promise;

@@ -1,7 +1,7 @@
 namespace SimGraph.Coyote.Tests.Refused;
 
 /// <summary>
-/// A scenario that the build would refuse, were this namespace not left out: it shows that strict mode refuses it as well.
+/// A scenario that the build would reject if this namespace were not exempt. It shows that strict mode rejects it as well.
 /// </summary>
 internal static class RealTimeWait
 {

@@ -5,7 +5,7 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// A waiter is cancelled while the lock is released to it. A lock that nobody holds and nobody gets shows as a deadlock.
+/// A waiter is cancelled while the lock is being handed to it. A lock that is free but never granted shows up as a deadlock.
 /// </summary>
 public sealed class AsyncLockScenarios
 {

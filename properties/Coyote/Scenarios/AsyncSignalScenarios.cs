@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Scenarios;
 
-/// <summary>Setters race the waiter and its cancellation. A lost set shows as a deadlock.</summary>
+/// <summary>Setters race the waiter and its cancellation. A lost set shows up as a deadlock.</summary>
 public sealed class AsyncSignalScenarios
 {
     private const int Schedules = 400;
@@ -32,7 +32,7 @@ public sealed class AsyncSignalScenarios
     });
 
     [Fact]
-    public void A_set_that_meets_a_cancelled_wait_is_kept() => CoyoteRunner.Explore("signal set against cancel", Schedules, async () =>
+    public void A_set_that_races_a_cancelled_wait_is_kept() => CoyoteRunner.Explore("signal set against cancel", Schedules, async () =>
     {
         var signal = new AsyncSignal();
         var source = new CancellationTokenSource();
@@ -46,7 +46,7 @@ public sealed class AsyncSignalScenarios
         }
         catch (OperationCanceledException)
         {
-            // The set must be there for the next wait.
+            // The signal must remain set for the next wait.
         }
 
         if (!consumed)

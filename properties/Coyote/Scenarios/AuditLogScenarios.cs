@@ -6,7 +6,7 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// Appends race rotation, compression, a stop and a failing disk. What was acknowledged is there, chained; nothing hangs, nothing stays
+/// Appends race rotation, compression, a stop and a failing disk. Acknowledged records are present and chained; nothing hangs or stays
 /// open.
 /// </summary>
 public sealed class AuditLogScenarios
@@ -46,14 +46,14 @@ public sealed class AuditLogScenarios
         Task<AuditVerification> check = Task.Run(() => log.VerifyAsync(None));
         Task stop = Task.Run(log.StopAsync);
         AuditVerification found = await check;
-        Assert.True(found.IsSound && found.LastSequence == 2, "a check saw less than was durable");
+        Assert.True(found.IsSound && found.LastSequence == 2, "the verification missed durable records");
         await stop;
         await scope.StopAsync();
         await AssertHoldsAsync(machine, 2);
     });
 
     [Fact]
-    public void A_failed_flush_fails_everyone_and_hangs_nobody() => CoyoteRunner.Explore("audit failed flush", Schedules, async () =>
+    public void A_failed_flush_fails_later_appends_and_hangs_none() => CoyoteRunner.Explore("audit failed flush", Schedules, async () =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -101,7 +101,7 @@ public sealed class AuditLogScenarios
         await using var scope = new TaskScope(machine.Tasks, "again");
         AuditLog log = await AuditLog.OpenAsync(machine, scope, Options, None);
         AuditVerification found = await log.VerifyAsync(None);
-        Assert.True(found.IsSound && found.LastSequence == (ulong)durable, "what was acknowledged is there, and nothing else");
+        Assert.True(found.IsSound && found.LastSequence == (ulong)durable, "the log must hold exactly the acknowledged records");
         Assert.Equal(0, log.RecoveredBytesCut);
     }
 }

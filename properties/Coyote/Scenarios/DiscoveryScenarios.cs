@@ -9,7 +9,8 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// Discovery, whose member table is shared by threads, is stopped while it works. Afterwards nothing of it is left and nobody is called.
+/// Discovery, whose member table is shared between threads, is stopped while it is active. Afterwards it holds no resources and calls no
+/// observer.
 /// </summary>
 public sealed class DiscoveryScenarios
 {
@@ -39,7 +40,7 @@ public sealed class DiscoveryScenarios
     }
 
     [Fact]
-    public void Two_services_that_meet_are_stopped_in_the_middle()
+    public void Two_services_are_stopped_while_they_discover_each_other()
     {
         int met = 0;
         int schedules = CoyoteRunner.Explore("two discoveries stopped", 30, async () =>
@@ -61,8 +62,8 @@ public sealed class DiscoveryScenarios
             world.AssertNothingLeft();
             met += world.Observer.Alive > 0 ? 1 : 0;
         }).Schedules;
-        TestContext.Current.TestOutputHelper?.WriteLine($"in {met} schedules one saw the other alive");
-        Assert.True(met > 0, $"only in {met} of {schedules} schedules one saw the other");
+        TestContext.Current.TestOutputHelper?.WriteLine($"in {met} schedules one node saw the other alive");
+        Assert.True(met > 0, $"the nodes met in only {met} of {schedules} schedules");
     }
 
     private sealed class DiscoveryWorld
@@ -86,7 +87,7 @@ public sealed class DiscoveryScenarios
             }
             catch (OperationCanceledException)
             {
-                // Stopped before it had started.
+                // The service was stopped before it had started.
             }
         }
 
@@ -96,7 +97,7 @@ public sealed class DiscoveryScenarios
 
         internal void AssertNothingLeft() => _site.AssertNothingLeft();
 
-        // Only ticks move these scenarios: a limit on a connection would turn slow schedules into failed ones.
+        // Only ticks drive these scenarios: a connection timeout would turn slow schedules into failures.
         private static DiscoveryOptions Options(int id) => new()
         {
             Self = new NodeId(id),

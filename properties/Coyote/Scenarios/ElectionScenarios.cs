@@ -9,7 +9,7 @@ namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
 /// Three consensus cores, each driven by a task with a mailbox, elect a leader and commit. Coyote orders their steps and messages and
-/// chooses whose clock ticks. A term has one leader, and what one node commits no other contradicts.
+/// chooses which clock ticks. Each term has at most one leader, and no two nodes commit conflicting entries.
 /// </summary>
 public sealed class ElectionScenarios
 {
@@ -20,7 +20,7 @@ public sealed class ElectionScenarios
     private static readonly CoyoteLimits Hasty = new() { UnfairSteps = 500, PromiseSteps = 1000 };
 
     [Fact]
-    public void Three_nodes_elect_one_leader_a_term()
+    public void Three_nodes_elect_one_leader_per_term()
     {
         int elected = 0;
         int committed = 0;
@@ -39,7 +39,7 @@ public sealed class ElectionScenarios
     }
 
     [Fact]
-    public void An_election_with_two_votes_for_a_node_is_found()
+    public void A_node_that_votes_twice_is_found()
     {
         // The negative control: a voter that forgets its vote.
         CoyoteOutcome found = CoyoteRunner.Search("planted forgotten vote", 400, async () =>
@@ -52,7 +52,7 @@ public sealed class ElectionScenarios
     }
 
     [Fact]
-    public void While_time_goes_on_a_leader_is_elected_and_commits_on_all() => CoyoteRunner.Explore(
+    public void A_leader_is_eventually_elected_and_commits_on_all_nodes() => CoyoteRunner.Explore(
         "election for ever", Schedules / 3, async () =>
     {
         var cluster = new Cluster();
@@ -62,7 +62,7 @@ public sealed class ElectionScenarios
     Patient);
 
     [Fact]
-    public void A_cluster_whose_votes_are_lost_is_found_to_elect_nobody_ever()
+    public void A_cluster_whose_votes_are_lost_is_found_never_to_elect_a_leader()
     {
         CoyoteOutcome found = CoyoteRunner.Search(
             "planted lost votes",
@@ -73,7 +73,7 @@ public sealed class ElectionScenarios
     }
 
     [Fact]
-    public void A_leader_that_hears_no_acknowledgement_is_found_to_commit_nothing_ever()
+    public void A_leader_that_receives_no_acknowledgement_is_found_never_to_commit()
     {
         CoyoteOutcome found = CoyoteRunner.Search(
             "planted lost acknowledgements",
@@ -93,7 +93,7 @@ public sealed class ElectionScenarios
 
         internal bool ForgetsVotes { get; init; }
 
-        /// <summary>What never arrives.</summary>
+        /// <summary>The kind of message that is always dropped, if any.</summary>
         internal MessageKind? Loses { get; init; }
 
         internal int Leaders
@@ -111,7 +111,7 @@ public sealed class ElectionScenarios
 
         internal Task RunAsync() => RunAsync(TicksMax, () => Commits >= Members);
 
-        /// <summary>Time goes on until every member has committed what the leader proposed.</summary>
+        /// <summary>Advances time until every member has committed the leader's proposal.</summary>
         internal async Task RunUntilCommittedAsync()
         {
             Promise.Make<LeaderIsElected>();
@@ -216,7 +216,7 @@ public sealed class ElectionScenarios
                     {
                         Ready ready = core.TakeReady();
 
-                        // The disk: others run until it is done.
+                        // Stands in for the disk write, during which other tasks run.
                         await Task.Yield();
                         hard = ready.Hard ?? hard;
                         Store(entries, ready.Entries);

@@ -6,7 +6,7 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// Writes, flushes, reads and statistics of a tree race each other and a stop. Nothing hangs, nothing is seen half, nothing stays open.
+/// Writes, flushes, reads and statistics of a tree race each other and a stop. Nothing hangs or stays open, and no batch is partly visible.
 /// </summary>
 public sealed class LsmTreeScenarios
 {
@@ -80,7 +80,7 @@ public sealed class LsmTreeScenarios
     });
 
     [Fact]
-    public void Statistics_do_not_stand_in_the_way_of_flushes() => CoyoteRunner.Explore("lsm statistics against flush", Schedules, async () =>
+    public void Statistics_do_not_block_flushes() => CoyoteRunner.Explore("lsm statistics against flush", Schedules, async () =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         await using var scope = new TaskScope(machine.Tasks, "test");
@@ -124,7 +124,7 @@ public sealed class LsmTreeScenarios
         await reopened.StopAsync();
     });
 
-    // Each batch writes both keys, so that whoever sees one without the other has seen half of it.
+    // Each batch writes both keys, so a reader that sees one without the other has seen a partial batch.
     private static async Task<ulong> WriteAsync(LsmTree tree, int count)
     {
         var batch = new WriteBatch();

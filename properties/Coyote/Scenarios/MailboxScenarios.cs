@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Scenarios;
 
-/// <summary>Posts race closing and cancelling. An item accepted and lost shows as a wrong count, a lost wakeup as a deadlock.</summary>
+/// <summary>Posts race closing and cancellation. A lost item shows up as a wrong count, a lost wakeup as a deadlock.</summary>
 public sealed class MailboxScenarios
 {
     private const int Schedules = 300;
@@ -63,7 +63,7 @@ public sealed class MailboxScenarios
     });
 
     [Fact]
-    public void A_reader_is_cancelled_and_comes_back() => CoyoteRunner.Explore("mailbox reader cancelled", Schedules, async () =>
+    public void A_reader_is_cancelled_and_resumes() => CoyoteRunner.Explore("mailbox reader cancelled", Schedules, async () =>
     {
         var mailbox = new Mailbox<int>(2);
         var source = new CancellationTokenSource();
@@ -75,7 +75,7 @@ public sealed class MailboxScenarios
         }
         catch (OperationCanceledException)
         {
-            // It comes back below.
+            // The reader resumes below.
         }
 
         Task<List<int>> reader = Task.Run(() => ReceiveAllAsync(mailbox));
@@ -97,7 +97,7 @@ public sealed class MailboxScenarios
         }
         catch (OperationCanceledException)
         {
-            // The item that was being posted was not taken.
+            // The item that was being posted was not accepted.
         }
 
         return accepted;

@@ -4,15 +4,14 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// Races on plain fields, with nothing between the accesses at which the ordinary lane could change over: only the lane with memory
-/// accesses sees them.
+/// Races on plain fields with no ordinary scheduling point between the accesses. Only the mode that interleaves memory accesses finds them.
 /// </summary>
 public sealed class PlainFieldScenarios
 {
     private const int Schedules = 200;
 
     [Fact]
-    public void An_increment_that_gets_lost_is_found_where_memory_accesses_interleave()
+    public void A_lost_increment_is_found_when_memory_accesses_interleave()
     {
         CoyoteOutcome found = CoyoteRunner.Search("planted lost increment", Schedules, async () =>
         {
@@ -25,7 +24,7 @@ public sealed class PlainFieldScenarios
     }
 
     [Fact]
-    public void A_field_that_is_set_before_what_it_announces_is_found_where_memory_accesses_interleave()
+    public void A_ready_flag_set_before_its_data_is_found_when_memory_accesses_interleave()
     {
         CoyoteOutcome found = CoyoteRunner.Search("planted early announcement", Schedules, async () =>
         {

@@ -7,15 +7,15 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// The node's loop adds entries while beats are due: a beat that spoke of an entry behind it would make every subscriber ask for what is
-/// under way.
+/// The node's loop adds entries while heartbeats are due. A heartbeat that announced an entry queued after it would make every subscriber
+/// request entries that are already in flight.
 /// </summary>
 public sealed class PublishFeedScenarios
 {
     private const int Schedules = 150;
 
     [Fact]
-    public void No_beat_overtakes_the_entries_that_it_speaks_of() => CoyoteRunner.Explore(
+    public void No_beat_overtakes_the_entries_it_announces() => CoyoteRunner.Explore(
         "publish feed beat against entries", Schedules, async () =>
     {
         var feed = new PublishFeed(8, new NoProbes());

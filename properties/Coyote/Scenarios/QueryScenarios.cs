@@ -6,8 +6,8 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// Pool, streams and feed while their stop races everything else. Work that nobody ends, a reader that waits in vain: a deadlock. What
-/// outlives a stop: a wrong count.
+/// The stop of a pool, stream or feed races their other operations. Work that never ends or a reader that is never woken shows up as a
+/// deadlock; work that outlives a stop shows up as a wrong count.
 /// </summary>
 public sealed class QueryScenarios
 {
@@ -106,13 +106,13 @@ public sealed class QueryScenarios
                 }
             },
             new StreamOptions { Capacity = 1 }).Map(static number => number * 2);
-        Task<(int Read, bool IsWhole)> reader = Task.Run(() => ReadAsync(stream));
+        Task<(int Read, bool IsComplete)> reader = Task.Run(() => ReadAsync(stream));
         Task other = Task.Run(async () => await stream.DisposeAsync());
         await stream.DisposeAsync();
         Assert.True(Volatile.Read(ref ended));
         Assert.Empty(scope.SnapshotAlive());
-        (int read, bool isWhole) = await reader;
-        Assert.True(!isWhole || read == 3, $"a part of {read} results looked whole");
+        (int read, bool isComplete) = await reader;
+        Assert.True(!isComplete || read == 3, $"a partial stream of {read} results appeared complete");
         await other;
         await scope.StopAsync();
     });
@@ -140,11 +140,11 @@ public sealed class QueryScenarios
                 Interlocked.Decrement(ref running);
                 return number;
             });
-        Task<(int Read, bool IsWhole)> reader = Task.Run(() => ReadAsync(stream));
+        Task<(int Read, bool IsComplete)> reader = Task.Run(() => ReadAsync(stream));
         await owner.StopAsync();
         Assert.Equal(0, Volatile.Read(ref running));
-        (int read, bool isWhole) = await reader;
-        Assert.True(!isWhole || read == 2, $"a part of {read} results looked whole");
+        (int read, bool isComplete) = await reader;
+        Assert.True(!isComplete || read == 2, $"a partial stream of {read} results appeared complete");
         await stream.DisposeAsync();
         await scope.StopAsync();
     });
@@ -163,21 +163,21 @@ public sealed class QueryScenarios
             }
         });
         ulong cursor = 0;
-        bool over = false;
+        bool unsubscribed = false;
         int running = 0;
         Subscription subscription = feed.Subscribe("s", async (notice, _) =>
         {
-            Assert.False(Volatile.Read(ref over), "a notification began after the unsubscription had returned");
+            Assert.False(Volatile.Read(ref unsubscribed), "a notification began after the unsubscription had returned");
             Interlocked.Increment(ref running);
             ulong before = Volatile.Read(ref cursor);
-            Assert.True(before == 0 || notice.First == before + 1, $"behind {before} came {notice}");
+            Assert.True(before == 0 || notice.First == before + 1, $"{notice} followed {before}");
             Volatile.Write(ref cursor, notice.Last);
             await Task.Yield();
             Interlocked.Decrement(ref running);
         });
         await Task.Yield();
         await subscription.DisposeAsync();
-        Volatile.Write(ref over, true);
+        Volatile.Write(ref unsubscribed, true);
         Assert.Equal(0, Volatile.Read(ref running));
         await publisher;
         Assert.Null(subscription.Failure);
@@ -205,7 +205,7 @@ public sealed class QueryScenarios
         await scope.StopAsync();
     });
 
-    private static async Task<(int Read, bool IsWhole)> ReadAsync(ResultStream<int> stream)
+    private static async Task<(int Read, bool IsComplete)> ReadAsync(ResultStream<int> stream)
     {
         int read = 0;
         try

@@ -12,7 +12,7 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// Whole nodes, with their logs, connections and timers, are stopped while they work. Afterwards nothing of them is left.
+/// Complete nodes, with their logs, connections and timers, are stopped while they are active. Afterwards they hold no resources.
 /// </summary>
 public sealed class ReplicaScenarios
 {
@@ -61,7 +61,7 @@ public sealed class ReplicaScenarios
             await world.StartAsync(0);
             await world.StartAsync(1);
 
-            // Time goes on until there is a leader, whose first entry is then on its way to the other.
+            // Advance time until there is a leader, whose first entry is then in flight to the other node.
             await world.DriveTimeAsync(timersMax: 60, until: () => world.Leaders > 0);
             Task first = Task.Run(() => world.StopAsync(0));
             Task time = Task.Run(() => world.DriveTimeAsync(timersMax: 4, until: () => first.IsCompleted));
@@ -96,7 +96,7 @@ public sealed class ReplicaScenarios
     }
 
     [Fact]
-    public void Nodes_whose_connections_are_always_reset_are_found_to_commit_nothing_ever()
+    public void Nodes_whose_connections_are_always_reset_are_found_never_to_commit()
     {
         CoyoteOutcome found = CoyoteRunner.Search(
             "planted resets without end",
@@ -119,7 +119,7 @@ public sealed class ReplicaScenarios
     }
 
     [Fact]
-    public void A_node_is_stopped_in_the_middle_of_a_change_of_the_membership()
+    public void A_node_is_stopped_in_the_middle_of_a_membership_change()
     {
         int changed = 0;
         int schedules = CoyoteRunner.Explore("stopped in a membership change", 15, async () =>
@@ -135,7 +135,7 @@ public sealed class ReplicaScenarios
             Task first = Task.Run(() => world.StopAsync(0));
             Task second = Task.Run(() => world.StopAsync(1));
 
-            // A node waits for its clients to go, and no time passes any more.
+            // A node waits for its clients to disconnect, and time no longer advances.
             await world.StopAdministratorAsync();
             await first;
             await second;
@@ -148,7 +148,7 @@ public sealed class ReplicaScenarios
     }
 
     [Fact]
-    public void A_leader_is_stopped_while_it_hands_its_leadership_over()
+    public void A_leader_is_stopped_during_a_leadership_transfer()
     {
         int led = 0;
         int schedules = CoyoteRunner.Explore("stopped in a transfer", 15, async () =>
@@ -191,7 +191,7 @@ public sealed class ReplicaScenarios
             ImmutableSortedDictionary<NodeId, NetworkAddress> addresses = Enumerable.Range(1, members)
                 .ToImmutableSortedDictionary(id => new NodeId(id), id => new NetworkAddress($"node{id}", 1));
             _nodes = [.. Enumerable.Range(1, members + joiners).Select(
-                id => new ReplicaNode(_site.AddMachine($"node{id}"), Options(new NodeId(id), id <= members ? addresses : Nobody), this))];
+                id => new ReplicaNode(_site.AddMachine($"node{id}"), Options(new NodeId(id), id <= members ? addresses : NoMembers), this))];
             _administrator = new ClusterAdministrator(_site.AddMachine("operator"), new ClientOptions
             {
                 Addresses = [new NetworkAddress("node1", 1)],
@@ -208,18 +208,18 @@ public sealed class ReplicaScenarios
 
         internal int Memberships => Volatile.Read(ref _memberships);
 
-        private static ImmutableSortedDictionary<NodeId, NetworkAddress> Nobody => ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty;
+        private static ImmutableSortedDictionary<NodeId, NetworkAddress> NoMembers => ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty;
 
-        /// <summary>Asks for something that may or may not come about before the stop.</summary>
-        internal async Task AdministerAsync(Func<ClusterAdministrator, Task> wish)
+        /// <summary>Sends a request that may or may not complete before the stop.</summary>
+        internal async Task AdministerAsync(Func<ClusterAdministrator, Task> request)
         {
             try
             {
-                await wish(_administrator);
+                await request(_administrator);
             }
             catch (Exception exception) when (exception is ObjectDisposedException or TimeoutException or RequestRefusedException)
             {
-                // Stopped before it came about, or before the leader knew its learner.
+                // The stop came first, or the leader did not know its learner yet.
             }
         }
 
@@ -235,7 +235,7 @@ public sealed class ReplicaScenarios
             }
             catch (OperationCanceledException)
             {
-                // Stopped before it had started.
+                // The node was stopped before it had started.
             }
         }
 
@@ -277,7 +277,7 @@ public sealed class ReplicaScenarios
         {
         }
 
-        // Only ticks move these scenarios: a limit on a connection would turn slow schedules into failed ones.
+        // Only ticks drive these scenarios: a connection timeout would turn slow schedules into failures.
         private static ReplicaOptions Options(NodeId self, ImmutableSortedDictionary<NodeId, NetworkAddress> members) => new()
         {
             Self = self,

@@ -7,14 +7,14 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Scenarios;
 
-/// <summary>Parts that several threads use without a lock, or with a lock on one side only.</summary>
+/// <summary>Components that several threads use without a lock, or with a lock on one side only.</summary>
 public sealed class SharedMemoryScenarios
 {
     private const int Schedules = 200;
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public void Blocks_are_taken_in_pushed_out_and_read_while_their_table_closes() => CoyoteRunner.Explore(
+    public void Blocks_are_added_evicted_and_read_while_their_table_closes() => CoyoteRunner.Explore(
         "block cache", Schedules, async () =>
     {
         const int Blocks = 6;
@@ -47,13 +47,13 @@ public sealed class SharedMemoryScenarios
             for (int index = 0; index < Blocks; index++)
             {
                 TableBlock? found = blockCache.Find(index);
-                Assert.True(found is null || ReferenceEquals(found, blocks[index]), "a place holds the block of another");
+                Assert.True(found is null || ReferenceEquals(found, blocks[index]), "a slot holds the wrong block");
             }
         }
     });
 
     [Fact]
-    public void A_gate_is_closed_behind_the_last_one_inside() => CoyoteRunner.Explore("operation gate", Schedules, async () =>
+    public void A_gate_closes_after_the_last_exit() => CoyoteRunner.Explore("operation gate", Schedules, async () =>
     {
         var gate = new OperationGate();
         int inside = 0;
@@ -77,7 +77,7 @@ public sealed class SharedMemoryScenarios
     });
 
     [Fact]
-    public void No_change_falls_between_a_look_and_the_wait_for_it() => CoyoteRunner.Explore("change signal", Schedules, async () =>
+    public void No_change_is_lost_between_a_check_and_the_wait() => CoyoteRunner.Explore("change signal", Schedules, async () =>
     {
         const int Changes = 3;
         var changes = new ChangeSignal();
@@ -110,7 +110,7 @@ public sealed class SharedMemoryScenarios
     });
 
     [Fact]
-    public void A_tick_is_taken_though_the_inbox_is_full() => CoyoteRunner.Explore("replica inbox ticks", Schedules, async () =>
+    public void A_tick_is_delivered_to_a_full_inbox() => CoyoteRunner.Explore("replica inbox ticks", Schedules, async () =>
     {
         const int Ticks = 3;
         var inbox = new ReplicaInbox(capacity: 1);

@@ -6,8 +6,8 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// A scope is stopped while everything else happens to it. A task it forgets shows as a wrong count, one it waits for in vain as a
-/// deadlock.
+/// A scope is stopped concurrently with its other operations. A task that it forgets shows up as a wrong count, and a wait that never ends
+/// as a deadlock.
 /// </summary>
 public sealed class TaskScopeScenarios
 {
@@ -65,7 +65,7 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void A_child_is_stopped_while_its_owner_is() => CoyoteRunner.Explore("child and owner stop", Schedules, async () =>
+    public void A_child_and_its_owner_stop_concurrently() => CoyoteRunner.Explore("child and owner stop", Schedules, async () =>
     {
         var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         TaskScope child = scope.CreateChild("child");
@@ -104,7 +104,7 @@ public sealed class TaskScopeScenarios
             }
             catch (ScopeStoppedException)
             {
-                // The owner was faster.
+                // The owner stopped first.
             }
         });
         await scope.StopAsync();
@@ -114,7 +114,7 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void Tasks_that_wait_for_time_end_when_they_are_stopped() => CoyoteRunner.Explore("delays stopped", Schedules, async () =>
+    public void Sleeping_tasks_end_when_they_are_stopped() => CoyoteRunner.Explore("delays stopped", Schedules, async () =>
     {
         var clock = new CoyoteClock();
         var scope = new TaskScope(new CoyoteTaskHost(clock), "root");
@@ -131,7 +131,7 @@ public sealed class TaskScopeScenarios
     });
 
     [Fact]
-    public void A_stop_limit_that_is_reached_names_only_the_living() => CoyoteRunner.Explore("stop limit reached", Schedules, async () =>
+    public void A_stop_timeout_names_only_running_tasks() => CoyoteRunner.Explore("stop limit reached", Schedules, async () =>
     {
         var clock = new CoyoteClock();
         var scope = new TaskScope(new CoyoteTaskHost(clock), "root");
@@ -188,7 +188,7 @@ public sealed class TaskScopeScenarios
         }
         catch (ScopeStoppedException)
         {
-            // The stop was faster: what was started before counts.
+            // The stop came first; only the tasks started before it count.
         }
     }
 }

@@ -16,8 +16,8 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// Those who use a member, over connections or message sockets, are stopped while they do. Every call ends with an answer, and afterwards
-/// nothing of them is left.
+/// Clients of a member, over connections or message sockets, are stopped in the middle of a call. Every call completes, and afterwards the
+/// clients hold no resources.
 /// </summary>
 public sealed class UserScenarios
 {
@@ -28,21 +28,21 @@ public sealed class UserScenarios
     [Fact]
     public void A_client_is_stopped_in_the_middle_of_a_write() => ExploreCalls("client stopped", member =>
     {
-        var client = new GraphClient(member.Site.AddMachine("client"), MemberUnderUse.Client);
+        var client = new GraphClient(member.Site.AddMachine("client"), PublishingMember.Client);
         return (() => client.WriteAsync(Write, CancellationToken.None), client.StopAsync);
     });
 
     [Fact]
-    public void An_administrator_is_stopped_in_the_middle_of_a_question() => ExploreCalls("administrator stopped", member =>
+    public void An_administrator_is_stopped_in_the_middle_of_a_request() => ExploreCalls("administrator stopped", member =>
     {
-        var client = new ClusterAdministrator(member.Site.AddMachine("operator"), MemberUnderUse.Client);
+        var client = new ClusterAdministrator(member.Site.AddMachine("operator"), PublishingMember.Client);
         return (() => client.DescribeAsync(CancellationToken.None), client.StopAsync);
     });
 
     [Fact]
     public void A_forwarding_client_is_stopped_in_the_middle_of_a_write() => ExploreCalls("forwarding client stopped", member =>
     {
-        var client = new ForwardingClient(member.Site.AddMachine("forwarder"), MemberUnderUse.Forwarding);
+        var client = new ForwardingClient(member.Site.AddMachine("forwarder"), PublishingMember.Forwarding);
         return (() => client.WriteAsync(Write, CancellationToken.None), client.StopAsync);
     });
 
@@ -50,7 +50,7 @@ public sealed class UserScenarios
     public void A_backup_is_cancelled_while_it_is_taken() => ExploreCalls("backup cancelled", member =>
     {
         var stopping = new CancellationTokenSource();
-        var taker = new BackupTaker(member.Site.AddMachine("backup"), MemberUnderUse.Backup);
+        var taker = new BackupTaker(member.Site.AddMachine("backup"), PublishingMember.Backup);
         return (() => taker.TakeAsync(stopping.Token), () =>
         {
             stopping.Cancel();
@@ -63,7 +63,7 @@ public sealed class UserScenarios
     {
         CoyoteRunner.Explore("publisher stopped while starting", Schedules * 4, async () =>
         {
-            var member = new MemberUnderUse();
+            var member = new PublishingMember();
             await member.StartNodeAsync();
             Task start = Task.Run(member.StartPublisherAsync);
             if (Generator.Create().NextBoolean())
@@ -87,10 +87,10 @@ public sealed class UserScenarios
         int followed = 0;
         CoyoteRunner.Explore("read replica stopped", Schedules, async () =>
         {
-            var member = new MemberUnderUse();
+            var member = new PublishingMember();
             await member.StartNodeAsync();
             await member.StartPublisherAsync();
-            var replica = new ReadReplica(member.Site.AddMachine("replica"), MemberUnderUse.Following);
+            var replica = new ReadReplica(member.Site.AddMachine("replica"), PublishingMember.Following);
             Task start = Task.Run(() => EndsAsync(() => replica.StartAsync(CancellationToken.None)));
             Task<bool> question = Task.Run(() => EndsAsync(() => replica.AskAsync(new CountNodes(), CancellationToken.None)));
             if (Generator.Create().NextBoolean())
@@ -114,13 +114,13 @@ public sealed class UserScenarios
         Assert.True(followed > 0, "no replica ever followed");
     }
 
-    // A member that leads, a call that is under way, and three stops: of the user twice, and of what it uses.
-    private static void ExploreCalls(string name, Func<MemberUnderUse, (Func<Task> Call, Func<Task> StopAsync)> create)
+    // Starts a call against a leader, stops the client twice concurrently, and then stops the member.
+    private static void ExploreCalls(string name, Func<PublishingMember, (Func<Task> Call, Func<Task> StopAsync)> create)
     {
         int answered = 0;
         int schedules = CoyoteRunner.Explore(name, Schedules, async () =>
         {
-            var member = new MemberUnderUse();
+            var member = new PublishingMember();
             await member.StartNodeAsync();
             await member.StartPublisherAsync();
             await member.Site.DriveTimeAsync(30, () => member.Leads);
@@ -144,7 +144,7 @@ public sealed class UserScenarios
         Assert.InRange(answered, 1, schedules - 1);
     }
 
-    // True with an answer; false when the stop was first.
+    // Returns true if the call was answered, false if the stop came first.
     private static async Task<bool> EndsAsync(Func<Task> action)
     {
         try
@@ -158,8 +158,8 @@ public sealed class UserScenarios
         }
     }
 
-    /// <summary>A cluster of one member that publishes.</summary>
-    private sealed class MemberUnderUse
+    /// <summary>A single-member cluster with a publisher.</summary>
+    private sealed class PublishingMember
     {
         private static readonly NetworkAddress Address = new("node1", 1);
         private static readonly NetworkAddress Publish = new("node1", 2);
@@ -168,7 +168,7 @@ public sealed class UserScenarios
         private readonly CommittedPublisher _publisher;
         private readonly ReplicaNode _node;
 
-        internal MemberUnderUse()
+        internal PublishingMember()
         {
             CoyotePlatform machine = Site.AddMachine("node1");
             _publisher = new CommittedPublisher(machine, new PublisherOptions
@@ -220,7 +220,7 @@ public sealed class UserScenarios
 
         internal bool Leads => _node.Status is { Role: ConsensusRole.Leader, AppliedIndex: > 0 };
 
-        // Only ticks move these scenarios: a limit on a connection would turn slow schedules into failed ones.
+        // Only ticks drive these scenarios: a connection timeout would turn slow schedules into failures.
         private static ReplicaOptions Options => new()
         {
             Self = new NodeId(1),

@@ -6,8 +6,7 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Scenarios;
 
 /// <summary>
-/// Appends race a stop, a cancellation and a failing disk. What was acknowledged is there after opening again; nothing hangs, nothing
-/// stays open.
+/// Appends race a stop, a cancellation and a failing disk. Acknowledged batches are present after reopening; nothing hangs or stays open.
 /// </summary>
 public sealed class WriteAheadLogScenarios
 {
@@ -37,7 +36,7 @@ public sealed class WriteAheadLogScenarios
         var scope = new TaskScope(machine.Tasks, "test");
         WriteAheadLog log = await WriteAheadLog.OpenAsync(machine, scope, new WriteAheadLogOptions(), None);
 
-        // State only: such batches may come in any order.
+        // These batches hold only state, so they may arrive in any order.
         Task<Outcome>[] writers = [.. Enumerable.Range(1, 3).Select(i => Task.Run(() => AppendStateAsync(log, (byte)i)))];
         Task first = Task.Run(log.StopAsync);
         Task second = Task.Run(() => scope.StopAsync());
@@ -70,7 +69,7 @@ public sealed class WriteAheadLogScenarios
     });
 
     [Fact]
-    public void A_failed_flush_fails_everyone_and_hangs_nobody() => CoyoteRunner.Explore("wal failed flush", Schedules, async () =>
+    public void A_failed_flush_fails_later_appends_and_hangs_none() => CoyoteRunner.Explore("wal failed flush", Schedules, async () =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -82,7 +81,7 @@ public sealed class WriteAheadLogScenarios
         await stop;
         await scope.StopAsync();
 
-        // Durable ones come first: nothing behind a failure is acknowledged.
+        // Durable appends come first: nothing after a failure is acknowledged.
         Assert.Equal(outcomes.OrderBy(outcome => outcome != Outcome.Durable), outcomes);
         Assert.Equal(0, machine.Files.OpenFiles);
     });

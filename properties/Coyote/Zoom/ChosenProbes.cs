@@ -5,7 +5,7 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Zoom;
 
 /// <summary>
-/// Chance points are choices of Coyote's: on half of the schedules they fire now and then, as they do in the fast lane. Make it inside the
+/// Lets Coyote decide the chance points: on half of the schedules they fire occasionally, as they do in the simulator. Create it inside the
 /// scenario.
 /// </summary>
 internal sealed class ChosenProbes : IProbes

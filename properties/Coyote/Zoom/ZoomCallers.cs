@@ -1,14 +1,14 @@
-// Makes the calls of a life again: each caller of the fast run is a task, which makes its calls in their order and waits, before a call,
-// for those of its earlier calls that had ended by then. Between callers nothing is ordered. But were they quite free, a stop behind a
-// hundred calls would nearly always come in their midst. So a call waits until the others have begun all but the last few of what came
-// before it; how many these are is a choice of Coyote's, and may be all.
+// Replays recorded calls. Each caller of the simulation run becomes a task that makes its calls in order and, before each call, waits for
+// those of its earlier calls that had completed by then. Calls of different callers are not ordered. But with no constraint at all, a stop
+// recorded after a hundred calls would nearly always land in the middle of them. So a call waits until the other callers have begun all but
+// the last few calls that preceded it. Coyote chooses how many are exempt, which may be all of them.
 
 using Microsoft.Coyote.Random;
 using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Coyote.Tests.Zoom;
 
-/// <summary>The callers of one schedule. Make it inside the scenario.</summary>
+/// <summary>The callers of one schedule. Create it inside the scenario.</summary>
 internal sealed class ZoomCallers
 {
     private static readonly int[] Reaches = [1, 3, 8, int.MaxValue];
@@ -23,9 +23,11 @@ internal sealed class ZoomCallers
         _reach = Reaches[Generator.Create().NextInteger(Reaches.Length)];
     }
 
-    /// <summary>Makes them; ends when all have been answered.</summary>
-    /// <param name="make">Makes a call. The part that runs at once is what the component does on its caller's stack; the task ends with
-    /// the call, and never fails.</param>
+    /// <summary>Makes the calls and completes when all of them have completed.</summary>
+    /// <param name="make">
+    /// Makes one call. Its synchronous part is the work that the component does on the caller's stack. The task completes with the call and
+    /// never fails.
+    /// </param>
     internal async Task RunAsync(Func<ZoomCall, CancellationToken, Task> make)
     {
         string[] callers = [.. _calls.Select(static call => call.Caller).Distinct()];
@@ -78,7 +80,7 @@ internal sealed class ZoomCallers
         });
     }
 
-    // A caller's calls begin one after the other, so the last of each stands for those before it.
+    // A caller's calls begin in order, so it is enough to wait for the last call of each caller.
     private async Task OthersAsync(string caller, int place)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal) { caller };

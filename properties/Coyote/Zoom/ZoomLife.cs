@@ -5,18 +5,16 @@ using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Coyote.Tests.Zoom;
 
-/// <summary>What a component was asked between one opening and the next.</summary>
+/// <summary>The calls that a component received between one opening and the next.</summary>
 internal sealed record ZoomLife(ZoomFile File, ZoomCall Open, IReadOnlyList<ZoomCall> Calls)
 {
-    // Twenty steps for a call are usual; that of a log whose queue is short may take some hundred.
+    // A call usually takes twenty steps; a call to a log with a short queue may take several hundred.
     private const uint StepsPerCall = 1_000;
     private const uint StepsMin = 40_000;
 
-    /// <summary>Names the scenario.</summary>
     internal string Name =>
         $"zoom {File.Head.Scenario} {File.Head.Profile} {File.Head.Seed} {File.Head.Machine} {File.Head.Component} life {Open.Life}";
 
-    /// <summary>How long its schedules may be.</summary>
     internal CoyoteLimits Limits
     {
         get
@@ -26,15 +24,15 @@ internal sealed record ZoomLife(ZoomFile File, ZoomCall Open, IReadOnlyList<Zoom
         }
     }
 
-    /// <summary>Makes the calls, once for each schedule.</summary>
-    /// <exception cref="FormatException">A call is one that nobody can make.</exception>
+    /// <summary>The scenario that replays the calls; it runs once per schedule.</summary>
+    /// <exception cref="FormatException">A call is not supported by the component.</exception>
     internal Func<Task> Scenario => File.Head.Component switch
     {
         "wal" => new LogZoom(this, RealLog.OpenAsync).RunAsync,
         _ => new InboxZoom(this, static capacity => new RealInbox(capacity)).RunAsync,
     };
 
-    /// <summary>The lives in a file.</summary>
+    /// <summary>Splits a file at each opening of the component.</summary>
     internal static IEnumerable<ZoomLife> Of(ZoomFile file) =>
         file.Calls.GroupBy(static call => call.Life).Select(life => new ZoomLife(file, life.First(), [.. life.Skip(1)]));
 }

@@ -4,7 +4,7 @@ using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Coyote.Tests.Zoom;
 
-/// <summary>Which calls are made again: those that `simgraph zoom` or a trace asks for, otherwise those of the samples.</summary>
+/// <summary>Selects the calls to replay: those requested by `simgraph zoom` or a trace, otherwise the samples.</summary>
 internal sealed record ZoomRequest(IReadOnlyList<ZoomFile> Files, int Schedules, string? VerdictFile)
 {
     private const int SampleSchedules = 60;
@@ -28,7 +28,6 @@ internal sealed record ZoomRequest(IReadOnlyList<ZoomFile> Files, int Schedules,
         return new ZoomRequest(Samples(), SampleSchedules, null);
     }
 
-    /// <summary>A sample of a component.</summary>
     internal static ZoomFile Sample(string component) => Samples().First(file => file.Head.Component == component);
 
     private static ZoomFile[] Samples() =>

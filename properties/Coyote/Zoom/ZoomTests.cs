@@ -7,8 +7,8 @@ using Xunit;
 namespace SimGraph.Coyote.Tests.Zoom;
 
 /// <summary>
-/// What components were asked in runs of the fast lane, asked again on many schedules. `simgraph zoom` runs the first test with a file of
-/// its own.
+/// Replays, on many schedules, the calls that components received in simulation runs. `simgraph zoom` runs the first test with its own
+/// file.
 /// </summary>
 public sealed class ZoomTests
 {
@@ -38,10 +38,10 @@ public sealed class ZoomTests
     }
 
     [Theory]
-    [InlineData(LogDefect.ForgetsWhileItStops, "but what it acknowledged makes it")]
+    [InlineData(LogDefect.ForgetsWhileItStops, "but its acknowledgements imply")]
     [InlineData(LogDefect.StopDoesNotWait, "a file is open though a stop returned")]
     [InlineData(LogDefect.RefusesNobody, "Deadlock")]
-    [InlineData(LogDefect.KeepsWhatItRefused, "but what it acknowledged makes it")]
+    [InlineData(LogDefect.KeepsWhatItRefused, "but its acknowledgements imply")]
     internal void A_log_that_breaks_a_promise_is_found(LogDefect defect, string failure)
     {
         ZoomLife life = ZoomLife.Of(ZoomRequest.Sample("wal")).First();

@@ -1,5 +1,5 @@
-// The machine that takes backups: whatever fails, it tries again; what a call has acknowledged must be there at every later boot. A folder
-// whose backup cannot be continued is left as it is, and the next one begun.
+// The machine that takes backups. It retries after any failure, and every acknowledged backup must be present at every later boot. If a
+// backup cannot be continued, its folder is left as it is and a new one is started.
 
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Replication.Backup;
@@ -13,10 +13,10 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Backup;
 
-/// <summary>Takes backups over and over.</summary>
+/// <summary>Takes backups repeatedly.</summary>
 internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan, ClientOptions client, CommitChecker commits)
 {
-    // No new backup is begun without need beyond this many: each is restored several times, which makes a run slow.
+    // Beyond this many, a new backup is started only when necessary: each is restored several times, which slows the run.
     private const int FoldersByChoiceMax = 4;
     private static readonly TimeSpan LastPause = TimeSpan.FromSeconds(1);
 
@@ -24,31 +24,31 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
 
     public Machine Machine => machine;
 
-    /// <summary>Folders that were begun.</summary>
+    /// <summary>The folders of all backups started so far.</summary>
     public IReadOnlyList<string> Folders => [.. Enumerable.Range(1, _acknowledged.Count).Select(number => $"backup-{number}")];
 
-    /// <summary>Up to where the newest backup is known to go.</summary>
+    /// <summary>The acknowledged end index of the newest backup.</summary>
     public ulong End => _acknowledged[^1];
 
-    /// <summary>From now on a call either ends or fails: nothing is followed any more.</summary>
+    /// <summary>When set, the keeper no longer follows the log, so every call either completes or fails.</summary>
     public bool IsEnding { get; set; }
 
-    /// <summary>A new backup begins then, so that the request for a state has to wait.</summary>
+    /// <summary>Whether a member's disk hangs. A new backup is started then, so that its request for the state has to wait.</summary>
     public required Func<bool> MemberDiskHangs { get; init; }
 
-    /// <summary>Why <see cref="TakeFromEachAsync"/> failed last.</summary>
+    /// <summary>The reason for the most recent failure in <see cref="TakeFromEachAsync"/>.</summary>
     public string LastRefusal { get; private set; } = "nothing";
 
     public void Boot() => machine.Boot(RunAsync);
 
-    /// <summary>Rewrites the manifest of a backup as older programs wrote it.</summary>
+    /// <summary>Rewrites a backup's manifest in the older format, without the cluster UID.</summary>
     public static async Task RemoveUidAsync(IPlatform platform, string folder, CancellationToken cancellationToken)
     {
         var files = new BackupFolder(platform.Disk, folder);
         await files.PublishAsync(await files.LoadAsync(cancellationToken) with { ClusterUid = 0 }, cancellationToken);
     }
 
-    /// <summary>Looks at a folder: a backup in it must be whole and go as far as was acknowledged.</summary>
+    /// <summary>Checks that the backup in a folder is intact and reaches the acknowledged index.</summary>
     public async Task CheckAsync(IPlatform platform, int folder, CancellationToken cancellationToken)
     {
         try
@@ -74,7 +74,7 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
         }
     }
 
-    /// <summary>Whatever broke off before, each member serves a new backup in the end.</summary>
+    /// <summary>Takes a new backup from each member: every member must eventually serve one, whatever was interrupted earlier.</summary>
     public async Task TakeFromEachAsync(IPlatform platform, CancellationToken stop)
     {
         foreach (NetworkAddress member in client.Addresses)

@@ -6,39 +6,39 @@ namespace SimGraph.Properties.Backup;
 /// <summary>Everything that is drawn before a backup run.</summary>
 public sealed record BackupPlan
 {
-    /// <summary>The cluster, its clients and what happens to them.</summary>
+    /// <summary>The cluster, its clients and their faults.</summary>
     public ClusterPlan Cluster { get; init; } = new();
 
-    /// <summary>The chance faults of the taker's disk.</summary>
+    /// <summary>The random faults of the backup machine's disk.</summary>
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
-    /// <summary>Longest time between two ends of the taker's machine; zero for none.</summary>
+    /// <summary>Longest time between two crashes of the backup machine; zero for no crashes.</summary>
     public TimeSpan CrashPauseMax { get; init; }
 
-    /// <summary>Longest pause between two calls of the taker.</summary>
+    /// <summary>Longest pause between two backup calls.</summary>
     public TimeSpan PauseMax { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Share of follow-ups that follow for a while, in percent.</summary>
+    /// <summary>Percentage of continuations that follow the log for a while.</summary>
     public int FollowPercent { get; init; } = 50;
 
-    /// <summary>A file of entries is ended at this size.</summary>
+    /// <summary>The size at which a file of entries is closed.</summary>
     public long FileBytesMax { get; init; } = 64L * 1024 * 1024;
 
-    /// <summary>Bytes that gather before they are written to a file.</summary>
+    /// <summary>Bytes buffered before they are written to a file.</summary>
     public int BufferBytes { get; init; } = 64 * 1024;
 
-    /// <summary>Indexes to which each backup is restored, beside its base and its end.</summary>
+    /// <summary>The number of indexes to which each backup is restored, in addition to its base and its end.</summary>
     public int Indexes { get; init; } = 3;
 
-    /// <summary>After how many flushes one restore is interrupted by a power loss; 0 for none.</summary>
+    /// <summary>The number of flushes after which a power loss interrupts one restore; 0 for none.</summary>
     public int RestoreEndsAt { get; init; }
 
-    /// <summary>Members of the cluster that is restored and started in the end.</summary>
+    /// <summary>The size of the cluster that is restored and started at the end.</summary>
     public int NewMembers { get; init; } = 3;
 
-    /// <summary>Share of continuations that find a manifest without the cluster's UID, as older programs wrote it, in percent.</summary>
+    /// <summary>Percentage of continuations that find a manifest in the older format, without the cluster UID.</summary>
     public int OldManifestPercent { get; init; }
 
-    /// <summary>Whether the operator founds the cluster again under its name, and tries to continue the backups from that one.</summary>
+    /// <summary>Whether the operator creates a new cluster with the same name and tries to continue the backups from it.</summary>
     public bool IsFoundedAgain { get; init; }
 }

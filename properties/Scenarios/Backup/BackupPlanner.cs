@@ -7,7 +7,7 @@ using SimGraph.Simulation.Faults;
 namespace SimGraph.Properties.Backup;
 
 /// <summary>
-/// Draws a plan: a cluster with its faults as in the cluster scenario, without an operator, and a taker with faults of its own.
+/// Draws a plan: a cluster with the faults of the cluster scenario but no operator, and a backup machine with its own faults.
 /// </summary>
 internal sealed class BackupPlanner(PlanChoices choices, string profile)
 {
@@ -20,7 +20,7 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
         ClusterPlan cluster = new ClusterPlanner(choices, profile)
             .Draw(static shape => shape with { Nodes = Math.Min(shape.Nodes, 3) }) with { Changes = [], Spares = 0 };
 
-        // With one backup at a time, a slot that is not given back shows at once.
+        // With one backup at a time, a leaked slot shows up immediately.
         cluster = Draw("several-at-once", 4) == 1 ? cluster : cluster with { BackupsMax = 1 };
         var plan = new BackupPlan
         {

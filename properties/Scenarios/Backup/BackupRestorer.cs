@@ -1,5 +1,5 @@
-// Restores every backup to several indexes and compares the state with what the cluster's members had there; then, after a power loss,
-// starts a new cluster from one of them and writes to it.
+// Restores every backup to several indexes and compares the state with that of the cluster's members at the same index. Then, after a power
+// loss, starts a new cluster from one of the restores and writes to it.
 
 using System.Collections.Immutable;
 using System.Globalization;
@@ -19,7 +19,6 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Backup;
 
-/// <summary>The program that restores.</summary>
 internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPlan plan, CommitChecker commits)
 {
     private const string NewCluster = "restored";
@@ -28,7 +27,7 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
     private RestoreOptions? _newCluster;
     private RestoreOptions? _interrupted;
 
-    /// <summary>True once the new cluster has taken a write.</summary>
+    /// <summary>True once the new cluster has accepted a write.</summary>
     public bool IsDone { get; private set; }
 
     public async Task RestoreAsync(IPlatform platform, CancellationToken stop)
@@ -47,14 +46,16 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
         _newCluster = await RestoreAsync(platform, keeper.Folders[^1], Draw(random, newest), plan.NewMembers, stop);
     }
 
-    /// <summary>A restore that may be interrupted.</summary>
+    /// <summary>Starts a restore that may be interrupted.</summary>
     public async Task BeginRestoreAsync(IPlatform platform, CancellationToken stop)
     {
         _interrupted = OptionsFor(keeper.End, members: 1);
         await BackupRestore.RestoreAsync(platform, platform.Disk, keeper.Folders[^1], _interrupted, stop);
     }
 
-    /// <summary>A node refuses what that restore has left, or finds all of it. A folder without content is that of a new node.</summary>
+    /// <summary>
+    /// Checks that a node either refuses the result of the interrupted restore or finds it complete. An empty folder is that of a new node.
+    /// </summary>
     public async Task CheckInterruptedAsync(IPlatform platform, CancellationToken stop)
     {
         var node = new NodeId(1);

@@ -1,7 +1,6 @@
-// One run of the backup scenario. While the cluster's script plays, a machine takes backups, continues and follows them; its disk fails,
-// and it crashes at any moment. Once everything has healed, the backup must come to the newest entry. A cluster that is founded again
-// under the same name must not continue it. Then each backup is restored to several indexes and compared with what the cluster's members
-// had there.
+// One run of the backup scenario. While the cluster's script runs, a machine takes, continues and follows backups; its disk fails, and it
+// crashes at arbitrary moments. Once everything has healed, the backup must reach the newest entry. A new cluster with the same name must
+// not continue it. Each backup is then restored to several indexes and compared with the members' state at those indexes.
 
 using SimGraph.Properties.Cluster;
 using SimGraph.Runtime;
@@ -13,8 +12,8 @@ namespace SimGraph.Properties.Backup;
 
 internal sealed class BackupRun : ClusterPhases
 {
-    /// <summary>No pause at all ends at once: a machine would crash and start again for ever within one step.</summary>
-    private static readonly TimeSpan CrashPauseLeast = TimeSpan.FromMilliseconds(1);
+    /// <summary>A zero pause completes immediately, so the machine would crash and restart forever within one step.</summary>
+    private static readonly TimeSpan CrashPauseMin = TimeSpan.FromMilliseconds(1);
 
     private readonly BackupPlan _plan;
     private readonly BackupKeeper _keeper;
@@ -66,7 +65,7 @@ internal sealed class BackupRun : ClusterPhases
         await UntilAsync(() => !_keeper.Machine.IsOn, "backup.restore-stuck", static () => "the restores do not end");
         _keeper.Machine.PowerLoss();
         _keeper.Machine.Boot(restorer.StartAsync);
-        await UntilAsync(() => restorer.IsDone, "backup.restore-stuck", static () => "the restored cluster takes no write");
+        await UntilAsync(() => restorer.IsDone, "backup.restore-stuck", static () => "the restored cluster accepts no write");
     }
 
     private async Task InterruptRestoreAsync(BackupRestorer restorer)
@@ -93,7 +92,7 @@ internal sealed class BackupRun : ClusterPhases
         while (true)
         {
             TimeSpan pause = _plan.CrashPauseMax * random.NextDouble();
-            await Harness.Clock.DelayAsync(pause < CrashPauseLeast ? CrashPauseLeast : pause, cancellationToken);
+            await Harness.Clock.DelayAsync(pause < CrashPauseMin ? CrashPauseMin : pause, cancellationToken);
             World.CountFault("backup.taker-down");
             if (random.Next(2) == 0)
             {

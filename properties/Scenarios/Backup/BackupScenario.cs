@@ -6,8 +6,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Backup;
 
 /// <summary>
-/// Backups of a cluster that is written to and fails, on a disk that fails, restored to any index and compared with what the cluster was
-/// there.
+/// Backs up a cluster under load and faults to a faulty disk, restores the backups to arbitrary indexes, and compares them with the
+/// cluster's state at those indexes.
 /// </summary>
 public sealed class BackupScenario : WorldScenario<BackupPlan>
 {

@@ -1,5 +1,5 @@
-// The operator's mistake: a new cluster is founded under the name of the one that was backed up, and the job that continues the backups
-// now reaches it. Its log has the same indexes and often the same terms, and may be shorter or longer than a backup.
+// An operator error: a new cluster is created with the name of the one that was backed up, and the job that continues the backups now
+// connects to it. Its log has the same indexes and often the same terms, and may be shorter or longer than a backup.
 
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;

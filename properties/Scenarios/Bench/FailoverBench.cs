@@ -12,9 +12,7 @@ namespace SimGraph.Properties.Bench;
 /// </summary>
 public sealed class FailoverBench
 {
-    /// <summary>
-    /// Runs once on the calling thread. The profile of the request gives the faults of the network; there are no others.
-    /// </summary>
+    /// <summary>Runs once on the calling thread. The request's profile determines the network faults; there are no other faults.</summary>
     public FailoverOutcome Run(ScenarioRequest request, FailoverLoad load)
     {
         ArgumentNullException.ThrowIfNull(request);

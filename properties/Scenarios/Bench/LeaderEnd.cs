@@ -6,6 +6,6 @@ public enum LeaderEnd
     /// <summary>Its process is killed; the kernel resets its connections.</summary>
     Killed,
 
-    /// <summary>Its machine loses power; everybody hears silence.</summary>
+    /// <summary>Its machine loses power; its peers get no response at all.</summary>
     PowerLost,
 }

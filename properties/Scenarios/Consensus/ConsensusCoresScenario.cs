@@ -6,7 +6,9 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Properties.Consensus;
 
-/// <summary>Consensus cores without disks, sockets and tasks: many more elections and changes per second.</summary>
+/// <summary>
+/// Runs consensus cores without disks, sockets or tasks, which allows many more elections and membership changes per second.
+/// </summary>
 public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>
 {
     internal const int HealingRoundsMax = 300;

@@ -5,5 +5,5 @@ namespace SimGraph.Properties.Consensus;
 /// <param name="Founders">Voters at the start. Two more nodes wait to be added.</param>
 /// <param name="Steps">Steps with faults, after which the cluster must recover.</param>
 /// <param name="HasLeases">Whether leaders answer reads by lease. Without leases, clocks run at any speed.</param>
-/// <param name="DriftPercent">With leases: how much faster than the slowest clock the fastest may run.</param>
+/// <param name="DriftPercent">With leases, how much faster the fastest clock may run than the slowest.</param>
 public sealed record ConsensusPlan(int Schedule, int Founders, int Steps, bool HasLeases, int DriftPercent);

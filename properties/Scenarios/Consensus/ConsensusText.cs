@@ -4,7 +4,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Consensus;
 
-/// <summary>Messages and entries as event logs and scripted tests show them.</summary>
+/// <summary>Formats messages and entries for event logs and scripted tests.</summary>
 internal static class ConsensusText
 {
     public static string Show(LogPosition position) => $"{position.Index}/{position.Term}";

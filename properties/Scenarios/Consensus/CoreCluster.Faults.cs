@@ -20,8 +20,8 @@ internal sealed partial class CoreCluster
     }
 
     /// <summary>
-    /// Silence for an election timeout, in which half of what is under way is lost; then one node campaigns while an old leader still
-    /// believes to lead.
+    /// Delivers nothing for an election timeout and loses half of the messages in flight. Then one node campaigns while the old leader
+    /// still believes that it leads.
     /// </summary>
     private void Usurp(int usurper)
     {
@@ -40,7 +40,7 @@ internal sealed partial class CoreCluster
     }
 
     /// <summary>
-    /// A leader is cut off, and all else works well, for about as long as the others need to elect another one and to commit something.
+    /// Isolates a leader while everything else works, for about as long as the other nodes need to elect a new leader and commit an entry.
     /// </summary>
     private void Depose(CoreNode leader)
     {

@@ -1,6 +1,6 @@
-// A whole cluster of consensus cores in plain synchronous code, driven by one seeded stream: messages are late, lost, repeated and
-// reordered, links are cut, nodes crash between any two stages of a Ready and come back with what was persisted. Everything is checked
-// after every step.
+// A cluster of consensus cores in plain synchronous code, driven by one seeded random stream. Messages are delayed, lost, duplicated and
+// reordered, links are cut, and nodes crash between any two stages of a Ready and restart with their persisted state. All invariants are
+// checked after every step.
 
 using System.Collections.Immutable;
 using System.Globalization;
@@ -31,7 +31,9 @@ internal sealed partial class CoreCluster
     private ulong _payloads;
     private ulong _contexts;
 
-    /// <summary>Without clocks there are no leases, and nodes tick as they like. The log gets a line for each fault and message.</summary>
+    /// <summary>
+    /// Without clocks there are no leases, and nodes tick at arbitrary rates. The log gets a line for each fault and message.
+    /// </summary>
     public CoreCluster(int seed, int founders, IProbes probes, CoreClocks? clocks, Action<string>? log = null)
     {
         _random = new SeededRandom(seed);
@@ -39,7 +41,7 @@ internal sealed partial class CoreCluster
         _probes = probes;
         _log = log;
 
-        // Those who never belonged to the cluster wait to be added.
+        // Two nodes start outside the cluster and wait to be added.
         int size = founders + 2;
         _nodes = new CoreNode[size];
         _options = new ConsensusOptions[size];
@@ -86,7 +88,7 @@ internal sealed partial class CoreCluster
 
     public ProtocolChecker Checker => _checker;
 
-    /// <summary>So many random steps with faults.</summary>
+    /// <summary>Runs this many random steps with faults.</summary>
     public void RunWithFaults(int steps)
     {
         int total = _weights.Sum();
@@ -104,8 +106,8 @@ internal sealed partial class CoreCluster
     }
 
     /// <summary>
-    /// The faults end: within a bounded number of rounds there is a leader, a write and a read succeed, and all nodes have applied the
-    /// same.
+    /// Ends the faults. Within a bounded number of rounds there must be a leader, a write and a read must succeed, and all members must
+    /// have applied the same entries.
     /// </summary>
     public void RunUntilHealed(int roundsMax)
     {
@@ -219,7 +221,7 @@ internal sealed partial class CoreCluster
         }
     }
 
-    /// <summary>The first node from the given one on that believes to lead, deposed or not; else the given one.</summary>
+    /// <summary>Returns the first node after the given one that believes it leads, even if deposed; otherwise the given node.</summary>
     private CoreNode PreferLeader(CoreNode node)
     {
         for (int i = 0; i < _nodes.Length; i++)
@@ -275,7 +277,7 @@ internal sealed partial class CoreCluster
         _checker.OnStep(leader);
     }
 
-    /// <summary>Everyone that believes to lead is asked, deposed or not.</summary>
+    /// <summary>Tries a lease read on every node that believes it leads, even if deposed.</summary>
     private void LeaseReads()
     {
         foreach (CoreNode node in _nodes)
@@ -289,7 +291,7 @@ internal sealed partial class CoreCluster
     }
 
     /// <summary>
-    /// A fifth of a tick passes on every clock, each at its own rate; a node takes the tick that is due now or, as one that is busy,
+    /// Advances every clock by a fifth of a tick, scaled by its rate. A node processes a due tick immediately or, as if it were busy,
     /// later.
     /// </summary>
     private void PassTime()
@@ -316,8 +318,8 @@ internal sealed partial class CoreCluster
             CoreNode node = _nodes[(first + i) % _nodes.Length];
             if (node.Stage != 0 || node.Core is { HasReady: true })
             {
-                // Mostly all of it at once, so that the schedule gets somewhere; now and then one stage, so that anything can come between
-                // two.
+                // Usually runs all stages at once, so that the schedule makes progress; occasionally stops after a stage, so that any event
+                // can occur between two stages.
                 do
                 {
                     Work(node);

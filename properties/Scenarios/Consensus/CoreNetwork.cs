@@ -2,7 +2,9 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Properties.Consensus;
 
-/// <summary>Messages under way between consensus cores: late, lost, repeated, reordered, or stopped by a cut link.</summary>
+/// <summary>
+/// Messages in flight between consensus cores. They can be delayed, lost, duplicated, reordered, or blocked by a cut link.
+/// </summary>
 internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolChecker checker, CoreNetworkFaults faults, Action<string>? log)
 {
     private const int InTransitMax = 400;
@@ -11,7 +13,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
     private readonly List<ConsensusMessage> _held = [];
     private readonly bool[,] _cut = new bool[nodes.Length, nodes.Length];
 
-    /// <summary>Takes up to so many of the messages that a node wants sent.</summary>
+    /// <summary>Sends up to this many of the messages in the node's Ready.</summary>
     public void Send(CoreNode node, int messagesMax)
     {
         Ready ready = node.Taken!;
@@ -33,7 +35,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
         }
     }
 
-    /// <summary>Delivers one message or another, if its link works and the faults allow it.</summary>
+    /// <summary>Delivers one message, if its link works and the faults allow it.</summary>
     public void DeliverOne()
     {
         if (_transit.Count == 0)
@@ -65,7 +67,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
         Deliver(message);
     }
 
-    /// <summary>Delivers the oldest message, whatever the faults say; false if there is none.</summary>
+    /// <summary>Delivers the oldest message regardless of faults. Returns false if there is none.</summary>
     public bool DeliverNext()
     {
         if (_transit.Count == 0)
@@ -79,7 +81,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
         return true;
     }
 
-    /// <summary>Loses half of what is under way.</summary>
+    /// <summary>Loses half of the messages in flight.</summary>
     public void LoseHalf()
     {
         for (int i = _transit.Count - 1; i >= 0; i--)
@@ -91,7 +93,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
         }
     }
 
-    /// <summary>Every link works, and what cut links have held arrives.</summary>
+    /// <summary>Restores every link and delivers the messages that cut links have held.</summary>
     public void Heal()
     {
         Array.Clear(_cut);
@@ -110,7 +112,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
         }
     }
 
-    /// <summary>Draws the broken links anew: none, one-way cuts at random, two camps, or a minority with a leader in it.</summary>
+    /// <summary>Redraws the cut links: none, random one-way cuts, a split into two groups, or a minority that includes a leader.</summary>
     public void Recut(Func<CoreNode> drawLeader)
     {
         Heal();

@@ -1,7 +1,7 @@
 namespace SimGraph.Properties.Consensus;
 
 /// <summary>
-/// How often the network loses a message, delivers it again, and takes one out of its turn; each from 0 to 1. A cut link loses its
-/// messages, or holds them until it works again, as TCP does.
+/// The probabilities, from 0 to 1, that the network loses, duplicates or reorders a message. A cut link either loses its messages or holds
+/// them until it is restored, as TCP does.
 /// </summary>
 internal readonly record struct CoreNetworkFaults(double Loss, double Repeat, double Reorder, bool CutLinksHold);

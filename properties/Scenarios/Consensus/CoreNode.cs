@@ -1,5 +1,5 @@
-// One member of a cluster of cores: a core, and the disk that it would have. A crash loses the core and keeps what was persisted; work in
-// progress (a Ready that was taken) is carried out in stages, so that a crash, a message or a tick can come between any two of them.
+// One member of a cluster of cores: a core and a model of its disk. A crash loses the core and keeps the persisted state. A Ready is
+// processed in stages, so that a crash, a message or a tick can occur between any two of them.
 
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
@@ -35,10 +35,10 @@ internal sealed class CoreNode(NodeId id)
     /// <summary>The membership as of <see cref="Snapshot"/>.</summary>
     public Membership? SnapshotMembership => _snapshotMembership;
 
-    /// <summary>What its clock shows, in lengths of a tick.</summary>
+    /// <summary>The node's clock, in ticks.</summary>
     public double Clock { get; set; }
 
-    /// <summary>Highest commit index that was checked in this life.</summary>
+    /// <summary>The highest commit index checked since the node last started.</summary>
     public ulong SeenCommit { get; set; }
 
     public ulong SeenTerm { get; set; }
@@ -57,7 +57,7 @@ internal sealed class CoreNode(NodeId id)
 
     public void Start(ConsensusOptions options, Random jitter, IProbes probes)
     {
-        // What a recovery does: the snapshot wins over a log that does not hold its position.
+        // As in a real recovery, the snapshot wins over a log that does not contain its position.
         if (CompactedTo != Snapshot.Index && !_disk.Exists(e => e.Index == Snapshot.Index && e.Term == Snapshot.Term))
         {
             _disk.Clear();
@@ -77,7 +77,6 @@ internal sealed class CoreNode(NodeId id)
             Entries = _disk.ToImmutableArray() }, jitter, probes);
     }
 
-    /// <summary>A message arrives.</summary>
     public void Receive(ConsensusMessage message, ulong incarnation = 0)
     {
         if (Core is not null && message.Kind == MessageKind.InstallSnapshot)
@@ -88,10 +87,9 @@ internal sealed class CoreNode(NodeId id)
         Core?.Step(message, incarnation);
     }
 
-    /// <summary>Lets the core see the clock.</summary>
+    /// <summary>Passes the current clock reading to the core.</summary>
     public void ShowClock() => Core?.ObserveClock((ulong)Clock + 1);
 
-    /// <summary>Applies an entry.</summary>
     public void Apply(LogEntry entry)
     {
         AppliedIndex = entry.Index;
@@ -101,7 +99,7 @@ internal sealed class CoreNode(NodeId id)
         }
     }
 
-    /// <summary>Gives a node that was not started yet a past.</summary>
+    /// <summary>Sets the persisted state of a node that has not started yet.</summary>
     public void Seed(HardState hard, IEnumerable<LogEntry> entries)
     {
         DurableHard = hard;
@@ -125,7 +123,7 @@ internal sealed class CoreNode(NodeId id)
         }
     }
 
-    /// <summary>Carries its work one stage further.</summary>
+    /// <summary>Runs the next stage of processing a Ready.</summary>
     public void Work(ProtocolChecker checker, Action<CoreNode> send)
     {
         switch (Stage)
@@ -175,22 +173,22 @@ internal sealed class CoreNode(NodeId id)
         return Taken;
     }
 
-    /// <summary>Writes the taken Ready to the disk, or on a crash only the first <paramref name="pieces"/> pieces of it.</summary>
-    public void Persist(int pieces = int.MaxValue)
+    /// <summary>Writes the taken Ready to the disk or, on a crash, only its first <paramref name="parts"/> parts.</summary>
+    public void Persist(int parts = int.MaxValue)
     {
         Ready ready = Taken!;
-        if (ready.Snapshot is { } snapshot && pieces-- > 0)
+        if (ready.Snapshot is { } snapshot && parts-- > 0)
         {
             Snapshot = snapshot;
             _snapshotMembership = _offered[snapshot];
         }
 
-        if (ready.Hard is { } hard && pieces-- > 0)
+        if (ready.Hard is { } hard && parts-- > 0)
         {
             DurableHard = hard;
         }
 
-        if (ready.Snapshot is { } start && pieces-- > 0)
+        if (ready.Snapshot is { } start && parts-- > 0)
         {
             _disk.Clear();
             CompactedTo = start.Index;
@@ -198,7 +196,7 @@ internal sealed class CoreNode(NodeId id)
             AppliedMembership = _snapshotMembership;
         }
 
-        for (int i = 0; i < ready.Entries.Count && pieces-- > 0; i++)
+        for (int i = 0; i < ready.Entries.Count && parts-- > 0; i++)
         {
             Overwrite(_disk, ready.Entries[i]);
         }
@@ -247,7 +245,7 @@ internal sealed class CoreNode(NodeId id)
         log.Add(entry);
     }
 
-    /// <summary>The message with the snapshot that this node would send.</summary>
+    /// <summary>Returns a copy of the message that carries this node's snapshot.</summary>
     public ConsensusMessage WithSnapshot(ConsensusMessage message) => new()
     {
         Kind = message.Kind,

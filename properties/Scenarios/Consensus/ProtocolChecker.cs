@@ -1,4 +1,4 @@
-// What Raft promises (dissertation figure 3.2), checked after every step of a cluster of cores, and the promises of a Ready to its owner.
+// Checks Raft's guarantees (dissertation, figure 3.2) and the guarantees of a Ready to its owner after every step of a cluster of cores.
 
 using System.Buffers.Binary;
 using SimGraph.Cluster.Consensus;
@@ -28,7 +28,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
 
     public LogEntry Committed(ulong index) => _committed[(int)index - 1];
 
-    /// <summary>After anything happened to a node's core.</summary>
+    /// <summary>Called after every operation on a node's core.</summary>
     public void OnStep(CoreNode node)
     {
         ConsensusCore core = node.Core!;
@@ -40,7 +40,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         }
         else if (core.Role == ConsensusRole.Leader)
         {
-            // Late votes can elect a leader whose term is over. It need not have what later terms have committed (figure 3.2).
+            // Late votes can elect a leader whose term has ended. It need not hold the entries that later terms committed (figure 3.2).
             for (ulong i = node.CompactedTo + 1; i <= CommittedIndex && _commitTerms[(int)i - 1] <= core.Term; i++)
             {
                 Require(
@@ -62,7 +62,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
 
         Require(core.CommitIndex >= node.SeenCommit, node, "a commit index went back");
 
-        // A leader that removed itself steps down in the step in which it commits that.
+        // A leader that removes itself steps down in the same step in which it commits the removal.
         if (core.Role == ConsensusRole.Leader || node.SeenLeadingTerm == core.Term)
         {
             ObserveCommit(node, core.CommitIndex);
@@ -77,7 +77,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         node.SeenCommit = core.CommitIndex;
     }
 
-    /// <summary>After a Ready was taken.</summary>
+    /// <summary>Called after a Ready is taken.</summary>
     public void OnTaken(CoreNode node, ulong lastBefore)
     {
         Ready ready = node.Taken!;
@@ -107,7 +107,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         }
     }
 
-    /// <summary>Before a message goes out: everything that it promises is durable.</summary>
+    /// <summary>Called before a message is sent: everything that the message promises must be durable.</summary>
     public void OnSend(CoreNode node, ConsensusMessage message)
     {
         Require(
@@ -135,7 +135,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         }
     }
 
-    /// <summary>When a node applies what a Ready says.</summary>
+    /// <summary>Called when a node applies a Ready.</summary>
     public void OnApply(CoreNode node)
     {
         Ready ready = node.Taken!;
@@ -163,7 +163,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         }
     }
 
-    /// <summary>A lease read was granted.</summary>
+    /// <summary>Called when a lease read is granted.</summary>
     public void OnLeaseRead(CoreNode node, ulong index)
     {
         LeaseReads++;
@@ -171,7 +171,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         Require(node.Core!.Term >= _newestLeaderTerm, node, "a lease outlives the election of another leader");
     }
 
-    /// <summary>The membership at an index, as committed; null if none is.</summary>
+    /// <summary>The committed membership at an index, or null if there is none.</summary>
     public Membership? MembershipAt(ulong index)
     {
         for (ulong i = Math.Min(index, CommittedIndex); i > 0; i--)
@@ -185,7 +185,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         return null;
     }
 
-    /// <summary>When a node has nothing more to do.</summary>
+    /// <summary>Called when a node has no more work.</summary>
     public static void OnIdle(CoreNode node) =>
         Require(node.Core!.Role == ConsensusRole.Leader || node.PendingReads.Count == 0, node, "a read was forgotten at a step-down");
 
@@ -222,7 +222,7 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         }
     }
 
-    /// <summary>Two memberships that follow each other differ by one voter at most, so that their quorums share a voter.</summary>
+    /// <summary>Consecutive memberships differ by at most one voter, so that their quorums overlap.</summary>
     private void RequireOneStep(CoreNode leader, LogEntry entry)
     {
         if (entry.Kind == LogEntryKind.Membership && MembershipAt(CommittedIndex) is { } before)

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Consensus;
 
-/// <summary>A promise of the protocol was broken in a cluster of cores.</summary>
+/// <summary>A cluster of cores violated a guarantee of the protocol.</summary>
 internal sealed class ProtocolViolationException(ViolationClass violationClass, string what, string details)
     : Exception($"{what}: {details}")
 {

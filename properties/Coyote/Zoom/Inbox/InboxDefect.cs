@@ -1,14 +1,14 @@
 namespace SimGraph.Coyote.Tests.Zoom.Inbox;
 
-/// <summary>How a wrong inbox is wrong.</summary>
+/// <summary>The defects that can be planted in an inbox.</summary>
 internal enum InboxDefect
 {
-    /// <summary>A wake counts as taken when its event is, before the turn has looked at the flags.</summary>
+    /// <summary>A wake counts as handled as soon as its event arrives, before the turn has read the flags.</summary>
     WakeIsTakenWithItsEvent,
 
-    /// <summary>Who waits for room is told that his event was accepted, and it is not.</summary>
+    /// <summary>A caller that waits for room gets a success result, although its event was not accepted.</summary>
     LosesWhatWaitsForRoom,
 
-    /// <summary>A closed inbox says that it accepts.</summary>
+    /// <summary>A closed inbox reports events as accepted.</summary>
     AcceptsWhenClosed,
 }

@@ -1,6 +1,7 @@
-// One life of a node's inbox: asked what it was asked, while a reader takes turns as the node's event loop does. What it promises: what
-// was accepted is received, once, and in its caller's order; what was not is not; after a wake or a tick there is a turn that sees it. A
-// wake that is lost shows as a deadlock: the scenario waits for the turn that never comes.
+// Replays the calls that a node's inbox received between two openings, while a reader takes turns like the node's event loop. The inbox
+// guarantees that accepted events are received exactly once and in their caller's order, that refused events are never received, and that
+// every wake or tick is followed by a turn that observes it. A lost wake shows up as a deadlock, because the scenario waits for a turn that
+// never comes.
 
 using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Replication.Node;
@@ -10,7 +11,7 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Zoom.Inbox;
 
-/// <summary>The scenario of an inbox's calls.</summary>
+/// <summary>The scenario that replays an inbox's calls.</summary>
 internal sealed class InboxZoom
 {
     private readonly ZoomLife _life;
@@ -25,7 +26,7 @@ internal sealed class InboxZoom
         if (life.Calls.FirstOrDefault(
             static call => call.Call is not ("post" or "try-post" or "wake" or "tick" or "close")) is { } unknown)
         {
-            throw new FormatException($"call {unknown.Number}: an inbox cannot be asked to '{unknown.Call}'");
+            throw new FormatException($"call {unknown.Number}: an inbox does not support '{unknown.Call}'");
         }
     }
 
@@ -77,7 +78,7 @@ internal sealed class InboxZoom
             }
         }
 
-        // As ReplicaLoop does: all events, then the tick, then the flags.
+        // Same order as ReplicaLoop: all events, then the tick, then the flags.
         internal async Task ReadAsync()
         {
             do
@@ -135,7 +136,7 @@ internal sealed class InboxZoom
 
         private static ReplicaEvent EventOf(ZoomCall call) => new()
         {
-            // The loop's own event has no number, and any other kind will do.
+            // The loop's own wake event has no number, so any other kind is used.
             Kind = call.ValueOf("kind") is > 0 and < byte.MaxValue and long kind ? (ReplicaEventKind)kind : ReplicaEventKind.Message,
             RequestId = (ulong)call.Number,
         };
@@ -160,7 +161,7 @@ internal sealed class InboxZoom
             Interlocked.Decrement(ref _raising);
         }
 
-        // Owed is a turn to those who were done before. A wake that meets the close may find it closed.
+        // Only wakes that completed before the close are owed a turn. A wake that races the close may find the inbox closed.
         private void Close()
         {
             int raised = Volatile.Read(ref _raised);

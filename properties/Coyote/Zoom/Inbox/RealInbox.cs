@@ -2,7 +2,6 @@ using SimGraph.Replication.Node;
 
 namespace SimGraph.Coyote.Tests.Zoom.Inbox;
 
-/// <summary>The inbox itself.</summary>
 internal sealed class RealInbox(int capacity) : IZoomedInbox
 {
     private readonly ReplicaInbox _inbox = new(capacity);

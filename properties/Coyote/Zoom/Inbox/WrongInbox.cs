@@ -3,7 +3,7 @@ using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Coyote.Tests.Zoom.Inbox;
 
-/// <summary>An inbox with a defect.</summary>
+/// <summary>An inbox with a planted defect.</summary>
 internal sealed class WrongInbox(int capacity, InboxDefect defect) : IZoomedInbox
 {
     private readonly Mailbox<ReplicaEvent> _events = new(capacity);

@@ -1,18 +1,17 @@
 namespace SimGraph.Coyote.Tests.Zoom.Log;
 
-/// <summary>How a call of a log ended.</summary>
+/// <summary>How a call to a log ended.</summary>
 internal enum CallEnd
 {
-    /// <summary>Acknowledged.</summary>
+    /// <summary>The call was acknowledged.</summary>
     Done,
 
-    /// <summary>It cannot follow what is there.</summary>
+    /// <summary>The batch does not fit the log's current contents.</summary>
     Refused,
 
     /// <summary>The log is stopped.</summary>
     Closed,
 
-    /// <summary>Cancelled.</summary>
     Cancelled,
 
     /// <summary>The log failed.</summary>

@@ -2,21 +2,18 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Coyote.Tests.Zoom.Log;
 
-/// <summary>A log, or one that breaks its promises.</summary>
+/// <summary>The real log, or a defective one.</summary>
 internal interface IZoomedLog
 {
-    /// <summary>What it held when it was opened.</summary>
+    /// <summary>The log's contents when it was opened.</summary>
     LogRecovery Recovered { get; }
 
-    /// <summary>Appends a batch.</summary>
     Task AppendAsync(LogBatch batch, CancellationToken cancellationToken);
 
-    /// <summary>Appends an entry behind the last.</summary>
+    /// <summary>Appends an entry after the last one.</summary>
     Task<ulong> AppendNextAsync(ulong term, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken);
 
-    /// <summary>Deletes segments.</summary>
     Task TruncatePrefixAsync(ulong index, CancellationToken cancellationToken);
 
-    /// <summary>Stops it.</summary>
     Task StopAsync();
 }

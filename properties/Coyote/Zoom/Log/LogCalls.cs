@@ -4,8 +4,7 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Coyote.Tests.Zoom.Log;
 
 /// <summary>
-/// Makes options and batches of what a file says. Contents are made from the numbers of the calls, so that each entry can be told from
-/// every other.
+/// Builds options and batches from a zoom file. Payloads are derived from the call numbers, so that every entry is distinguishable.
 /// </summary>
 internal static class LogCalls
 {
@@ -29,7 +28,7 @@ internal static class LogCalls
         return options;
     }
 
-    /// <summary>What a call appends; null if it appends nothing.</summary>
+    /// <summary>The batch that a call appends, or null if it appends nothing.</summary>
     internal static LogBatch? BatchOf(ZoomCall call) => call.Call switch
     {
         "append" => new LogBatch
@@ -42,10 +41,12 @@ internal static class LogCalls
             new LogBatch { Entries = [
                 new LogEntry(0, (ulong)call.ValueOf("terms"), LogEntryKind.Command, Content(call.Number, 1, call.ValueOf("bytes")))] },
         "truncate" or "stop" => null,
-        _ => throw new FormatException($"call {call.Number}: a log cannot be asked to '{call.Call}'"),
+        _ => throw new FormatException($"call {call.Number}: a log does not support '{call.Call}'"),
     };
 
-    /// <summary>The batches that bring an empty log where it stood when the calls begin, as far as they look back.</summary>
+    /// <summary>
+    /// The batches that bring an empty log to its position before the calls, covering only the entries that the calls refer to.
+    /// </summary>
     internal static IReadOnlyList<LogBatch> Preparation(ZoomLife life)
     {
         if (life.Open.ValuesOf(ZoomCall.Position) is not [long startIndex, long startTerm, long lastIndex] || startIndex < 0
@@ -63,7 +64,8 @@ internal static class LogCalls
             .Select(static index => (ulong)index).Append(last + 1).Min();
         ulong first = Math.Max(Math.Max(start, Math.Min(seen, last + 1) - Math.Min(seen, 1)), last - Math.Min(last, PreparedMax));
 
-        // Entries that a later start names have its term, as they nearly always had: a start of another term forgets all.
+        // An entry that a later start names gets that start's term, as it nearly always had in the recorded run: a start with a different
+        // term discards the entire log.
         ulong TermOf(ulong index) =>
             Array.Find(starts, position => position.Index >= index) is { Index: > 0 } named ? named.Term : Math.Max(1, (ulong)startTerm);
         var batches = new List<LogBatch>();

@@ -1,17 +1,17 @@
 namespace SimGraph.Coyote.Tests.Zoom.Log;
 
-/// <summary>How a wrong log is wrong.</summary>
+/// <summary>The defects that can be planted in a log.</summary>
 internal enum LogDefect
 {
-    /// <summary>It acknowledges, and does not write, what comes while it stops.</summary>
+    /// <summary>While stopping, the log acknowledges appends without writing them.</summary>
     ForgetsWhileItStops,
 
-    /// <summary>Its stop returns at once.</summary>
+    /// <summary>The stop returns immediately.</summary>
     StopDoesNotWait,
 
-    /// <summary>Who appends to a stopped log is never answered.</summary>
+    /// <summary>An append to a stopped log never completes.</summary>
     RefusesNobody,
 
-    /// <summary>It says of a batch that it refused it, and writes it.</summary>
+    /// <summary>The log writes a batch but reports it as refused.</summary>
     KeepsWhatItRefused,
 }

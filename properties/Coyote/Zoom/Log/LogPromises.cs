@@ -1,8 +1,8 @@
-// What a log promises, looked at when it was stopped and opened again: it holds what it acknowledged, nothing else, in an order of the
-// calls that their callers can have meant; it refused what could not follow, and only that; behind a stop it takes nothing.
+// Checks a log's guarantees after it has been stopped and reopened. It holds exactly what it acknowledged, in an order consistent with the
+// calls; it refused exactly the batches that did not fit; and it accepts nothing after a stop.
 //
-// The order of two calls is known unless they overlapped on their callers' stacks, for there the log queues them. So the search for an
-// order has a choice only where calls did overlap.
+// The log queues a call on the caller's stack, so the order of two calls is known unless their synchronous parts overlapped. The search for
+// an order branches only where they did.
 
 using SimGraph.Properties.Storage.Wal;
 using SimGraph.Storage.Log;
@@ -10,11 +10,11 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Zoom.Log;
 
-/// <summary>Judges the calls of one schedule.</summary>
-/// <param name="before">What the log held before them.</param>
-/// <param name="options">The log's.</param>
-/// <param name="made">The calls.</param>
-/// <param name="found">What it held in the end.</param>
+/// <summary>Checks the calls of one schedule.</summary>
+/// <param name="before">The log's contents before the calls.</param>
+/// <param name="options">The log's options.</param>
+/// <param name="made">The calls and their outcomes.</param>
+/// <param name="found">The log's contents after reopening.</param>
 internal sealed class LogPromises(WalModel before, WriteAheadLogOptions options, IReadOnlyList<MadeCall> made, WalModel found)
 {
     private const int TriesMax = 100_000;
@@ -43,12 +43,12 @@ internal sealed class LogPromises(WalModel before, WriteAheadLogOptions options,
         {
             Assert.True(
                 call.Begun < stopped || call.End != CallEnd.Done,
-                $"call {call.Asked.Number} ({call.Asked.Call}) was acknowledged by a log that was stopped before");
+                $"call {call.Asked.Number} ({call.Asked.Call}) was acknowledged by a log that had already stopped");
         }
 
         Assert.True(
             HasOrder(before),
-            $"the log holds\n  {found.Describe()}\nbut what it acknowledged makes it\n  {(_nearest ?? before).Describe()}\nby the calls "
+            $"the log holds\n  {found.Describe()}\nbut its acknowledgements imply\n  {(_nearest ?? before).Describe()}\nfor the calls "
                 + $"{string.Join(", ", _judged.Select(static call => $"{call.Asked.Number}:{call.End}"))}");
     }
 
@@ -60,7 +60,7 @@ internal sealed class LogPromises(WalModel before, WriteAheadLogOptions options,
             return model.Holds(found);
         }
 
-        Assert.True(++_tries <= TriesMax, "so many calls overlap that their order is unclear");
+        Assert.True(++_tries <= TriesMax, "too many calls overlap to determine their order");
         foreach (MadeCall next in Candidates())
         {
             if (TryFollow(model, next) is { } then)
@@ -78,7 +78,7 @@ internal sealed class LogPromises(WalModel before, WriteAheadLogOptions options,
         return false;
     }
 
-    // Those that no other one was over before.
+    // The unplaced calls that began before any other unplaced call had returned.
     private List<MadeCall> Candidates()
     {
         var candidates = new List<MadeCall>();
@@ -100,7 +100,7 @@ internal sealed class LogPromises(WalModel before, WriteAheadLogOptions options,
         return candidates;
     }
 
-    // The log behind the call, if it can have ended as it did there; otherwise null.
+    // Returns the log after the call, or null if the call cannot have had its outcome at this point.
     private WalModel? TryFollow(WalModel model, MadeCall call)
     {
         LogBatch batch = call.Batch!;

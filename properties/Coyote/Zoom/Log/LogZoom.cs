@@ -1,4 +1,5 @@
-// One life of a write-ahead log: brought where it stood, asked what it was asked, stopped, and opened again. Its disk is a sound one.
+// Brings a write-ahead log to its recorded position, replays the calls that it received between two openings, then stops and reopens it.
+// The disk never fails.
 
 using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Properties.Storage.Wal;
@@ -9,7 +10,7 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Zoom.Log;
 
-/// <summary>The scenario of a log's calls.</summary>
+/// <summary>The scenario that replays a log's calls.</summary>
 internal sealed class LogZoom
 {
     private readonly ZoomLife _life;

@@ -3,29 +3,29 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Coyote.Tests.Zoom.Log;
 
-/// <summary>A call that was made, when, and how it ended.</summary>
+/// <summary>A replayed call, with its timing and outcome.</summary>
 internal sealed class MadeCall(ZoomCall asked)
 {
-    /// <summary>The call of the fast run.</summary>
+    /// <summary>The call as recorded in the simulation run.</summary>
     internal ZoomCall Asked => asked;
 
-    /// <summary>What it appends; the index of an entry that was given none is 0.</summary>
+    /// <summary>The appended batch. An entry whose index the log assigns has index 0.</summary>
     internal LogBatch? Batch { get; init; }
 
-    /// <summary>Before the call.</summary>
+    /// <summary>The logical time just before the call.</summary>
     internal required int Begun { get; init; }
 
-    /// <summary>When its caller went on. What is decided about the order of calls was decided by then.</summary>
+    /// <summary>The logical time at which the synchronous part returned. The order of calls is fixed by then.</summary>
     internal int Returned { get; set; }
 
-    /// <summary>When it had ended.</summary>
+    /// <summary>The logical time at which the call completed.</summary>
     internal int Answered { get; set; }
 
     internal CallEnd End { get; set; }
 
-    /// <summary>What a log that failed said.</summary>
+    /// <summary>The error message, if the log failed.</summary>
     internal string? Failure { get; set; }
 
-    /// <summary>The index that an entry was given.</summary>
+    /// <summary>The index that the log assigned to the entry.</summary>
     internal ulong Index { get; set; }
 }

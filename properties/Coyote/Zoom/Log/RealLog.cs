@@ -4,7 +4,6 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Coyote.Tests.Zoom.Log;
 
-/// <summary>The log itself.</summary>
 internal sealed class RealLog(WriteAheadLog log) : IZoomedLog
 {
     public LogRecovery Recovered => log.Recovered;

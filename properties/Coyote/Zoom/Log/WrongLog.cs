@@ -2,7 +2,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Coyote.Tests.Zoom.Log;
 
-/// <summary>A log with a defect around it.</summary>
+/// <summary>Wraps a log and adds a planted defect.</summary>
 internal sealed class WrongLog(IZoomedLog log, LogDefect defect) : IZoomedLog
 {
     private const int RefusedOneIn = 3;
