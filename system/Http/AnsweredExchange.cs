@@ -3,21 +3,21 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Http;
 
 /// <summary>
-/// Remembers the status of the answer, sends no body to a HEAD request, and disconnects a client that reads nothing for too long: it
-/// may be gone without a word.
+/// Records the response status, omits the body for HEAD requests, and disconnects a client that stops reading for too long, since it may
+/// have vanished without closing the connection.
 /// </summary>
 internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider clock, TimeSpan writeLimit) : IHttpExchange
 {
     private readonly bool _isHead = exchange.Method == "HEAD";
     private bool _isStream;
 
-    /// <summary>0 while it was not; then no other answer can begin.</summary>
+    /// <summary>The response status; 0 until the response has begun. After that, no other response can begin.</summary>
     public int Status { get; private set; }
 
-    /// <summary>True when nobody waits for the answer any more.</summary>
+    /// <summary>True once the connection has been aborted.</summary>
     public bool IsOver { get; private set; }
 
-    /// <summary>True when a HEAD request has all that it asked for, and whatever would write the body may end.</summary>
+    /// <summary>True once the headers for a HEAD request are sent, so the code that would write the body can stop.</summary>
     public bool IsHeadAnswered => _isHead && Status != 0;
 
     public string Method => exchange.Method;
@@ -47,7 +47,7 @@ internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider cloc
     {
         if (_isHead)
         {
-            // Nothing else ends a stream whose end is far away, or never comes.
+            // Only an exception can stop a long or endless stream.
             return _isStream ? throw new OperationCanceledException("a HEAD request gets no body") : ValueTask.CompletedTask;
         }
 

@@ -5,7 +5,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http;
 
-/// <summary>Clients of the cluster, each for one request at a time; further requests wait in order. Thread-safe.</summary>
+/// <summary>A pool of cluster clients. Each serves one request at a time; excess requests wait in FIFO order. Thread-safe.</summary>
 internal sealed class ClientPool
 {
     private readonly SharedConnections _connections;
@@ -25,11 +25,9 @@ internal sealed class ClientPool
         }
     }
 
-    /// <summary>Lets a client ask the cluster.</summary>
     public Task<GraphAnswer> AskAsync(GraphQuery query, CancellationToken cancellation) =>
         UseAsync(client => client.ReadAsync(query, cancellation), cancellation);
 
-    /// <summary>Lets a client do something.</summary>
     public async Task<T> UseAsync<T>(Func<GraphClient, Task<T>> use, CancellationToken cancellation)
     {
         GraphClient client = await TakeAsync(cancellation);
@@ -43,7 +41,7 @@ internal sealed class ClientPool
         }
     }
 
-    /// <summary>Ends every operation and closes the connections. Idempotent.</summary>
+    /// <summary>Cancels all operations and closes the connections. Idempotent.</summary>
     public async Task StopAsync()
     {
         await Join.AllAsync([.. _clients.Select(static client => client.StopAsync())]);
@@ -52,7 +50,7 @@ internal sealed class ClientPool
 
     private async Task<GraphClient> TakeAsync(CancellationToken cancellation)
     {
-        // The mailbox has one waiting reader at a time.
+        // The mailbox allows only one waiting reader at a time.
         using AsyncLock.Holder turn = await _turn.EnterAsync(cancellation);
         while (true)
         {

@@ -1,5 +1,5 @@
-// System.Text.Json parses an escaped half of a surrogate pair, and throws when the text is asked for. Here it is found before, so that the
-// client is told.
+// System.Text.Json parses an escaped unpaired surrogate, but throws when the string is read. Checking up front turns that into a proper
+// error response.
 
 using System.Text.Json;
 
@@ -8,8 +8,10 @@ namespace SimGraph.Http;
 /// <summary>Checks the escape sequences of JSON that came from a client.</summary>
 internal static class EscapedText
 {
-    /// <summary>Refuses names and texts that are not Unicode. What is not JSON passes: its parser says why.</summary>
-    /// <exception cref="HttpProblemException">There is one.</exception>
+    /// <summary>
+    /// Refuses property names and strings that are not valid Unicode. Malformed JSON passes, because the parser reports it later.
+    /// </summary>
+    /// <exception cref="HttpProblemException">A name or string contains an unpaired surrogate.</exception>
     public static void Check(ReadOnlySpan<byte> json)
     {
         if (json.IndexOf("\\ud"u8) < 0 && json.IndexOf("\\uD"u8) < 0)
@@ -30,7 +32,7 @@ internal static class EscapedText
         }
         catch (JsonException)
         {
-            // Not JSON.
+            // Malformed JSON is reported by the parser.
         }
         catch (InvalidOperationException)
         {

@@ -3,12 +3,12 @@ using SimGraph.Replication.Fanout.Following;
 
 namespace SimGraph.Http;
 
-/// <summary>What is measured of a read replica and its HTTP service. Thread-safe; the owner of the meter ends it.</summary>
+/// <summary>The metrics of a read replica and its HTTP service. Thread-safe; disposing the meter ends the measurements.</summary>
 public sealed class FollowerMetrics : RequestMetrics
 {
-    /// <param name="meter">Gets the instruments.</param>
-    /// <param name="replica">Is looked at whenever somebody listens.</param>
-    /// <param name="liveTasks">How many tasks are alive in this process.</param>
+    /// <param name="meter">The meter to create the instruments on.</param>
+    /// <param name="replica">Sampled whenever a listener collects metrics.</param>
+    /// <param name="liveTasks">Returns the number of live tasks in this process.</param>
     public FollowerMetrics(Meter meter, ReadReplica replica, Func<int> liveTasks)
         : base(meter, liveTasks)
     {

@@ -1,5 +1,5 @@
-// A request as an endpoint sees it: parts of it by name and kind, and the answer in one piece. Whatever is missing or makes no sense ends
-// the request with a text that names it.
+// An endpoint's view of a request: typed access to its parts, and helpers to send a complete response. A missing or invalid part fails the
+// request with a message that names the part.
 
 using System.Buffers;
 using System.Collections.Immutable;
@@ -13,42 +13,39 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http;
 
-/// <summary>One request under way. Used by one task.</summary>
-/// <param name="exchange">The request and its answer.</param>
-/// <param name="route">What it asks for.</param>
-/// <param name="target">Its address.</param>
-/// <param name="bodyBytesMax">Longest body.</param>
-/// <param name="cancellation">Cancelled when the client is gone, the time is up or the node stops.</param>
-/// <param name="closing">Cancelled as soon as the node begins to stop, which does not wait for the rest of a body.</param>
+/// <summary>One request in progress. Used by one task.</summary>
+/// <param name="exchange">The underlying exchange.</param>
+/// <param name="route">The matched route.</param>
+/// <param name="target">The parsed path and query string.</param>
+/// <param name="bodyBytesMax">The maximum body size.</param>
+/// <param name="cancellation">Cancelled when the client disconnects, the request times out or the node stops.</param>
+/// <param name="closing">Cancelled as soon as shutdown begins, because shutdown does not wait for the rest of a body.</param>
 internal sealed class HttpCall(
     IHttpExchange exchange, Route route, RequestTarget target, int bodyBytesMax, CancellationToken cancellation, CancellationToken closing)
 {
-    /// <summary>The request and its answer.</summary>
     public IHttpExchange Exchange { get; } = exchange;
 
-    /// <summary>The answer of a stream.</summary>
+    /// <summary>The response writer for streaming routes.</summary>
     public JsonLines Lines { get; } = new(exchange);
 
-    /// <summary>Cancelled when the client is gone, the time is up or the node stops.</summary>
     public CancellationToken Cancellation { get; } = cancellation;
 
-    /// <summary>A variable segment of the path.</summary>
+    /// <summary>Returns a variable segment of the path.</summary>
     public string Segment(string name)
     {
         int at = route.Segments.IndexOf($"{{{name}}}");
         return target.Path[at];
     }
 
-    /// <summary>A variable segment of the path that is an id.</summary>
+    /// <summary>Parses a variable segment of the path as an id.</summary>
     public ElementId Element(string name) => ReadId(Segment(name), name);
 
-    /// <summary>A parameter; null when it is not there.</summary>
+    /// <summary>Returns a query parameter, or null if it is absent.</summary>
     public string? Text(string name) => target.Find(name);
 
-    /// <summary>A parameter that is an id; the smallest one when it is not there.</summary>
+    /// <summary>Parses a query parameter as an id; returns the smallest id if it is absent.</summary>
     public ElementId Id(string name) => Text(name) is { } text ? ReadId(text, name) : default;
 
-    /// <summary>A parameter that is a number.</summary>
     public long Number(string name, long missing, long min, long max)
     {
         if (Text(name) is not { } text)
@@ -61,7 +58,7 @@ internal sealed class HttpCall(
             : throw HttpProblemException.BadRequest($"{name}={text}: a number from {min} to {max} is wanted");
     }
 
-    /// <summary>A parameter that is one of some words; the first one when it is not there.</summary>
+    /// <summary>Maps a query parameter to one of the choices; the first choice is the default.</summary>
     public T Choice<T>(string name, params ReadOnlySpan<(string Word, T Meaning)> choices)
     {
         string? text = Text(name);
@@ -77,7 +74,7 @@ internal sealed class HttpCall(
             $"{name}={text}: one of {string.Join(", ", choices.ToArray().Select(static choice => choice.Word))} is wanted");
     }
 
-    /// <summary>A parameter that is a property value: JSON, or else a text as it stands.</summary>
+    /// <summary>Parses a query parameter as a property value: as JSON if possible, otherwise as a literal string.</summary>
     public PropertyValue? Value(string name)
     {
         if (Text(name) is not { } text)
@@ -98,13 +95,14 @@ internal sealed class HttpCall(
 
         using (document)
         {
-            return Understand(document.RootElement, GraphJson.ReadValue, name);
+            return ConvertJson(document.RootElement, GraphJson.ReadValue, name);
         }
     }
 
-    /// <summary>Reads the body, which is JSON.</summary>
-    /// <param name="read">Makes something of it; a <see cref="FormatException"/> or an <see cref="ArgumentException"/> is told to the
-    /// client.</param>
+    /// <summary>Reads and parses the JSON body.</summary>
+    /// <param name="read">
+    /// Converts the JSON. A <see cref="FormatException"/> or <see cref="ArgumentException"/> is reported to the client.
+    /// </param>
     public async Task<T> ReadAsync<T>(Func<JsonElement, T> read)
     {
         ReadOnlyMemory<byte> body = await ReceiveAsync(ReadWholeAsync, Cancellation);
@@ -120,19 +118,18 @@ internal sealed class HttpCall(
 
         using (document)
         {
-            return Understand(document.RootElement, read, "body");
+            return ConvertJson(document.RootElement, read, "body");
         }
     }
 
-    /// <summary>Answers with an object.</summary>
     public Task RespondAsync(int status, Action<Utf8JsonWriter> write, params ImmutableArray<KeyValuePair<string, string>> headers) =>
         RespondAsync(Exchange, status, "application/json", write, headers, Cancellation);
 
-    /// <summary>Answers that it is done.</summary>
+    /// <summary>Responds with 204 No Content.</summary>
     public async Task RespondAsync(params ImmutableArray<KeyValuePair<string, string>> headers) =>
         await Exchange.BeginAsync(new HttpHead(204, null, null) { Headers = headers }, Cancellation);
 
-    /// <summary>Answers a request with an object.</summary>
+    /// <summary>Responds with a JSON object.</summary>
     public static async Task RespondAsync(
         IHttpExchange exchange, int status, string contentType, Action<Utf8JsonWriter> write,
         ImmutableArray<KeyValuePair<string, string>> headers, CancellationToken cancellation)
@@ -151,7 +148,7 @@ internal sealed class HttpCall(
         await exchange.WriteAsync(json, cancellation);
     }
 
-    /// <summary>Makes something whose parts came from the client; what exceeds a limit is told to him.</summary>
+    /// <summary>Builds a value from client input, and reports an <see cref="ArgumentException"/> as a bad request.</summary>
     public static T Checked<T>(Func<T> make)
     {
         try
@@ -164,7 +161,7 @@ internal sealed class HttpCall(
         }
     }
 
-    /// <summary>Reads the next part of a long body, which must arrive before a deadline; nothing at its end.</summary>
+    /// <summary>Reads the next chunk of a long body, which must arrive before the deadline. Empty at the end of the body.</summary>
     public Task<ReadOnlyMemory<byte>> ReadPartAsync(long offset, CancellationToken deadline) =>
         ReceiveAsync(token => Exchange.ReadBodyPartAsync(offset, token), deadline);
 
@@ -203,7 +200,7 @@ internal sealed class HttpCall(
     private static HttpProblemException TooSlow(string reason) =>
         new(408, "body-too-slow", $"the client sent its body too slowly: {reason}; nothing was applied");
 
-    private static T Understand<T>(JsonElement json, Func<JsonElement, T> read, string what)
+    private static T ConvertJson<T>(JsonElement json, Func<JsonElement, T> read, string what)
     {
         try
         {

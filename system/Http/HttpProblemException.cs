@@ -1,5 +1,5 @@
-// The one way in which a request fails: what a client is told, and whether it may try again. Where a write is concerned the code also says
-// whether it was applied: only `outcome-unknown` leaves that open.
+// Every request failure is reported through this type, which defines the response and whether the client may retry. For a write, the code
+// also indicates whether it was applied: only `outcome-unknown` leaves that open.
 
 using System.Collections.Immutable;
 using System.Text.Json;
@@ -12,38 +12,35 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Http;
 
-/// <summary>Ends a request with an answer that says what is wrong (RFC 9457).</summary>
-/// <param name="status">Of the answer.</param>
-/// <param name="code">Stable, for programs.</param>
-/// <param name="detail">For people: what is wrong, and what to do.</param>
+/// <summary>Fails a request with a problem details response (RFC 9457).</summary>
+/// <param name="status">The HTTP status code.</param>
+/// <param name="code">A stable, machine-readable error code.</param>
+/// <param name="detail">A human-readable description of the error and its remedy.</param>
 internal sealed class HttpProblemException(int status, string code, string detail) : Exception(detail)
 {
-    /// <summary>Of the answer.</summary>
     public int Status { get; } = status;
 
-    /// <summary>Stable, for programs.</summary>
     public string Code { get; } = code;
 
-    /// <summary>The operation of a command that was refused, from 0.</summary>
+    /// <summary>The zero-based index of the refused operation within its command.</summary>
     public int? Operation { get; init; }
 
-    /// <summary>The methods that the path takes, if it does not take this one.</summary>
+    /// <summary>For a 405 response: the methods that the path allows.</summary>
     public string? Allow { get; init; }
 
     /// <summary>The credentials that the request needs (RFC 9110, 11.6.1), if they are missing or insufficient.</summary>
     public string? Challenge { get; init; }
 
-    /// <summary>True when the same request may succeed a little later.</summary>
+    /// <summary>True if a retry of the same request may succeed.</summary>
     public bool MayPass => Status == 503;
 
-    /// <summary>What the answer says of it before its body.</summary>
     public ImmutableArray<KeyValuePair<string, string>> Headers =>
         MayPass ? [new("Retry-After", "1")]
         : Allow is { } allow ? [new("Allow", allow)]
         : Challenge is { } challenge ? [new("WWW-Authenticate", challenge)]
         : [];
 
-    /// <summary>Writes it as members of an object that is open.</summary>
+    /// <summary>Writes the problem as members of an open JSON object.</summary>
     public void Write(Utf8JsonWriter writer)
     {
         writer.WriteNumber("status", Status);
@@ -55,13 +52,11 @@ internal sealed class HttpProblemException(int status, string code, string detai
         }
     }
 
-    /// <summary>The request says something that makes no sense.</summary>
     public static HttpProblemException BadRequest(string detail) => new(400, "bad-request", detail);
 
-    /// <summary>The node stops.</summary>
     public static HttpProblemException Stopping() => new(503, "stopping", "this node stops: ask another one");
 
-    /// <summary>What the graph made of a command or a query, if it refused it.</summary>
+    /// <summary>Maps the error of a refused command or query to a problem.</summary>
     public static HttpProblemException Of(GraphError error, int? operation = null)
     {
         (int status, string code, string detail) = error switch
@@ -85,7 +80,7 @@ internal sealed class HttpProblemException(int status, string code, string detai
             operation is { } at ? $"operation {at}: {detail}; nothing of the command was applied" : detail) { Operation = operation };
     }
 
-    /// <summary>The problem behind an exception that parts of the system throw in ordinary operation; null for any other one.</summary>
+    /// <summary>Maps an exception that can occur in normal operation to a problem; returns null for any other exception.</summary>
     public static HttpProblemException? From(Exception exception) => exception switch
     {
         HttpProblemException problem => problem,

@@ -1,12 +1,12 @@
-// What a node answers over HTTP, without the server that carries it: routes, limits, errors and the end. Whatever carries it hands over
-// one exchange at a time and waits for it.
+// The HTTP API of a node, independent of the web server: routing, limits, errors and shutdown. The server passes in each exchange and
+// awaits its completion.
 //
-// Each request is a task of the service's scope, so it is in /debug/tasks, and none outlives StopAsync. A stop refuses new requests, lets
-// those under way end within a limit, then cuts them off: a stream that is cut off says so in its last line, and a write that is cut off
-// after it was sent is answered as unknown. What went wrong is told outside of the scope, by whoever carries the request.
+// Each request runs as a task in the service's scope, so it appears in /debug/tasks and cannot outlive StopAsync. Shutdown refuses new
+// requests, gives running ones a grace period, then cancels them. A cancelled stream reports this in its last line, and a write that is
+// cancelled after it was sent reports an unknown outcome. Error responses are sent outside the scope, on the server's task.
 //
-// Writes, and questions about single elements, go to the cluster as any client's do: they are linearizable whichever node is asked.
-// Queries over everything read one state of this node.
+// Writes and element lookups go to the cluster like those of any other client, so they are linearizable on every node. Graph-wide queries
+// read a snapshot of this node's state.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Http.Access;
@@ -26,7 +26,7 @@ using SimGraph.Transfer.Importing;
 namespace SimGraph.Http;
 
 /// <summary>The HTTP service of a node or a read replica. Thread-safe.</summary>
-#pragma warning disable CA1001 // StopAsync is the end of it; the token source holds no timer and no handle.
+#pragma warning disable CA1001 // StopAsync does the cleanup; the token source holds no timer and no handle.
 public sealed class HttpService
 #pragma warning restore CA1001
 {
@@ -43,21 +43,21 @@ public sealed class HttpService
     private readonly RequestMetrics? _metrics;
     private readonly ChangeAudit? _audit;
 
-    /// <summary>Begins to serve for a node.</summary>
-    /// <param name="platform">Everything outside.</param>
-    /// <param name="parts">What it answers from.</param>
+    /// <summary>Starts the service for a node.</summary>
+    /// <param name="platform">Provides the clock, network, disk and logging.</param>
+    /// <param name="parts">The components that back the service.</param>
     /// <param name="options">Validated here.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <exception cref="ArgumentException">An option is invalid.</exception>
     public HttpService(IPlatform platform, HttpParts parts, HttpOptions options)
         : this(platform, options, parts, parts?.Audit, service => service.RoutesOf(parts!))
     {
     }
 
-    /// <summary>Begins to serve for a read replica, which answers from its own state.</summary>
-    /// <param name="platform">Everything outside.</param>
-    /// <param name="parts">What it answers from.</param>
+    /// <summary>Starts the service for a read replica, which answers from its own state.</summary>
+    /// <param name="platform">Provides the clock and logging.</param>
+    /// <param name="parts">The components that back the service.</param>
     /// <param name="options">Validated here.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <exception cref="ArgumentException">An option is invalid.</exception>
     public HttpService(IPlatform platform, FollowerParts parts, HttpOptions options)
         : this(platform, options, parts, audit: null, service => service.RoutesOf(parts))
     {
@@ -84,8 +84,7 @@ public sealed class HttpService
     }
 
     /// <summary>
-    /// Answers a request; returns when the answer is given, or nobody waits for it any more. Never throws what the request is the reason
-    /// of.
+    /// Serves a request. Returns when the response is sent or the client has disconnected. A bad request never causes an exception.
     /// </summary>
     public async Task ServeAsync(IHttpExchange exchange)
     {
@@ -120,11 +119,11 @@ public sealed class HttpService
     }
 
     /// <summary>
-    /// Refuses new requests, ends streams that have no end of their own and requests whose body has not arrived, waits for the others,
-    /// cuts off what takes too long, and ends every task and connection. Clients that were cut off are told so meanwhile, and up to
-    /// <see cref="HttpOptions.ExplainLimit"/> longer. Idempotent, safe from anywhere but from a request.
+    /// Refuses new requests, ends endless streams and requests still waiting for their body, waits for the other requests, cancels those
+    /// that take too long, and stops every task and connection. Error responses for cancelled requests are sent concurrently, and may take
+    /// up to <see cref="HttpOptions.ExplainLimit"/> longer. Idempotent; must not be called from a request.
     /// </summary>
-    /// <exception cref="StopTimeoutException">A request did not end although it was cut off; a later call waits again.</exception>
+    /// <exception cref="StopTimeoutException">A request did not end after being cancelled; a later call waits again.</exception>
     public async Task StopAsync()
     {
         _closing.Cancel();
@@ -273,7 +272,7 @@ public sealed class HttpService
     }
 
     /// <summary>
-    /// By who carries the request, and no task of the service: a stop waits for the end of the work, not for clients that hardly read.
+    /// Sends the error response. Runs on the server's task, outside the service's scope, so that shutdown does not wait for slow clients.
     /// </summary>
     private async Task ExplainAsync(ServedRequest request, HttpProblemException problem)
     {
@@ -283,7 +282,7 @@ public sealed class HttpService
         {
             if (request.Call is { Lines.HasBegun: true } call)
             {
-                // Too late for a status: the last line says that this is not all.
+                // The status is already sent, so the last line marks the stream as incomplete.
                 await call.Lines.EndAsync("error", problem.Write, deadline.Token);
                 return;
             }

@@ -1,60 +1,61 @@
 namespace SimGraph.Http;
 
 /// <summary>
-/// One request and its answer, without the server that carries them: Kestrel in production, a test or a simulated client elsewhere. Used
-/// by one task at a time.
+/// One request and its response, independent of the transport: Kestrel in production, otherwise a test or a simulated client. Used by one
+/// task at a time.
 /// </summary>
 public interface IHttpExchange
 {
-    /// <summary>Such as GET, in upper case.</summary>
+    /// <summary>The HTTP method in upper case, such as GET.</summary>
     string Method { get; }
 
     /// <summary>
-    /// True for what may change something, by its method (RFC 9110, 9.2.1). A query changes nothing: it is posted because it has a body.
+    /// True if the method is not safe (RFC 9110, 9.2.1). A query is the exception: it is read-only, and uses POST only because it has a
+    /// body.
     /// </summary>
     bool AsksForChange =>
         Method is not ("GET" or "HEAD" or "OPTIONS" or "TRACE") && (Method, Target.Split('?')[0]) is not ("POST", "/query");
 
     /// <summary>
-    /// Path and query as they were sent, with their percent-encoding. A scheme and a host before them (RFC 9112, 3.2.2) are not in it:
-    /// that host is the header Host.
+    /// The path and query string as sent, still percent-encoded. The scheme and host of an absolute target (RFC 9112, 3.2.2) are removed,
+    /// and that host is returned as the Host header.
     /// </summary>
     string Target { get; }
 
-    /// <summary>Who asks, as well as it is known: the subject of the client's certificate, or its address.</summary>
+    /// <summary>The best available identity of the client: the subject of its certificate, or its address.</summary>
     string Client { get; }
 
-    /// <summary>A header of the request, by its name in any case; null when it is missing.</summary>
+    /// <summary>Returns a request header by its case-insensitive name, or null if it is missing.</summary>
     string? Header(string name);
 
-    /// <summary>Cancelled when nobody waits for the answer any more.</summary>
+    /// <summary>Cancelled when the client disconnects.</summary>
     CancellationToken Aborted { get; }
 
-    /// <summary>Reads the whole body; null when it is longer than that.</summary>
+    /// <summary>Reads the entire body; returns null if it exceeds <paramref name="bytesMax"/>.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled, or the client is gone.</exception>
-    /// <exception cref="RequestBodyException">The body is malformed, or comes too slowly.</exception>
+    /// <exception cref="RequestBodyException">The body is malformed or arrives too slowly.</exception>
     ValueTask<ReadOnlyMemory<byte>?> ReadBodyAsync(int bytesMax, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Reads the next bytes of a body of any length, as they were sent; none at its end. They are valid until the next call. By default
-    /// the whole body is one part.
+    /// Reads the next raw chunk of a body of any length; empty at the end. The bytes are valid until the next call. By default the entire
+    /// body is one chunk.
     /// </summary>
     /// <param name="offset">How many bytes earlier calls have returned.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     /// <exception cref="OperationCanceledException">The token was cancelled, or the client is gone.</exception>
-    /// <exception cref="RequestBodyException">The body is malformed, or comes too slowly.</exception>
+    /// <exception cref="RequestBodyException">The body is malformed or arrives too slowly.</exception>
     async ValueTask<ReadOnlyMemory<byte>> ReadBodyPartAsync(long offset, CancellationToken cancellationToken) => offset > 0
         ? default
         : await ReadBodyAsync(Array.MaxLength, cancellationToken) ?? throw new RequestBodyException("it is too long", isTooSlow: false);
 
-    /// <summary>Begins the answer; once.</summary>
+    /// <summary>Begins the response. Called at most once.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled, or the client is gone.</exception>
     ValueTask BeginAsync(HttpHead head, CancellationToken cancellationToken);
 
-    /// <summary>Sends bytes of the answer at once; waits while the client does not read.</summary>
+    /// <summary>Sends response bytes without buffering; waits while the client is not reading.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled, or the client is gone.</exception>
     ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken);
 
-    /// <summary>Breaks the connection off, so that an answer that has begun and will not be whole does not look so.</summary>
+    /// <summary>Aborts the connection, so that a partial response cannot be mistaken for a complete one.</summary>
     void Cut();
 }

@@ -4,8 +4,8 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Http;
 
 /// <summary>
-/// The state of this node or read replica, which may be older than that of the cluster. Before the first entry is applied there is no
-/// state: the graph is empty then whatever the cluster holds, so reads are refused.
+/// The state of this node or read replica, which may lag the cluster. There is no state until the first entry is applied. Reads are refused
+/// until then, because the graph would look empty regardless of what the cluster holds.
 /// </summary>
 internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?> graph, TimeProvider clock, TimeSpan requestLimit)
 {
@@ -18,7 +18,7 @@ internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?>
 
     private volatile bool _hasState;
 
-    // A state is never lost again, so most requests need not read the status.
+    // Cached because a state is never lost, so most requests need not read the status.
     private bool HasState
     {
         get
@@ -32,7 +32,7 @@ internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?>
         }
     }
 
-    /// <summary>Waits until it is as new as a request demands.</summary>
+    /// <summary>Waits until the state has reached the request's <c>at-least</c> index.</summary>
     /// <exception cref="HttpProblemException">There is no state.</exception>
     public async Task<GraphStore> WaitAsync(HttpCall call, CancellationToken cancellation)
     {
@@ -60,7 +60,7 @@ internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?>
         }
     }
 
-    /// <summary>Passes a read on to the cluster. A node without a state waits only briefly for a leader.</summary>
+    /// <summary>Forwards a read to the cluster. A node without a state waits only briefly for a leader.</summary>
     public async Task<GraphAnswer> ForwardAsync(Func<CancellationToken, Task<GraphAnswer>> ask, CancellationToken cancellation)
     {
         if (HasState)

@@ -3,11 +3,11 @@ using SimGraph.Replication.Node;
 
 namespace SimGraph.Http;
 
-/// <summary>How far the state of this node or read replica is.</summary>
+/// <summary>The replication progress of this node or read replica.</summary>
 /// <param name="Applied">Index of the last applied entry; 0 while there is no state.</param>
 /// <param name="Reason">Why there is no state, if there is none.</param>
 /// <param name="KnowsLeader">Whether this is a node that is in contact with a leader.</param>
-/// <param name="IsRefused">Whether the cluster refuses this node, so that waiting for a state is of no use.</param>
+/// <param name="IsRefused">Whether the cluster refuses this node, so that waiting for a state is pointless.</param>
 internal readonly record struct LocalProgress(ulong Applied, string Reason = "", bool KnowsLeader = false, bool IsRefused = false)
 {
     public static LocalProgress Of(ReplicaStatus status) => status switch

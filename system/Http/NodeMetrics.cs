@@ -4,12 +4,12 @@ using SimGraph.Replication.Node;
 
 namespace SimGraph.Http;
 
-/// <summary>What is measured of a node and its HTTP service. Thread-safe; the owner of the meter ends it.</summary>
+/// <summary>The metrics of a node and its HTTP service. Thread-safe; disposing the meter ends the measurements.</summary>
 public sealed class NodeMetrics : RequestMetrics
 {
-    /// <param name="meter">Gets the instruments.</param>
-    /// <param name="node">Is looked at whenever somebody listens.</param>
-    /// <param name="liveTasks">How many tasks are alive in this process.</param>
+    /// <param name="meter">The meter to create the instruments on.</param>
+    /// <param name="node">Sampled whenever a listener collects metrics.</param>
+    /// <param name="liveTasks">Returns the number of live tasks in this process.</param>
     public NodeMetrics(Meter meter, ReplicaNode node, Func<int> liveTasks)
         : base(meter, liveTasks)
     {

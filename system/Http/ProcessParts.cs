@@ -4,20 +4,18 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Http;
 
-/// <summary>
-/// What every HTTP service needs of its process. The owner of the parts ends them, when the service has stopped.
-/// </summary>
+/// <summary>The process-wide components that every HTTP service needs. Their owner disposes them after the service has stopped.</summary>
 public abstract record ProcessParts
 {
-    /// <summary>The tokens that are valid now; null: whoever reaches the service may do everything.</summary>
+    /// <summary>Returns the currently valid tokens; null disables access control.</summary>
     public Func<AccessTokens>? Tokens { get; init; }
 
-    /// <summary>The tasks that are alive in this process, for /debug/tasks; null: not known.</summary>
+    /// <summary>Returns the live tasks of this process for /debug/tasks; null if they are not tracked.</summary>
     public Func<IReadOnlyList<ScopedTask>>? LiveTasks { get; init; }
 
-    /// <summary>Is told how long requests took; may be null.</summary>
+    /// <summary>Records request durations; may be null.</summary>
     public RequestMetrics? Metrics { get; init; }
 
-    /// <summary>What /metrics answers; null: nothing is measured.</summary>
+    /// <summary>The page served at /metrics; null if metrics are disabled.</summary>
     public MetricsPage? MetricsPage { get; init; }
 }

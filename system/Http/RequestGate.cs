@@ -2,7 +2,7 @@ using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Http;
 
-/// <summary>Counts the requests that are answered, bounds them, and lets a stop wait for their end. Thread-safe.</summary>
+/// <summary>Counts and bounds the requests in progress, and lets shutdown wait for them. Thread-safe.</summary>
 internal sealed class RequestGate(int requestsMax)
 {
     private readonly object _gate = new();
@@ -22,7 +22,6 @@ internal sealed class RequestGate(int requestsMax)
         }
     }
 
-    /// <summary>Requests inside.</summary>
     public int Count
     {
         get
@@ -34,8 +33,6 @@ internal sealed class RequestGate(int requestsMax)
         }
     }
 
-    /// <summary>Lets a request in.</summary>
-    /// <exception cref="HttpProblemException">The node stops, or there are too many.</exception>
     public void Enter()
     {
         lock (_gate)
@@ -54,7 +51,6 @@ internal sealed class RequestGate(int requestsMax)
         }
     }
 
-    /// <summary>A request that was let in has ended.</summary>
     public void Leave()
     {
         bool isLast;
@@ -69,7 +65,7 @@ internal sealed class RequestGate(int requestsMax)
         }
     }
 
-    /// <summary>Refuses new requests and waits for those inside; false when the limit passed first. May be called again.</summary>
+    /// <summary>Refuses new requests and waits for those in progress; returns false on timeout. May be called again.</summary>
     public Task<bool> CloseAsync(TimeProvider clock, TimeSpan limit)
     {
         bool isEmpty;

@@ -3,14 +3,14 @@ using System.Diagnostics.Metrics;
 
 namespace SimGraph.Http;
 
-/// <summary>What is measured of every process with an HTTP service. Thread-safe; the owner of the meter ends it.</summary>
+/// <summary>The metrics common to every process with an HTTP service. Thread-safe; disposing the meter ends the measurements.</summary>
 public abstract class RequestMetrics
 {
     private static readonly ImmutableArray<string> Methods = ["GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS", "PATCH"];
     private readonly Histogram<double> _duration;
 
-    /// <param name="meter">Gets the instruments.</param>
-    /// <param name="liveTasks">How many tasks are alive in this process.</param>
+    /// <param name="meter">The meter to create the instruments on.</param>
+    /// <param name="liveTasks">Returns the number of live tasks in this process.</param>
     protected RequestMetrics(Meter meter, Func<int> liveTasks)
     {
         ArgumentNullException.ThrowIfNull(meter);
@@ -19,14 +19,14 @@ public abstract class RequestMetrics
         meter.CreateObservableGauge("tasks.live", liveTasks, "{task}", "Tasks that have begun and not ended.");
     }
 
-    /// <summary>Gives method, route and status of each request, within its call of <see cref="HttpService.ServeAsync"/>.</summary>
+    /// <summary>Raised with the method, route and status of each request, within its <see cref="HttpService.ServeAsync"/> call.</summary>
     public event Action<string, string, int>? RequestAnswered;
 
-    /// <summary>A request is over.</summary>
-    /// <param name="method">As the client sent it: whatever is no known method counts as one, so that no client makes up series.</param>
-    /// <param name="route">Its template.</param>
-    /// <param name="status">Of the answer; 0 when none began.</param>
-    /// <param name="took">From the head of the request to the end of the answer.</param>
+    /// <summary>Records a completed request.</summary>
+    /// <param name="method">The method as sent. Unknown methods share one label, so that clients cannot create arbitrary series.</param>
+    /// <param name="route">The route template.</param>
+    /// <param name="status">The response status; 0 if no response began.</param>
+    /// <param name="took">The time from receiving the request headers to the end of the response.</param>
     internal void Answered(string method, string route, int status, TimeSpan took)
     {
         method = Methods.Contains(method) ? method : "_OTHER";

@@ -4,27 +4,26 @@ using SimGraph.Http.Routing;
 
 namespace SimGraph.Http;
 
-/// <summary>What is known of a request while it is answered.</summary>
+/// <summary>The state of a request while it is being served.</summary>
 internal sealed class ServedRequest(AnsweredExchange exchange, AccessToken? token, AuditedExchange? audited, TimeSpan begun)
 {
-    /// <summary>The request and its answer.</summary>
     public AnsweredExchange Exchange { get; } = exchange;
 
-    /// <summary>Its valid token; null for none.</summary>
+    /// <summary>The request's token; null if it is missing or invalid.</summary>
     public AccessToken? Token { get; } = token;
 
-    /// <summary>Writes it down; null for what changes nothing, or without an audit log.</summary>
+    /// <summary>Null for a read-only request, or if there is no audit log.</summary>
     public AuditedExchange? Audited { get; } = audited;
 
-    /// <summary>When it came, on the platform's clock.</summary>
+    /// <summary>The arrival time, on the platform's clock.</summary>
     public TimeSpan Begun { get; } = begun;
 
-    /// <summary>Null while it is not found, or when there is none.</summary>
+    /// <summary>Null before routing, or if no route matches.</summary>
     public Route? Route { get; set; }
 
-    /// <summary>Null before the endpoint was asked.</summary>
+    /// <summary>Null until the endpoint is invoked.</summary>
     public HttpCall? Call { get; set; }
 
-    /// <summary>What the client is still to be told; null when the answer is given, or nobody waits for it.</summary>
+    /// <summary>The error still to be sent; null if the response is complete or the client has disconnected.</summary>
     public HttpProblemException? Problem { get; set; }
 }

@@ -1,4 +1,4 @@
 namespace SimGraph.Query;
 
-/// <summary>A query met one of its limits: it has no answer, instead of a part of one.</summary>
+/// <summary>A query exceeded a limit. It fails instead of returning a partial result.</summary>
 public sealed class QueryLimitException(string message) : Exception(message);

@@ -3,19 +3,19 @@ using SimGraph.Http.Routing;
 
 namespace SimGraph.Http.Access;
 
-/// <summary>Compares what a request needs with what the token in its header allows (RFC 6750). Thread-safe.</summary>
-/// <param name="tokens">The tokens that are valid now; null when requests need none.</param>
+/// <summary>Checks the role that a route requires against the bearer token of the request (RFC 6750). Thread-safe.</summary>
+/// <param name="tokens">Returns the currently valid tokens; null if requests need no token.</param>
 internal sealed class AccessControl(Func<AccessTokens>? tokens)
 {
     private const string Scheme = "Bearer ";
     private const string Challenge = "Bearer realm=\"simgraph\"";
 
-    /// <summary>The valid token of a request; null for none.</summary>
+    /// <summary>Returns the token of the request, or null if it is missing or invalid.</summary>
     public AccessToken? Identify(IHttpExchange exchange) =>
         tokens is not null && TryReadToken(exchange, out string? token) ? tokens().Find(token) : null;
 
-    /// <summary>Refuses a request whose token does not allow it.</summary>
-    /// <exception cref="HttpProblemException">It is such a request.</exception>
+    /// <summary>Refuses a request that its token does not permit.</summary>
+    /// <exception cref="HttpProblemException">The token is missing, unknown or has an insufficient role.</exception>
     public void Check(IHttpExchange exchange, Route route, AccessToken? token)
     {
         if (tokens is null || route.Role == AccessRole.None)

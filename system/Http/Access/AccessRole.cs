@@ -1,9 +1,9 @@
 namespace SimGraph.Http.Access;
 
-/// <summary>What a client may do, and what a request needs. Each role includes those before it.</summary>
+/// <summary>The permissions that a client has or a request requires. Each role includes the preceding ones.</summary>
 public enum AccessRole
 {
-    /// <summary>Nothing that needs a token: health, and the list of requests.</summary>
+    /// <summary>Only requests that need no token: health checks and the list of routes.</summary>
     None,
 
     /// <summary>Read the graph.</summary>
@@ -12,6 +12,6 @@ public enum AccessRole
     /// <summary>Change the graph.</summary>
     Write,
 
-    /// <summary>Look into the node: its status, metrics, tasks and audit log.</summary>
+    /// <summary>Inspect the node: its status, metrics, tasks and audit log.</summary>
     Operate,
 }

@@ -1,10 +1,10 @@
-// The tokens of one file: a line for each, with owner, role and hash.
+// A token file has one line per token, with owner, role and hash.
 //
-//     # who        may      SHA-256 of the token
+//     # owner      role     SHA-256 of the token
 //     dashboard    read     9f86d081884c7d65…
 //
-// The file has no token itself, so a copy of it opens nothing. Tokens are long random texts that nobody finds by trying, which is why a
-// fast hash without salt is enough. No message repeats a third field: it may be a token that somebody forgot to hash.
+// The file holds only hashes, so a copy of it grants no access. Tokens are long random strings that cannot be guessed, so a fast unsalted
+// hash is enough. Error messages never quote the third field, because it may be a token that was left unhashed by accident.
 
 using System.Collections.Immutable;
 using System.Security.Cryptography;
@@ -12,7 +12,7 @@ using System.Text;
 
 namespace SimGraph.Http.Access;
 
-/// <summary>All tokens that are valid at a time. Immutable.</summary>
+/// <summary>A set of valid tokens. Immutable.</summary>
 public sealed class AccessTokens
 {
     private const int OwnerLengthMax = 100;
@@ -21,13 +21,13 @@ public sealed class AccessTokens
 
     private AccessTokens(ImmutableArray<AccessToken> tokens) => _tokens = tokens;
 
-    /// <summary>How many there are; at least one.</summary>
+    /// <summary>The number of tokens; at least one.</summary>
     public int Count => _tokens.Length;
 
-    /// <summary>Reads the content of a token file.</summary>
-    /// <param name="text">A token on each line; '#' begins a comment.</param>
+    /// <summary>Parses the content of a token file.</summary>
+    /// <param name="text">One token per line; '#' starts a comment.</param>
     /// <param name="file">Name of the file, for messages.</param>
-    /// <exception cref="FormatException">A line is wrong, which the message names with the file, or there is no token.</exception>
+    /// <exception cref="FormatException">A line is malformed (the message names the file and line), or there are no tokens.</exception>
     public static AccessTokens Parse(string text, string file)
     {
         ArgumentNullException.ThrowIfNull(text);
@@ -63,7 +63,7 @@ public sealed class AccessTokens
             : throw new FormatException($"{file}: there is no token, so nobody would have access; a line is 'OWNER ROLE HASH'");
     }
 
-    /// <summary>What is known of a token; null when it is not valid. How long that takes does not depend on what is valid.</summary>
+    /// <summary>Looks up a token; returns null if it is invalid. The time taken does not depend on which tokens are valid.</summary>
     internal AccessToken? Find(string token)
     {
         byte[] hash = SHA256.HashData(Encoding.UTF8.GetBytes(token));

@@ -2,13 +2,13 @@ using System.Net;
 
 namespace SimGraph.Http.Access;
 
-/// <summary>Who can use an HTTP port.</summary>
+/// <summary>Determines how exposed an HTTP port is.</summary>
 public static class PortExposure
 {
-    /// <summary>True when other machines reach the port, and may do everything there.</summary>
-    /// <param name="local">Where the port listens.</param>
-    /// <param name="needsCertificate">Whether clients show a certificate.</param>
-    /// <param name="needsToken">Whether clients send a token.</param>
+    /// <summary>True if other machines can reach the port and use it without authentication.</summary>
+    /// <param name="local">The address that the port listens on.</param>
+    /// <param name="needsCertificate">Whether clients must present a certificate.</param>
+    /// <param name="needsToken">Whether clients must send a token.</param>
     public static bool IsOpenToAll(IPAddress local, bool needsCertificate, bool needsToken)
     {
         ArgumentNullException.ThrowIfNull(local);

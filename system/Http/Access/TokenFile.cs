@@ -1,6 +1,6 @@
-// The tokens in force, which follow their file while the node runs. The whole content is compared once a second: the file is small, and
-// its time does not show every change. New content counts when two reads in a row agree, so a file that is just being written is not
-// taken in part. Content that is wrong, or a file that cannot be read, changes nothing, and is logged once.
+// The file is polled once a second and its full content is compared: it is small, and its modification time does not reveal every change.
+// New content is accepted only when two consecutive reads agree, so a partly written file is never loaded. Invalid content or a failed read
+// leaves the tokens unchanged and is logged once.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -10,7 +10,7 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Http.Access;
 
 /// <summary>Reloads a token file when it changes. Thread-safe.</summary>
-#pragma warning disable CA1001 // StopAsync is the end of it.
+#pragma warning disable CA1001 // StopAsync does the cleanup.
 public sealed class TokenFile
 #pragma warning restore CA1001
 {
@@ -21,7 +21,7 @@ public sealed class TokenFile
     private readonly ILogger _logger;
     private readonly TaskScope _scope;
     private volatile AccessTokens _current;
-    private string _judged;
+    private string _lastParsed;
     private string _last;
     private string? _failure;
 
@@ -32,23 +32,25 @@ public sealed class TokenFile
         _clock = platform.Clock;
         _logger = platform.Logging.CreateLogger("SimGraph.Http");
         _current = AccessTokens.Parse(text, name);
-        _judged = _last = text;
+        _lastParsed = _last = text;
         _scope = new TaskScope(platform.Tasks, "http-tokens");
         _scope.Run("follow", FollowAsync);
     }
 
-    /// <summary>The tokens that are valid now.</summary>
+    /// <summary>The currently valid tokens.</summary>
     public AccessTokens Current => _current;
 
-    /// <summary>Reads the file, and follows it from now on.</summary>
-    /// <param name="platform">Everything else outside.</param>
-    /// <param name="name">Of the file, for messages.</param>
-    /// <param name="read">Reads the whole file, which is outside of the platform's disk. May throw an <see cref="IOException"/> or an
-    /// <see cref="UnauthorizedAccessException"/>.</param>
-    /// <param name="cancellationToken">Ends the first read.</param>
-    /// <exception cref="FormatException">The content is wrong; the message names the line.</exception>
+    /// <summary>Reads the file and starts polling it for changes.</summary>
+    /// <param name="platform">Provides the clock, tasks and logging.</param>
+    /// <param name="name">The file name, for messages.</param>
+    /// <param name="read">
+    /// Reads the entire file, which is not on the platform's disk. May throw an <see cref="IOException"/> or an <see
+    /// cref="UnauthorizedAccessException"/>.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the first read.</param>
+    /// <exception cref="FormatException">The content is invalid; the message names the line.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
-    /// <exception cref="UnauthorizedAccessException">The file must not be read.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access to the file is denied.</exception>
     public static async Task<TokenFile> OpenAsync(
         IPlatform platform, string name, Func<CancellationToken, Task<string>> read, CancellationToken cancellationToken)
     {
@@ -58,7 +60,7 @@ public sealed class TokenFile
         return new TokenFile(platform, name, read, await read(cancellationToken));
     }
 
-    /// <summary>Follows the file no longer. Idempotent.</summary>
+    /// <summary>Stops polling the file. Idempotent.</summary>
     /// <exception cref="StopTimeoutException">A read did not end within 30 s; a later call waits again.</exception>
     public Task StopAsync() => _scope.StopAsync();
 
@@ -71,7 +73,7 @@ public sealed class TokenFile
             {
                 string text = await _read(stopping);
                 _failure = null;
-                Take(text);
+                ReloadIfChanged(text);
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
@@ -84,16 +86,16 @@ public sealed class TokenFile
         }
     }
 
-    private void Take(string text)
+    private void ReloadIfChanged(string text)
     {
         bool isStable = text == _last;
         _last = text;
-        if (!isStable || text == _judged)
+        if (!isStable || text == _lastParsed)
         {
             return;
         }
 
-        _judged = text;
+        _lastParsed = text;
         try
         {
             _current = AccessTokens.Parse(text, _name);

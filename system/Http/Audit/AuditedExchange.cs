@@ -4,13 +4,13 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Http.Audit;
 
-/// <summary>A request for a change: remembers what is asked, and writes it down before the answer begins.</summary>
-/// <param name="exchange">The request and its answer.</param>
-/// <param name="audit">Takes the line.</param>
-/// <param name="owner">Of the request's token; null for none.</param>
+/// <summary>Wraps a write request: captures its body and appends an audit entry before the response begins.</summary>
+/// <param name="exchange">The underlying exchange.</param>
+/// <param name="audit">Receives the audit entry.</param>
+/// <param name="owner">The owner of the request's token; null if there is no token.</param>
 internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit, string? owner) : IHttpExchange
 {
-    /// <summary>So much of a body is kept, and fits into a line whatever is in it.</summary>
+    /// <summary>The maximum size of the recorded body. This much fits in an audit line regardless of content.</summary>
     private const int BodyBytesMax = 4096;
 
     private long _bodyBytes;
@@ -55,11 +55,11 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
     {
         try
         {
-            await WriteDownAsync(head.Status);
+            await RecordAsync(head.Status);
         }
         catch (Exception exception) when (head.Status >= 400 && IsFailure(exception))
         {
-            // That nothing was done is true without a line.
+            // The error response is accurate even without an audit entry.
         }
 
         await exchange.BeginAsync(head, cancellationToken);
@@ -71,31 +71,31 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
     public void Cut() => exchange.Cut();
 
     /// <summary>
-    /// Nobody waits for an answer any more: what there was none to is written down without a status, which means that its outcome is
+    /// Called when the request has ended. If no response was sent, records the request without a status, which means that its outcome is
     /// unknown.
     /// </summary>
     public async Task EndAsync()
     {
         try
         {
-            await WriteDownAsync(null);
+            await RecordAsync(null);
         }
         catch (Exception exception) when (IsFailure(exception))
         {
-            // There is nobody to be told; the audit says that it has failed.
+            // There is no client left to notify; ChangeAudit reports its own failure.
         }
     }
 
     private static bool IsFailure(Exception exception) => exception is AuditException or AuditClosedException;
 
-    private async ValueTask WriteDownAsync(int? status)
+    private async ValueTask RecordAsync(int? status)
     {
         if (_isWritten)
         {
             return;
         }
 
-        // Also when it fails: the answer that says so is not written down.
+        // Set even if the append fails, so that the resulting error response is not audited.
         _isWritten = true;
         var details = new Dictionary<string, string>();
         if (status is { } answered)

@@ -1,23 +1,23 @@
-// Who asked for which change, and what came of it: one line for each, durable before the answer begins. So whatever a client was told of
-// is in the log, and what he was never told of is there too, as of unknown outcome, unless the node went down in between.
+// Each write request gets one audit line with its actor and outcome, made durable before the response begins. Every outcome reported to a
+// client is therefore in the log. Requests that got no response are logged with an unknown outcome, unless the node crashed first.
 //
-// Fault model: a log whose disk has failed takes no more lines. The change that met it may have been applied, and its client hears that
-// this is not known; no further change is taken then.
+// Fault model: after a disk failure the log accepts no more lines. The change that hit the failure may have been applied, and its client
+// gets an unknown outcome. All further changes are refused.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Http.Audit;
 
-/// <summary>The audit log, as the service uses it. Thread-safe.</summary>
+/// <summary>The HTTP service's wrapper around the audit log. Thread-safe.</summary>
 internal sealed class ChangeAudit(AuditLog log, ILogger logger)
 {
     private volatile bool _hasFailed;
 
-    /// <summary>True once its disk has failed: changes are refused.</summary>
+    /// <summary>True once the log's disk has failed; changes are then refused.</summary>
     public bool HasFailed => _hasFailed;
 
-    /// <summary>Refuses a change that could not be written down.</summary>
+    /// <summary>Refuses a change if it could not be audited.</summary>
     /// <exception cref="HttpProblemException">The log has failed.</exception>
     public void ThrowIfFailed()
     {
@@ -29,14 +29,14 @@ internal sealed class ChangeAudit(AuditLog log, ILogger logger)
         }
     }
 
-    /// <summary>Adds a line; it is durable when the task ends.</summary>
+    /// <summary>Appends a line, which is durable when the task completes.</summary>
     /// <exception cref="AuditException">The disk failed.</exception>
     /// <exception cref="AuditClosedException">The log is stopped.</exception>
     public async Task AppendAsync(AuditEvent change)
     {
         try
         {
-            // Not to be given up: the change has been made.
+            // Not cancellable, because the change has already been made.
             await log.AppendAsync(change, CancellationToken.None);
         }
         catch (AuditException exception)

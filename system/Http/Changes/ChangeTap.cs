@@ -6,9 +6,9 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Http.Changes;
 
-/// <summary>The observer to give to a node, so that its changes are told.</summary>
-/// <param name="changes">Is told of them.</param>
-/// <param name="inner">Another observer, which sees everything too.</param>
+/// <summary>Observes a node and forwards its graph changes to a sink.</summary>
+/// <param name="changes">Receives the changes.</param>
+/// <param name="inner">An optional observer that also receives every event.</param>
 public sealed class ChangeTap(IGraphChangeSink changes, IReplicaObserver? inner = null) : ReplicaTap(inner)
 {
     public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)

@@ -6,13 +6,12 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Http.Changes;
 
 /// <summary>
-/// Writes a change in JSON: operations as in commands, but each element by its id, and each property with the value that it has now.
+/// Writes a change as JSON. Operations look as they do in commands, but elements are given by id and properties by their resulting value.
 /// </summary>
-/// <param name="writer">An object is open.</param>
-/// <param name="results">Of the operations.</param>
+/// <param name="writer">Must be positioned inside an open object.</param>
+/// <param name="results">The results of the operations.</param>
 internal readonly struct ChangeWriter(Utf8JsonWriter writer, ImmutableArray<OperationResult> results)
 {
-    /// <summary>Writes the members of a notice.</summary>
     public static void Write(Utf8JsonWriter writer, ChangeNotice notice)
     {
         writer.WriteNumber("index", notice.Last);

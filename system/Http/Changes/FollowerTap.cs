@@ -5,8 +5,8 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Http.Changes;
 
-/// <summary>The observer to give to a read replica, so that its changes are told.</summary>
-/// <param name="changes">Is told of them.</param>
+/// <summary>Observes a read replica and forwards its graph changes to a sink.</summary>
+/// <param name="changes">Receives the changes.</param>
 public sealed class FollowerTap(IGraphChangeSink changes) : IReadReplicaObserver
 {
     public void Started(ReplicatedStateMachine state)

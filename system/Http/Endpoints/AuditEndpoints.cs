@@ -5,7 +5,7 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>What this node's audit log holds, and whether it is whole.</summary>
+/// <summary>Exports and verifies this node's audit log.</summary>
 internal sealed class AuditEndpoints(AuditLog? log)
 {
     public IEnumerable<Route> Routes =>
@@ -65,7 +65,7 @@ internal sealed class AuditEndpoints(AuditLog? log)
         }
         catch when (hasBegun)
         {
-            // No format has a place for an error: the answer must not look whole.
+            // No export format can express an error, so abort the connection: the response must not look complete.
             call.Exchange.Cut();
             throw;
         }

@@ -8,12 +8,12 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>
-/// What this node applies to the graph from now on, until the client or the node leaves. A client that is too slow is told what he has
-/// missed; one that hears nothing for long is told that there was nothing.
+/// Streams the changes that this node applies from now on, until the client disconnects or the node stops. A slow client is notified of the
+/// range it missed, and an idle stream carries heartbeats.
 /// </summary>
 internal sealed class ChangeEndpoints(LocalGraph graph, ChangeFeed changes, TimeProvider clock, TimeSpan beatInterval)
 {
-    // The feed has a queue for each subscriber, and knows what to tell when it is full: here few wait.
+    // Small, because the feed has its own queue per subscriber and reports overflow itself.
     private const int NoticesMax = 16;
 
     public IEnumerable<Route> Routes => [new("GET", "/changes", FollowAsync) { IsStream = true, IsEndless = true }];
@@ -25,13 +25,13 @@ internal sealed class ChangeEndpoints(LocalGraph graph, ChangeFeed changes, Time
         await using Subscription subscription = changes.Subscribe(
             "http", async (notice, stopping) => await notices.PostAsync(notice, stopping));
         ulong last = subscription.After;
-        await call.Lines.AddAsync(writer => WriteNothing(writer, last), call.Cancellation);
+        await call.Lines.AddAsync(writer => WriteHeartbeat(writer, last), call.Cancellation);
         while (true)
         {
             await call.Lines.SendAsync(call.Cancellation);
-            if (!await HearsAsync(notices, call.Cancellation))
+            if (!await WaitForNoticeAsync(notices, call.Cancellation))
             {
-                await call.Lines.AddAsync(writer => WriteNothing(writer, last), call.Cancellation);
+                await call.Lines.AddAsync(writer => WriteHeartbeat(writer, last), call.Cancellation);
             }
 
             while (notices.TryReceive(out ChangeNotice notice))
@@ -42,9 +42,9 @@ internal sealed class ChangeEndpoints(LocalGraph graph, ChangeFeed changes, Time
         }
     }
 
-    private static void WriteNothing(Utf8JsonWriter writer, ulong last) => writer.WriteNumber("index", last);
+    private static void WriteHeartbeat(Utf8JsonWriter writer, ulong last) => writer.WriteNumber("index", last);
 
-    private async Task<bool> HearsAsync(Mailbox<ChangeNotice> notices, CancellationToken cancellation)
+    private async Task<bool> WaitForNoticeAsync(Mailbox<ChangeNotice> notices, CancellationToken cancellation)
     {
         using Deadline beat = Deadline.After(clock, beatInterval, cancellation);
         try

@@ -9,13 +9,12 @@ using SimGraph.Transfer.Exporting;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>Streams one state of this node as a file. An export that fails midway breaks the connection off.</summary>
+/// <summary>Streams a snapshot of this node's graph as a file. An export that fails midway aborts the connection.</summary>
 internal sealed class ExportEndpoints(LocalGraph graph, TimeProvider clock, HttpOptions options)
 {
     public IEnumerable<Route> Routes =>
         [new("GET", "/export", ExportAsync) { Parameters = ["format", "of", LocalGraph.AtLeast], IsStream = true }];
 
-    /// <summary>The format that a request names.</summary>
     public static FileFormat FormatOf(HttpCall call) =>
         call.Choice("format", ("jsonl", FileFormat.JsonLines), ("csv", FileFormat.Csv), ("graphml", FileFormat.GraphMl));
 

@@ -5,7 +5,7 @@ using SimGraph.Replication.Fanout.Health;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>How a read replica is. Answered from memory.</summary>
+/// <summary>Health and status of a read replica, served from memory.</summary>
 internal sealed class FollowerEndpoints(ReadReplica replica, RequestGate gate)
 {
     public IEnumerable<Route> Routes =>

@@ -1,5 +1,5 @@
-// The body goes to a temporary file first: the importer checks all of it before it changes anything, and recognizes a repeated request
-// by its hash. The answer comes at the end, so its status and its line in the audit log tell the outcome.
+// The body is first saved to a temporary file, because the importer validates all of it before changing anything and recognizes a repeated
+// request by its hash. The response is sent at the end, so its status and its audit entry reflect the outcome.
 
 using System.Text.Json;
 using SimGraph.Http.Imports;
@@ -11,7 +11,7 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>Imports uploaded files, and shows how far it is. Thread-safe.</summary>
+/// <summary>Imports uploaded files and reports their progress. Thread-safe.</summary>
 internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, HttpOptions options)
 {
     private readonly RunningImport?[] _running = new RunningImport?[options.ImportsMax];

@@ -7,7 +7,7 @@ using SimGraph.Replication.Node;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>How a node is. Answered from memory, whatever state cluster and disk are in.</summary>
+/// <summary>Health and status of a node. Served from memory, regardless of the state of the cluster and the disk.</summary>
 internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAudit? audit)
 {
     public IEnumerable<Route> Routes =>
@@ -53,7 +53,7 @@ internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAu
         return HealthAsync(call, reasons);
     }
 
-    /// <summary>Answers whether a process can be used, and why not.</summary>
+    /// <summary>Responds with 200, or with 503 and the reasons why the process is unhealthy.</summary>
     public static Task HealthAsync(HttpCall call, List<string> reasons) => call.RespondAsync(reasons.Count == 0 ? 200 : 503, writer =>
     {
         writer.WriteBoolean("healthy", reasons.Count == 0);

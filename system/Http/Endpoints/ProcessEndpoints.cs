@@ -6,7 +6,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>What is measured in a process, and what runs in it.</summary>
+/// <summary>The metrics and live tasks of the process.</summary>
 internal sealed class ProcessEndpoints(ProcessParts parts, TimeProvider clock)
 {
     public IEnumerable<Route> Routes =>

@@ -9,8 +9,8 @@ using SimGraph.Transfer.Importing;
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>
-/// Queries over everything, answered by this node from one state of its own, which may lag behind the cluster: the answer says which, and
-/// <c>at-least</c> waits for a newer one.
+/// Graph-wide queries, answered from a snapshot of this node's state, which may lag the cluster. The response includes the snapshot's log
+/// index, and <c>at-least</c> waits for a newer one.
 /// </summary>
 internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, WorkerPool pool)
 {

@@ -1,6 +1,6 @@
-// A command is applied by every member while nothing else is, so its size is bounded. What one command cannot do is done here by several,
-// each an ordinary one: whoever reads meanwhile sees how far it is. When the request ends early, what was done stays, and the same request
-// goes on from there.
+// Every member applies commands one at a time, so the size of a command is bounded. A larger change is split here into several ordinary
+// commands, and concurrent readers see the intermediate states. If the request ends early, the completed steps remain, and repeating the
+// request resumes from there.
 
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
@@ -15,7 +15,7 @@ internal sealed class SteppedChange(
 {
     private int _steps;
 
-    /// <summary>Applies a command, in steps if it is too large for one. Returns its refusal when steps do not help.</summary>
+    /// <summary>Applies a command, in steps if it is too large. Returns the refusal if splitting does not help.</summary>
     public async Task<WriteAnswer> ApplyAsync(GraphCommand command)
     {
         try
@@ -55,7 +55,8 @@ internal sealed class SteppedChange(
             bool more = true;
             while (more && await AskAsync(new Neighbours(node, Limit: limit)) is NeighboursAnswer { Neighbours.Length: > 0 } edges)
             {
-                // Edges with large properties need smaller steps. When another client deletes one meanwhile, the rest is asked for again.
+                // Edges with large properties need smaller steps. If another client deletes an edge concurrently, the remaining edges are
+                // queried again.
                 WriteAnswer step = await WriteAsync([.. edges.Neighbours.Select(static edge => new DeleteEdge(edge.Edge))]);
                 limit = step.Outcome!.Error == GraphError.TooLarge ? Math.Max(1, limit / 2) : limit;
                 more = edges.More || !step.Outcome.IsApplied;
@@ -82,7 +83,7 @@ internal sealed class SteppedChange(
             return answer;
         }
 
-        // Nothing is left of an index that cannot be.
+        // Remove the partial index, since it can never be completed.
         await WriteAsync(new DropIndex(define.Target, define.Key));
         throw new HttpProblemException(
             422,
@@ -95,7 +96,7 @@ internal sealed class SteppedChange(
     private async Task<WriteAnswer> WriteAsync(params GraphOperation[] operations)
     {
         WriteAnswer answer = await SendAsync(new GraphCommand(operations));
-        Invariant.Check(answer.Outcome is not null, "each step is waited for as the first command was");
+        Invariant.Check(answer.Outcome is not null, "each step uses the same acknowledgement as the first command");
         _steps += answer.Outcome.IsApplied ? 1 : 0;
         return answer;
     }

@@ -8,7 +8,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>What changes the graph: one command each, applied whole and once, or not at all.</summary>
+/// <summary>The routes that modify the graph. Each sends one command, which is applied atomically and at most once.</summary>
 internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize)
 {
     private const string Acknowledgement = "acknowledgement";
@@ -105,7 +105,7 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize)
         }
         catch (OperationCanceledException exception)
         {
-            // Anything else that ends a request says that nothing was applied.
+            // Any other error response would imply that nothing was applied.
             throw new OutcomeUnknownException("the change was made, and there was no time left to say so", exception);
         }
     }

@@ -4,11 +4,11 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Http.Imports;
 
-/// <summary>Takes the records of imports out of answers of the cluster, to which they are ordinary nodes.</summary>
-/// <param name="ask">Answers each query from a state of its own.</param>
+/// <summary>Removes import records from query results, because the cluster treats them as ordinary nodes.</summary>
+/// <param name="ask">Executes a query. Each call may see a different state.</param>
 internal sealed class ImportRecordFilter(Func<GraphQuery, Task<GraphAnswer>> ask)
 {
-    /// <summary>Counts the nodes with a label, or all that are not records.</summary>
+    /// <summary>Counts the nodes with the query's label or, if it has none, all nodes except import records.</summary>
     public async Task<long> CountAsync(CountNodes query)
     {
         if (query.Label is not null)
@@ -30,7 +30,7 @@ internal sealed class ImportRecordFilter(Func<GraphQuery, Task<GraphAnswer>> ask
         }
     }
 
-    /// <summary>The ids of one page, without those of records unless the query selects by label.</summary>
+    /// <summary>Removes import records from a page of ids, unless the query selects by label.</summary>
     public async Task<ImmutableArray<ElementId>> RemoveRecordsAsync(GraphQuery query, ImmutableArray<ElementId> page)
     {
         bool mayHaveRecords = query is ListElements { Target: ElementKind.Node }

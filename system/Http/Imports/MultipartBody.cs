@@ -12,7 +12,7 @@ internal static class MultipartBody
     private const int BlockBytes = 16 * 1024;
     private const int BoundaryLengthMax = 70;
 
-    /// <summary>The field name of a file that gives no label or type.</summary>
+    /// <summary>The field name for a file without a label or edge type.</summary>
     private const string Untagged = "file";
 
     /// <summary>The boundary; null if the body is a single file.</summary>
@@ -23,7 +23,6 @@ internal static class MultipartBody
             ? boundary
             : throw Malformed("Content-Type has no valid boundary");
 
-    /// <summary>The parts, in order.</summary>
     public static async Task<IReadOnlyList<UploadPart>> SplitAsync(IFile file, long start, string boundary, CancellationToken cancellation)
     {
         byte[] delimiter = Encoding.UTF8.GetBytes($"\r\n--{boundary}");

@@ -3,7 +3,7 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Http.Imports;
 
-/// <summary>Borrows a client for each request of an import, so that other requests get their turn. Thread-safe.</summary>
+/// <summary>Borrows a pooled client for each request of an import, so that other requests are not starved. Thread-safe.</summary>
 internal sealed class PooledConnection(ClientPool clients) : IGraphConnection
 {
     /// <summary>False while the import has certainly changed nothing.</summary>

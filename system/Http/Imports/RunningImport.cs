@@ -10,7 +10,7 @@ internal sealed class RunningImport(string? name) : IProgress<ImportProgress>
     private ImportProgress? _progress;
     private long _bytes;
 
-    /// <summary>So many bytes of the body have arrived.</summary>
+    /// <summary>Records the total number of body bytes received so far.</summary>
     public void Received(long bytes) => Volatile.Write(ref _bytes, bytes);
 
     public void Report(ImportProgress value)
@@ -21,7 +21,6 @@ internal sealed class RunningImport(string? name) : IProgress<ImportProgress>
         }
     }
 
-    /// <summary>Writes it as an object.</summary>
     public void Write(Utf8JsonWriter writer)
     {
         lock (_gate)

@@ -19,7 +19,7 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
 
     private static ReadOnlySpan<byte> EndMarker => "end of upload"u8;
 
-    /// <summary>Creates the file. Its name follows from the slot, so files that crashes leave behind do not accumulate.</summary>
+    /// <summary>Creates the file. It is named after the slot, so files left over from crashes do not accumulate.</summary>
     public static async Task<Upload> CreateAsync(IPlatform platform, HttpOptions options, int slot, CancellationToken cancellation)
     {
         string path = DiskPath.Join(Folder, $"{slot}.tmp");
@@ -81,8 +81,8 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
     /// <summary>Appends the decompressed form of the rest of the file, and returns where it begins.</summary>
     private async Task<long> DecompressAsync(long start, string encoding, CancellationToken cancellation)
     {
-        // The decompressors of .NET take truncated input for complete. It shows in that they ask for more. That of gzip always does,
-        // looking for another member, so it gets one, which comes out only if the body was complete.
+        // The .NET decompressors accept truncated input silently; the only sign is that they read past its end. Gzip always does that,
+        // looking for another member, so a marker member is appended. The marker is decompressed only if the body was complete.
         bool isGzip = encoding.EndsWith("gzip", StringComparison.OrdinalIgnoreCase);
         if (isGzip)
         {

@@ -11,20 +11,17 @@ internal static class CommandJson
             + "upsert-node, add-label, remove-label, create-edge, "
         + "delete-edge, set-edge-property, remove-edge-property, define-index, drop-index";
 
-    /// <summary>Reads a command.</summary>
-    /// <exception cref="FormatException">It is none.</exception>
-    /// <exception cref="ArgumentException">It exceeds a limit.</exception>
     public static GraphCommand Read(JsonElement command) => Checked(command, ReadAll);
 
-    /// <summary>Reads what a new node has.</summary>
+    /// <summary>Parses the description of a new node into a command that creates it.</summary>
     public static GraphCommand ReadNode(JsonElement node) =>
         Checked(node, static json => new GraphCommand(ReadOperation("create-node", json)));
 
-    /// <summary>Reads what a new edge has.</summary>
+    /// <summary>Parses the description of a new edge into a command that creates it.</summary>
     public static GraphCommand ReadEdge(JsonElement edge) =>
         Checked(edge, static json => new GraphCommand(ReadOperation("create-edge", json)));
 
-    /// <summary>A text may have escapes that are no Unicode, which shows only when it is read.</summary>
+    /// <summary>Reports escapes that are not valid Unicode, which surface only when a string is read, as format errors.</summary>
     private static GraphCommand Checked(JsonElement json, Func<JsonElement, GraphCommand> read)
     {
         try

@@ -1,5 +1,5 @@
-// A body as its client means it: without compression, and in UTF-8 without a byte order mark, which Windows and PowerShell write. It is
-// decoded before anything else sees it, so that the audit log has it in clear text and every limit counts the same bytes.
+// Decompresses the body and converts it to UTF-8 without a byte order mark (Windows and PowerShell write one). Decoding happens first, so
+// that the audit log records plain text and every limit counts the same bytes.
 
 using System.Diagnostics.CodeAnalysis;
 using System.IO.Compression;
@@ -7,10 +7,10 @@ using System.Text;
 
 namespace SimGraph.Http.Json;
 
-/// <summary>A request whose body is text in UTF-8.</summary>
+/// <summary>Wraps an exchange so that its body is plain UTF-8 text.</summary>
 internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
 {
-    private const int PieceBytes = 16 * 1024;
+    private const int ChunkBytes = 16 * 1024;
 
     public string Method => exchange.Method;
 
@@ -69,25 +69,25 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
             $"Content-Encoding: {encoding} is not understood; gzip, deflate and br are, and no encoding at all"),
     };
 
-    /// <summary>Null when there are more bytes than that.</summary>
+    /// <summary>Returns null if the result exceeds <paramref name="bytesMax"/>.</summary>
     [SuppressMessage("Performance", "CA1849", Justification = "Nothing waits: the stream is in memory.")]
     private static ReadOnlyMemory<byte>? Decompress(ReadOnlyMemory<byte> body, string encoding, int bytesMax)
     {
         using var packed = new MemoryStream(body.ToArray());
         using Stream plain = Decompressor(packed, encoding);
         using var target = new MemoryStream();
-        byte[] piece = new byte[PieceBytes];
+        byte[] chunk = new byte[ChunkBytes];
         try
         {
             int read;
-            while ((read = plain.Read(piece)) > 0)
+            while ((read = plain.Read(chunk)) > 0)
             {
                 if (target.Length + read > bytesMax)
                 {
                     return null;
                 }
 
-                target.Write(piece, 0, read);
+                target.Write(chunk, 0, read);
             }
         }
         catch (Exception exception) when (exception is InvalidDataException or InvalidOperationException)

@@ -1,5 +1,5 @@
-// A stream of objects, one a line, whose last line is {"end":…} if it is whole, and {"error":…} if it is not. Lines are sent together
-// while more are there to be sent, and at once when there are not.
+// A stream of objects, one per line. The last line is {"end":…} if the stream is complete and {"error":…} if it is not. Lines are batched
+// while more are available, and flushed as soon as none are.
 
 using System.Buffers;
 using System.Text.Encodings.Web;
@@ -7,10 +7,10 @@ using System.Text.Json;
 
 namespace SimGraph.Http.Json;
 
-/// <summary>Writes JSON lines as an answer. Used once.</summary>
+/// <summary>Writes a response in JSON Lines format. Used once.</summary>
 internal sealed class JsonLines(IHttpExchange exchange)
 {
-    /// <summary>Nothing here is put into a page: an apostrophe may stay one.</summary>
+    /// <summary>The output is never embedded in HTML, so characters such as the apostrophe need no escaping.</summary>
     public static readonly JsonWriterOptions WriterOptions = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     private const int SendBytes = 32 * 1024;
@@ -18,10 +18,10 @@ internal sealed class JsonLines(IHttpExchange exchange)
 
     private readonly ArrayBufferWriter<byte> _buffer = new();
 
-    /// <summary>True once the answer has begun: no other one can be given.</summary>
+    /// <summary>True once the response has begun; no other response can be sent after that.</summary>
     public bool HasBegun { get; private set; }
 
-    /// <summary>Adds a line; sends when there are enough.</summary>
+    /// <summary>Adds a line, and flushes if the buffer is full.</summary>
     public async ValueTask AddAsync(Action<Utf8JsonWriter> write, CancellationToken cancellation)
     {
         Add(write);
@@ -31,7 +31,7 @@ internal sealed class JsonLines(IHttpExchange exchange)
         }
     }
 
-    /// <summary>Sends what was added.</summary>
+    /// <summary>Flushes the buffered lines.</summary>
     public async ValueTask SendAsync(CancellationToken cancellation)
     {
         if (!HasBegun)

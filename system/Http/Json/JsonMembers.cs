@@ -4,16 +4,18 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Json;
 
-/// <summary>The members of an object, each read once by name and kind; what is left over at the end is a mistake of the writer.</summary>
+/// <summary>Reads the members of a JSON object by name and type. Any member left unread at the end is an error.</summary>
 internal sealed class JsonMembers
 {
     private readonly JsonElement _members;
     private readonly string _owner;
     private readonly HashSet<string> _read = [];
 
-    /// <param name="members">The object.</param>
-    /// <param name="owner">Names it in errors.</param>
-    /// <exception cref="FormatException">It is no object, or has a member twice: which one counts, JSON does not say.</exception>
+    /// <param name="members">The JSON object.</param>
+    /// <param name="owner">The name of the object in error messages.</param>
+    /// <exception cref="FormatException">
+    /// The value is not an object, or has a duplicate member, for which JSON defines no meaning.
+    /// </exception>
     public JsonMembers(JsonElement members, string owner)
     {
         _members = members.ValueKind == JsonValueKind.Object ? members
@@ -29,30 +31,28 @@ internal sealed class JsonMembers
         }
     }
 
-    /// <summary>A member; null when it is missing or null.</summary>
+    /// <summary>Returns a member, or null if it is missing or JSON null.</summary>
     public JsonElement? Find(string name)
     {
         _read.Add(name);
         return _members.TryGetProperty(name, out JsonElement member) && member.ValueKind != JsonValueKind.Null ? member : null;
     }
 
-    /// <summary>A text.</summary>
     public string Text(string name) =>
-        Want(name) is { ValueKind: JsonValueKind.String } text ? text.GetString()! : throw Wrong(name, "a text");
+        Require(name) is { ValueKind: JsonValueKind.String } text ? text.GetString()! : throw Wrong(name, "a text");
 
-    /// <summary>An integer; also as a text, since JavaScript has no other way to write a large one.</summary>
-    public long Integer(string name) => Want(name) is { ValueKind: JsonValueKind.Number or JsonValueKind.String } number
+    /// <summary>Reads an integer. A string is also accepted, since JavaScript has no other way to write a large integer.</summary>
+    public long Integer(string name) => Require(name) is { ValueKind: JsonValueKind.Number or JsonValueKind.String } number
         && long.TryParse(number.ToString(), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out long integer)
         ? integer
         : throw Wrong(name, "an integer of 64 bits");
 
-    /// <summary>A property value.</summary>
-    public PropertyValue Value(string name) => GraphJson.ReadValue(Want(name));
+    public PropertyValue Value(string name) => GraphJson.ReadValue(Require(name));
 
-    /// <summary>Properties; none when they are missing.</summary>
+    /// <summary>Reads a property map; empty if the member is missing.</summary>
     public PropertyMap Properties(string name) => Find(name) is { } properties ? ReadProperties(properties, name) : PropertyMap.Empty;
 
-    /// <summary>Labels; none when they are missing.</summary>
+    /// <summary>Reads a label set; empty if the member is missing.</summary>
     public LabelSet Labels(string name)
     {
         if (Find(name) is not { } labels)
@@ -66,10 +66,10 @@ internal sealed class JsonMembers
             : throw Wrong(name, "an array of texts");
     }
 
-    /// <summary>An element: its id, or #N for what operation N of the same command creates.</summary>
+    /// <summary>Reads an element reference: an id, or #N for the element that operation N of the same command creates.</summary>
     public ElementReference Reference(string name)
     {
-        JsonElement member = Want(name);
+        JsonElement member = Require(name);
         string text = member.ValueKind is JsonValueKind.String ? member.GetString()! : member.GetRawText();
         if (text.StartsWith('#') && int.TryParse(text.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture, out int ordinal)
             && ordinal < GraphLimits.OperationsPerCommandMax)
@@ -82,8 +82,8 @@ internal sealed class JsonMembers
             : throw Wrong(name, "an id such as \"8192\", or \"#0\" for what operation 0 of the command creates");
     }
 
-    /// <summary>Ends the reading.</summary>
-    /// <exception cref="FormatException">There are members that nobody has asked for.</exception>
+    /// <summary>Checks that every member has been read.</summary>
+    /// <exception cref="FormatException">The object has an unknown member.</exception>
     public void Finish()
     {
         foreach (JsonProperty member in _members.EnumerateObject())
@@ -109,7 +109,7 @@ internal sealed class JsonMembers
         _ => kind.ToString().ToLowerInvariant(),
     };
 
-    private JsonElement Want(string name) => Find(name) ?? throw new FormatException($"{_owner} lacks '{name}'");
+    private JsonElement Require(string name) => Find(name) ?? throw new FormatException($"{_owner} lacks '{name}'");
 
     private FormatException Wrong(string name, string wanted) => new($"'{name}' of {_owner} is not {wanted}");
 }

@@ -4,7 +4,7 @@ using System.Text.Unicode;
 
 namespace SimGraph.Http.Json;
 
-/// <summary>Parses what a client sends as JSON, and says where and why it is none.</summary>
+/// <summary>Parses JSON from a client, and reports the position and cause of any error.</summary>
 internal static class JsonText
 {
     private const string ReaderAdvice = " Change the reader options.";
@@ -12,7 +12,7 @@ internal static class JsonText
     private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>Parses a body; the caller disposes of the document.</summary>
-    /// <exception cref="FormatException">It is no JSON in UTF-8.</exception>
+    /// <exception cref="FormatException">The body is not valid JSON in UTF-8.</exception>
     public static JsonDocument Parse(ReadOnlyMemory<byte> text)
     {
         if (text.IsEmpty)
@@ -67,7 +67,7 @@ internal static class JsonText
         return text[(int)Math.Min(at, text.Length)..];
     }
 
-    /// <summary>What people and programs write most often instead of JSON.</summary>
+    /// <summary>Returns a hint for the most common kinds of invalid JSON, or an empty string.</summary>
     private static string Cause(ReadOnlySpan<byte> rest)
     {
         if (rest.StartsWith("NaN"u8) || rest.StartsWith("Infinity"u8) || rest.StartsWith("-Infinity"u8))

@@ -9,7 +9,7 @@ internal static class LargeIntegers
     private const string Preference = "large-integers=strings";
     private const long SafeMax = (1L << 53) - 1;
 
-    /// <summary>Whole JSON values of an answer, in the form that its client asked for.</summary>
+    /// <summary>Converts complete JSON values to the form that the client requested.</summary>
     public static ReadOnlyMemory<byte> AsPreferred(IHttpExchange exchange, ReadOnlyMemory<byte> json) =>
         !json.IsEmpty && exchange.Header("Prefer")?.Contains(Preference, StringComparison.OrdinalIgnoreCase) is true
             ? Quote(json.Span)

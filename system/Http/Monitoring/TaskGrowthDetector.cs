@@ -1,8 +1,8 @@
 namespace SimGraph.Http.Monitoring;
 
 /// <summary>
-/// Tells a leak from load, by samples alone. Bursts do not move the minimum of a window, and a step in load moves it once. A leak takes it
-/// to new highs again and again, though not in every window, because load varies too.
+/// Distinguishes a leak from load using only samples. Bursts do not move the minimum of a window, and a step in load moves it once. A leak
+/// pushes it to new highs repeatedly, though not in every window, because load varies too.
 /// </summary>
 internal sealed class TaskGrowthDetector(TaskGrowthOptions options)
 {
@@ -12,7 +12,7 @@ internal sealed class TaskGrowthDetector(TaskGrowthOptions options)
     private int _highs;
     private int _windowsSinceHigh;
 
-    /// <summary>The number of tasks before the present growth.</summary>
+    /// <summary>The number of tasks before the current growth began.</summary>
     public int Baseline { get; private set; } = int.MaxValue;
 
     public bool IsGrowing => _highs >= options.Windows && _peak - Baseline >= options.GrowthMin;

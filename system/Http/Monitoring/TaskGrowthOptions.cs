@@ -1,22 +1,24 @@
 namespace SimGraph.Http.Monitoring;
 
-/// <summary>When the number of live tasks counts as growing.</summary>
+/// <summary>The thresholds at which the number of live tasks counts as growing.</summary>
 public sealed record TaskGrowthOptions
 {
-    /// <summary>The period of which the lowest sample counts. 1 minute.</summary>
+    /// <summary>The length of a window; only its lowest sample counts. Default 1 minute.</summary>
     public TimeSpan Window { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Samples in each window. 6.</summary>
+    /// <summary>Samples per window. Default 6.</summary>
     public int SamplesPerWindow { get; init; } = 6;
 
-    /// <summary>Windows with a new high that raise the alert, and consecutive windows without one that clear it. 10.</summary>
+    /// <summary>
+    /// The number of windows with a new high that raises the alert, and of consecutive windows without one that clears it. Default 10.
+    /// </summary>
     public int Windows { get; init; } = 10;
 
-    /// <summary>Smallest growth that raises the alert. 100 tasks.</summary>
+    /// <summary>The smallest growth that raises the alert. Default 100 tasks.</summary>
     public int GrowthMin { get; init; } = 100;
 
     /// <summary>Throws if an option is out of range.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">Names the option.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The exception names the invalid option.</exception>
     public void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(SamplesPerWindow, 1);

@@ -3,10 +3,10 @@ using System.Text;
 
 namespace SimGraph.Http.Prometheus;
 
-/// <summary>Durations by size.</summary>
+/// <summary>A histogram of durations.</summary>
 internal sealed class HistogramFamily(string name, string help) : MetricFamily(name, "histogram", help)
 {
-    // From a read of memory to a write that waits for an election, in seconds.
+    // In seconds. The range covers everything from an in-memory read to a write that waits for an election.
     private static readonly ImmutableArray<double> Bounds =
         [.. Enumerable.Range(0, 18).Select(static i => 0.0005 * (1 << i)), double.PositiveInfinity];
 

@@ -1,17 +1,17 @@
-// Names follow the conventions of Prometheus: the unit, and _total for a counter, are at their end. Every instrument whose name here
-// would differ from the one without them is shown under both, because dashboards ask for either.
+// Names follow the Prometheus conventions: they end with the unit, and with _total for a counter. An instrument whose name gets such a
+// suffix is also exposed under its plain name, because dashboards may query either.
 
 using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
 
 namespace SimGraph.Http.Prometheus;
 
-/// <summary>An instrument and the metrics that show it. Thread-safe.</summary>
+/// <summary>An instrument and the Prometheus metrics that expose it. Thread-safe.</summary>
 internal sealed class MeasuredInstrument
 {
     private const string Method = "http.request.method";
 
-    // The runtime declares them as counters, and they go down.
+    // The runtime declares these as counters, but they can decrease.
     private static readonly ImmutableArray<string> Misdeclared = ["dotnet.thread_pool.thread.count", "dotnet.thread_pool.queue.length"];
     private readonly bool _isObserved;
 
@@ -34,26 +34,24 @@ internal sealed class MeasuredInstrument
             Plain = Create(plain, kind == typeof(Counter<>) ? "counter" : "gauge", $"{name} under its name without a unit.");
         }
 
-        MetricFamily Create(string called, string type, string says) =>
-            isHistogram ? new HistogramFamily(called, says) : new ValueFamily(called, type, says, isSum);
+        MetricFamily Create(string metric, string type, string description) =>
+            isHistogram ? new HistogramFamily(metric, description) : new ValueFamily(metric, type, description, isSum);
     }
 
-    /// <summary>What to show.</summary>
     public IEnumerable<MetricFamily> Families => Plain is null ? [Current] : [Current, Plain];
 
     private MetricFamily Current { get; }
 
-    /// <summary>Without a unit in its name, and without the method of a request; null when that makes no difference.</summary>
+    /// <summary>The metric without a unit suffix and without the request method label; null if its name would be the same.</summary>
     private MetricFamily? Plain { get; }
 
-    /// <summary>Takes a measurement.</summary>
     public void Record(double value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
     {
         Current.Record(MetricLabels.Write(tags, without: null), value);
         Plain?.Record(MetricLabels.Write(tags, without: Method), value);
     }
 
-    /// <summary>Forgets what an observable instrument said; it is asked again.</summary>
+    /// <summary>Clears the values of an observable instrument before it is polled again.</summary>
     public void ForgetObserved()
     {
         if (_isObserved)

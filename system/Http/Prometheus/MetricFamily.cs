@@ -2,19 +2,17 @@ using System.Text;
 
 namespace SimGraph.Http.Prometheus;
 
-/// <summary>A metric of Prometheus: a series for each combination of labels. Thread-safe.</summary>
+/// <summary>A Prometheus metric, with one series per combination of labels. Thread-safe.</summary>
 internal abstract class MetricFamily(string name, string type, string help)
 {
     private readonly object _gate = new();
     private readonly SortedDictionary<string, double[]> _series = new(StringComparer.Ordinal);
 
-    /// <summary>The name of the metric.</summary>
     protected string Name => name;
 
-    /// <summary>How many numbers a series has.</summary>
+    /// <summary>The number of values that a series stores.</summary>
     protected abstract int Width { get; }
 
-    /// <summary>Takes a measurement.</summary>
     public void Record(string labels, double value)
     {
         lock (_gate)
@@ -29,7 +27,6 @@ internal abstract class MetricFamily(string name, string type, string help)
         }
     }
 
-    /// <summary>Forgets every series.</summary>
     public void Clear()
     {
         lock (_gate)
@@ -38,7 +35,7 @@ internal abstract class MetricFamily(string name, string type, string help)
         }
     }
 
-    /// <summary>Writes all series; nothing when there is none.</summary>
+    /// <summary>Writes all series, or nothing if there are none.</summary>
     public void Write(StringBuilder page)
     {
         lock (_gate)
@@ -56,12 +53,11 @@ internal abstract class MetricFamily(string name, string type, string help)
         }
     }
 
-    /// <summary>Writes what comes before the series of a metric.</summary>
+    /// <summary>Writes the HELP and TYPE lines of a metric.</summary>
     public static void WriteHead(StringBuilder page, string metric, string type, string help) =>
         page.Append("# HELP ").Append(metric).Append(' ').Append(MetricLabels.Escape(help))
             .Append("\n# TYPE ").Append(metric).Append(' ').Append(type).Append('\n');
 
-    /// <summary>Writes a line.</summary>
     public static void WriteLine(StringBuilder page, string metric, string labels, double value) =>
         page.Append(metric).Append(labels.Length == 0 ? string.Empty : $"{{{labels}}}")
             .Append(' ').Append(MetricLabels.NumberOf(value)).Append('\n');
@@ -69,6 +65,5 @@ internal abstract class MetricFamily(string name, string type, string help)
     /// <summary>Adds a measurement to a series.</summary>
     protected abstract void Add(double[] numbers, double value);
 
-    /// <summary>Writes a series.</summary>
     protected abstract void Write(StringBuilder page, string labels, double[] numbers);
 }

@@ -2,14 +2,14 @@ using System.Globalization;
 
 namespace SimGraph.Http.Prometheus;
 
-/// <summary>Names, labels and numbers in the notation of Prometheus.</summary>
+/// <summary>Formats names, labels and numbers in Prometheus notation.</summary>
 internal static class MetricLabels
 {
-    /// <summary>A name as Prometheus allows it.</summary>
+    /// <summary>Replaces the characters that Prometheus does not allow in a name.</summary>
     public static string NameOf(string name) =>
         string.Concat(name.Select(static letter => char.IsAsciiLetterOrDigit(letter) ? letter : '_'));
 
-    /// <summary>Tags by name, such as <c>http_route="/nodes",status="200"</c>; empty for none.</summary>
+    /// <summary>Formats tags sorted by name, such as <c>http_route="/nodes",status="200"</c>; empty if there are none.</summary>
     public static string Write(ReadOnlySpan<KeyValuePair<string, object?>> tags, string? without)
     {
         var labels = new SortedDictionary<string, string>(StringComparer.Ordinal);
@@ -25,11 +25,9 @@ internal static class MetricLabels
         return string.Join(',', labels.Select(static label => $"{label.Key}=\"{label.Value}\""));
     }
 
-    /// <summary>A text on one line.</summary>
     public static string Escape(string text) =>
         text.Replace("\\", @"\\", StringComparison.Ordinal).Replace("\n", @"\n", StringComparison.Ordinal);
 
-    /// <summary>A number.</summary>
     public static string NumberOf(double value) => double.IsPositiveInfinity(value) ? "+Inf"
         : double.IsNegativeInfinity(value) ? "-Inf"
         : value.ToString(CultureInfo.InvariantCulture);

@@ -1,14 +1,14 @@
-// The text format of Prometheus (version 0.0.4) for the instruments of a meter and of the .NET runtime.
+// Renders the instruments of a meter and of the .NET runtime in the Prometheus text format (version 0.0.4).
 //
-// A counter or a histogram stays for as long as the process lives, so it never goes back. A gauge is there only while its instrument
-// reports it: a leader's followers are gone from the page when it leads no more.
+// Counters and histograms persist for the lifetime of the process, so they never decrease. A gauge appears only while its instrument
+// reports it: for example, the follower gauges disappear when a leader steps down.
 
 using System.Diagnostics.Metrics;
 using System.Text;
 
 namespace SimGraph.Http.Prometheus;
 
-/// <summary>What is measured in this process, as Prometheus reads it. Thread-safe.</summary>
+/// <summary>The metrics of this process in Prometheus format. Thread-safe.</summary>
 public sealed class MetricsPage : IDisposable
 {
     /// <summary>The content type of the page.</summary>
@@ -16,13 +16,13 @@ public sealed class MetricsPage : IDisposable
 
     private const string Runtime = "System.Runtime";
 
-    // The name is that of a library which this page does not need. Dashboards may have it.
+    // Named after a metric of the prometheus-net library, which this page does not use, because dashboards may query it.
     private const string Connected = "prometheus_net_meteradapter_instruments_connected";
     private readonly object _gate = new();
     private readonly MeterListener _listener = new();
     private readonly List<MeasuredInstrument> _instruments = [];
 
-    /// <param name="meter">Whose instruments are shown, besides those of the runtime.</param>
+    /// <param name="meter">The meter whose instruments are exposed in addition to those of the runtime.</param>
     public MetricsPage(Meter meter)
     {
         ArgumentNullException.ThrowIfNull(meter);
@@ -39,12 +39,12 @@ public sealed class MetricsPage : IDisposable
         _listener.Start();
     }
 
-    /// <summary>Asks the observable instruments, and writes everything.</summary>
+    /// <summary>Polls the observable instruments and renders all metrics.</summary>
     public ReadOnlyMemory<byte> Render()
     {
         var page = new StringBuilder();
 
-        // One at a time: each begins by forgetting the gauges of the one before.
+        // Serialized, because each render first clears the gauges of the previous one.
         lock (_gate)
         {
             _instruments.ForEach(static instrument => instrument.ForgetObserved());
@@ -54,7 +54,7 @@ public sealed class MetricsPage : IDisposable
             }
             catch (AggregateException)
             {
-                // An instrument whose part of the node has ended has nothing to report. The others have been asked.
+                // An instrument whose component has stopped has nothing to report. The other instruments were still polled.
             }
 
             MetricFamily.WriteHead(page, Connected, "gauge", "Instruments on this page.");

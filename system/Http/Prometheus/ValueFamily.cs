@@ -3,10 +3,10 @@ using System.Text;
 namespace SimGraph.Http.Prometheus;
 
 /// <summary>A counter or a gauge.</summary>
-/// <param name="name">Of the metric.</param>
-/// <param name="type">As Prometheus calls it.</param>
-/// <param name="help">What it means.</param>
-/// <param name="isSum">True when measurements are added up; false when the last one counts.</param>
+/// <param name="name">The metric name.</param>
+/// <param name="type">The Prometheus metric type.</param>
+/// <param name="help">The description for the HELP line.</param>
+/// <param name="isSum">True if measurements are summed; false if only the latest is kept.</param>
 internal sealed class ValueFamily(string name, string type, string help, bool isSum) : MetricFamily(name, type, help)
 {
     protected override int Width => 1;

@@ -1,32 +1,33 @@
-// A page of any site can make the browser that shows it send requests here, and a browser inside of a network reaches what is not open
-// to the world. Two rules keep such a page from the graph.
+// A page from any site can make a browser send requests to this node, and a browser inside a private network can reach hosts that are not
+// public. Two rules protect the graph from such pages.
 //
-// 1. A page of another origin cannot read the answers, so only its changes are refused. Browsers tell whose page asks (W3C Fetch
-// Metadata; RFC 6454 for older ones).
+// 1. A page from another origin cannot read the responses, so only its writes are refused. Browsers report the origin of the requesting
+// page (W3C Fetch Metadata; RFC 6454 for older browsers).
 //
-// 2. The owner of a site can let its name resolve to this node after the page was loaded (DNS rebinding). To the browser the page is
-// then of this node's own origin, and may read and change everything; only the header Host shows the name by which it asks. So browsers
-// may ask by names that no such site can have: addresses, names without a dot, names reserved for local networks, and those that the
-// node is told.
+// 2. The owner of a site can point its name at this node after the page has loaded (DNS rebinding). The browser then treats the page as
+// same-origin and lets it read and change everything; only the Host header reveals the name it used. Browsers are therefore restricted to
+// names that no such site can have: IP addresses, names without a dot, names reserved for local networks, and the configured names.
 //
-// Over unencrypted HTTP browsers send no Fetch Metadata to such a name, and Origin with changes only. Accept-Language comes with every
-// request of theirs, and a page can change but not remove it. Programs, which call a node by whatever name, send none of these headers
-// and pass.
+// Over unencrypted HTTP, browsers send no Fetch Metadata to such a name, and send Origin only with writes. They do send Accept-Language
+// with every request, and a page can change that header but not remove it. Other programs send none of these headers, so they may use any
+// name.
 
 using System.Collections.Immutable;
 using System.Net;
 
 namespace SimGraph.Http.Routing;
 
-/// <summary>Keeps web pages of other sites from the graph.</summary>
-/// <param name="hostNames">Names of this node; null when the host is not checked, as under TLS, where a certificate proves it.</param>
+/// <summary>Protects the graph from web pages of other sites.</summary>
+/// <param name="hostNames">
+/// The names of this node; null disables the host check, for example under TLS, where the certificate proves the name.
+/// </param>
 internal sealed class ForeignPages(ImmutableArray<string>? hostNames)
 {
     private static readonly ImmutableArray<string> LocalDomains = [".localhost", ".local", ".internal", ".home.arpa"];
     private static readonly ImmutableArray<string> BrowserEngines = ["AppleWebKit/", "Gecko/", "Trident/", "Presto/"];
 
-    /// <summary>Refuses what a browser asks for the page of another site.</summary>
-    /// <exception cref="HttpProblemException">It is such a request.</exception>
+    /// <summary>Refuses a request that a browser makes on behalf of another site's page.</summary>
+    /// <exception cref="HttpProblemException">The request comes from another origin or uses an unknown host name.</exception>
     public void Refuse(IHttpExchange exchange)
     {
         if (exchange.AsksForChange && IsOfAnotherOrigin(exchange))
@@ -64,7 +65,8 @@ internal sealed class ForeignPages(ImmutableArray<string>? hostNames)
             return true;
         }
 
-        // Node.js sends this header alone, and Accept-Language. Browsers send both or none, and no page can add one.
+        // Node.js sends this header and Accept-Language, but not Sec-Fetch-Site. Browsers send both Sec-Fetch headers or neither, and a
+        // page cannot add one.
         if (exchange.Header("Sec-Fetch-Mode") is not null)
         {
             return false;
@@ -82,7 +84,7 @@ internal sealed class ForeignPages(ImmutableArray<string>? hostNames)
         || LocalDomains.Any(domain => name.EndsWith(domain, StringComparison.OrdinalIgnoreCase))
         || names.Any(known => string.Equals(known.TrimEnd('.'), name, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>The header without its port; an IPv6 address without brackets.</summary>
+    /// <summary>Strips the port from a Host header, and the brackets from an IPv6 address.</summary>
     private static string NameOf(string host)
     {
         int bracket = host.IndexOf(']', StringComparison.Ordinal);

@@ -4,7 +4,7 @@ using System.Text;
 
 namespace SimGraph.Http.Routing;
 
-/// <summary>What a request asks for: the segments of its path and its parameters, unescaped.</summary>
+/// <summary>The decoded path segments and query parameters of a request.</summary>
 internal sealed class RequestTarget
 {
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
@@ -16,14 +16,12 @@ internal sealed class RequestTarget
         _parameters = parameters;
     }
 
-    /// <summary>The path without its first slash; one empty segment for the root.</summary>
+    /// <summary>The path segments after the leading slash; one empty segment for the root.</summary>
     public ImmutableArray<string> Path { get; }
 
-    /// <summary>Names of the parameters, as they came.</summary>
+    /// <summary>The parameter names, in request order.</summary>
     public IEnumerable<string> Names => _parameters.Select(static parameter => parameter.Key);
 
-    /// <summary>Takes a target apart.</summary>
-    /// <exception cref="HttpProblemException">It has text that is not Unicode.</exception>
     public static RequestTarget Parse(string target)
     {
         int question = target.IndexOf('?', StringComparison.Ordinal);
@@ -34,8 +32,8 @@ internal sealed class RequestTarget
             [.. query.Split('&', StringSplitOptions.RemoveEmptyEntries).Select(ReadParameter)]);
     }
 
-    /// <summary>A parameter; null when it is not there.</summary>
-    /// <exception cref="HttpProblemException">It comes twice.</exception>
+    /// <summary>Returns a parameter, or null if it is absent.</summary>
+    /// <exception cref="HttpProblemException">The parameter is duplicated.</exception>
     public string? Find(string name)
     {
         string? found = null;
@@ -58,7 +56,7 @@ internal sealed class RequestTarget
 
     private static string Unescape(string text) => Decode(text.Replace('+', ' '));
 
-    /// <summary>Undoes percent-encoding. A percent sign without two digits after it stands for itself, as clients have it.</summary>
+    /// <summary>Undoes percent-encoding. A percent sign without two hex digits after it is taken literally, as clients expect.</summary>
     private static string Decode(string text)
     {
         try

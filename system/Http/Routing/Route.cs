@@ -3,33 +3,31 @@ using SimGraph.Http.Access;
 
 namespace SimGraph.Http.Routing;
 
-/// <summary>What is done for one kind of request.</summary>
-/// <param name="Method">Such as GET.</param>
-/// <param name="Template">Segments of the path, those in braces being variable: /nodes/{id}.</param>
-/// <param name="Answer">Answers, or throws.</param>
+/// <summary>Maps one kind of request to its handler.</summary>
+/// <param name="Method">The HTTP method, such as GET.</param>
+/// <param name="Template">The path, with variable segments in braces: /nodes/{id}.</param>
+/// <param name="Answer">The handler, which sends the response or throws.</param>
 internal sealed record Route(string Method, string Template, Func<HttpCall, Task> Answer)
 {
-    /// <summary>What a client needs for it, where there are tokens. By default, every method but GET changes the graph.</summary>
+    /// <summary>The role required when tokens are enabled. By default, every method except GET requires the write role.</summary>
     public AccessRole Role { get; init; } = Method == "GET" ? AccessRole.Read : AccessRole.Write;
 
-    /// <summary>The parameters that it takes after the question mark; others are refused.</summary>
+    /// <summary>The accepted query parameters; others are refused.</summary>
     public ImmutableArray<string> Parameters { get; init; } = [];
 
-    /// <summary>True when parameters are ignored.</summary>
+    /// <summary>True if unknown parameters are ignored instead of refused.</summary>
     public bool TakesAnyParameter { get; init; }
 
-    /// <summary>True for an answer that takes as long as it takes.</summary>
+    /// <summary>True for a streamed response, which is exempt from the request timeout.</summary>
     public bool IsStream { get; init; }
 
-    /// <summary>True for a stream that has no end of its own: a stop does not wait for it.</summary>
+    /// <summary>True for a stream that never ends by itself; shutdown does not wait for it.</summary>
     public bool IsEndless { get; init; }
 
-    /// <summary>True for what is answered even when there are too many requests, or the node stops.</summary>
+    /// <summary>True if the route is served even when the node is overloaded or stopping.</summary>
     public bool IsUrgent { get; init; }
 
-    /// <summary>The segments of the template.</summary>
     public ImmutableArray<string> Segments { get; } = [.. Template.Split('/').Skip(1)];
 
-    /// <summary>True for a segment that stands for any text.</summary>
     public static bool IsVariable(string segment) => segment.StartsWith('{');
 }

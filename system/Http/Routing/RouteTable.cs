@@ -10,16 +10,16 @@ internal sealed class RouteTable
     private readonly ImmutableArray<Route> _routes;
     private readonly bool _isOfReadReplica;
 
-    /// <param name="routes">All but the list of them.</param>
-    /// <param name="isOfReadReplica">True when the nodes of the cluster answer more.</param>
+    /// <param name="routes">All routes except GET /, which lists them.</param>
+    /// <param name="isOfReadReplica">True on a read replica, which refers unsupported requests to the cluster's nodes.</param>
     public RouteTable(IEnumerable<Route> routes, bool isOfReadReplica)
     {
         _routes = [new Route("GET", "/", ListAsync) { Role = AccessRole.None, IsUrgent = true }, .. routes];
         _isOfReadReplica = isOfReadReplica;
     }
 
-    /// <summary>The route of a path, whose segments are decoded. HEAD has that of GET; OPTIONS says which methods a path takes.</summary>
-    /// <exception cref="HttpProblemException">There is none.</exception>
+    /// <summary>Finds the route for a decoded path. HEAD uses the GET route; OPTIONS reports the methods that the path allows.</summary>
+    /// <exception cref="HttpProblemException">No route matches.</exception>
     public Route Find(string method, IReadOnlyList<string> path)
     {
         Route[] here = method == Options && path is ["*"] ? [.. _routes] : [.. _routes.Where(route => Fits(route, path))];

@@ -7,15 +7,15 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Search;
 
-/// <summary>Reads which elements are meant: an id, an array of ids, or an object with conditions.</summary>
+/// <summary>Parses an element filter: an id, an array of ids, or an object with conditions.</summary>
 internal static class FilterJson
 {
     private static readonly string[] Comparisons = ["is", "prefix", "from", "to"];
 
-    /// <summary>Reads a filter.</summary>
-    /// <param name="filter">The JSON.</param>
-    /// <param name="name">The member that it is the value of.</param>
-    /// <param name="kind">Nodes or edges.</param>
+    /// <summary>Parses a filter.</summary>
+    /// <param name="filter">The JSON value.</param>
+    /// <param name="name">The name of the member that holds the filter, for error messages.</param>
+    /// <param name="kind">Whether the filter selects nodes or edges.</param>
     public static ElementFilter Read(JsonElement filter, string name, ElementKind kind)
     {
         if (filter.ValueKind != JsonValueKind.Object)
@@ -42,7 +42,7 @@ internal static class FilterJson
             return [];
         }
 
-        // It may have any members, but none twice.
+        // The constructor rejects duplicate members; any names are allowed.
         _ = new JsonMembers(where, "'where'");
         return [.. where.EnumerateObject().Select(static property => new PropertyFilter(property.Name, ReadCondition(property)))];
     }

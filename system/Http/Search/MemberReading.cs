@@ -4,18 +4,18 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Search;
 
-/// <summary>Members that only queries have: words, truths, and one or several of something.</summary>
+/// <summary>Reads the kinds of members that only queries have: keywords, booleans, and single values or arrays.</summary>
 internal static class MemberReading
 {
-    /// <summary>The elements of an array, or the one value that is there instead; none when the member is missing.</summary>
+    /// <summary>Returns the elements of an array, or a single value as a sequence of one; empty if the member is missing.</summary>
     public static IEnumerable<JsonElement> Several(this JsonMembers members, string name) =>
         members.Find(name) is { } value ? Several(value) : [];
 
-    /// <summary>The elements of an array, or the one value that is there instead.</summary>
+    /// <summary>Returns the elements of an array, or a single value as a sequence of one.</summary>
     public static IEnumerable<JsonElement> Several(JsonElement value) =>
         value.ValueKind == JsonValueKind.Array ? value.EnumerateArray() : [value];
 
-    /// <summary>True or false; false when the member is missing.</summary>
+    /// <summary>Reads a boolean; false if the member is missing.</summary>
     public static bool Truth(this JsonMembers members, string name, string owner) => members.Find(name) switch
     {
         null => false,
@@ -23,22 +23,21 @@ internal static class MemberReading
         _ => throw new FormatException($"'{name}' of {owner} is not true or false"),
     };
 
-    /// <summary>A number; null when the member is missing.</summary>
+    /// <summary>Reads a positive integer; null if the member is missing.</summary>
     public static int? Number(this JsonMembers members, string name) => members.Find(name) is null ? null
         : members.Integer(name) is >= 1 and <= int.MaxValue and var number ? (int)number
         : throw new FormatException($"'{name}' is not a number from 1 to {int.MaxValue}");
 
-    /// <summary>The numbers of a vector.</summary>
     public static float[] ReadVector(JsonElement vector, string name) => vector.ValueKind == JsonValueKind.Array
         && vector.GetArrayLength() > 0 && vector.EnumerateArray().All(static number => number.ValueKind == JsonValueKind.Number)
         ? [.. vector.EnumerateArray().Select(static number => number.GetSingle())]
         : throw new FormatException($"'{name}' is not an array of numbers");
 
-    /// <summary>The member 'direction'; outgoing when it is missing.</summary>
+    /// <summary>Reads the member 'direction', which defaults to outgoing.</summary>
     public static EdgeDirection Direction(this JsonMembers members, string owner) =>
         members.Word("direction", owner, ("out", EdgeDirection.Outgoing), ("in", EdgeDirection.Incoming), ("both", EdgeDirection.Both));
 
-    /// <summary>One of some words; the first one when the member is missing.</summary>
+    /// <summary>Maps a keyword to its value; the first keyword is the default.</summary>
     public static T Word<T>(this JsonMembers members, string name, string owner, params ReadOnlySpan<(string Word, T Meaning)> words)
     {
         if (members.Find(name) is not { } value)

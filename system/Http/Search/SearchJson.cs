@@ -13,9 +13,9 @@ internal static class SearchJson
 {
     private const string Query = "a query";
 
-    /// <summary>Reads a query.</summary>
-    /// <exception cref="FormatException">It is none.</exception>
-    /// <exception cref="ArgumentException">Its parts do not go together, or exceed a limit.</exception>
+    /// <summary>Parses and validates a query.</summary>
+    /// <exception cref="FormatException">The JSON is not a valid query.</exception>
+    /// <exception cref="ArgumentException">The parts of the query are incompatible or exceed a limit.</exception>
     public static SearchRequest Read(JsonElement query)
     {
         var members = new JsonMembers(query, Query);

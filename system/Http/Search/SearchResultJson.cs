@@ -5,10 +5,9 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Search;
 
-/// <summary>Writes what a query answers, each into an object that is open.</summary>
+/// <summary>Writes query results and plans as members of an open JSON object.</summary>
 internal static class SearchResultJson
 {
-    /// <summary>Writes a result.</summary>
     public static void Write(Utf8JsonWriter writer, SearchResult result, GraphSearch search)
     {
         if (result.Node is { } node)
@@ -39,7 +38,6 @@ internal static class SearchResultJson
         }
     }
 
-    /// <summary>Writes a plan.</summary>
     public static void Write(Utf8JsonWriter writer, IReadOnlyList<PlanStep> plan, ulong index)
     {
         writer.WriteStartArray("plan");

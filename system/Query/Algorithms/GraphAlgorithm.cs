@@ -5,21 +5,21 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Query;
 
 /// <summary>Computes a value for each node that a search finds, from the edges between these nodes; immutable.</summary>
-/// <param name="Kind">Which value.</param>
+/// <param name="Kind">The algorithm to run.</param>
 public sealed record GraphAlgorithm(AlgorithmKind Kind)
 {
     private const int IterationsMax = 1000;
 
-    /// <summary>Edges of this type only; null: all.</summary>
+    /// <summary>Restricts the edges to this type; null allows all types.</summary>
     public string? Type { get; init; }
 
     /// <summary>Conditions on properties of the edges.</summary>
     public ImmutableArray<PropertyFilter> Properties { get; init; } = [];
 
-    /// <summary>Which way edges are followed. Components ignore it.</summary>
+    /// <summary>The direction in which edges are followed. Ignored for components.</summary>
     public EdgeDirection Direction { get; init; } = EdgeDirection.Outgoing;
 
-    /// <summary>The sources of a breadth-first search, or of distances.</summary>
+    /// <summary>The source nodes for breadth-first search and distances.</summary>
     public ElementFilter? From { get; init; }
 
     /// <summary>For distances: the edge property that has the weight.</summary>

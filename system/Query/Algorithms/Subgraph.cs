@@ -5,7 +5,7 @@ namespace SimGraph.Query;
 /// <summary>Adjacency lists in memory, charged to the budget of a search. Nodes are numbered in the order of their ids.</summary>
 internal sealed class Subgraph
 {
-    // With the spare capacity of lists, and the arrays that algorithms keep per node.
+    // Estimates that include the spare capacity of lists and the per-node arrays of the algorithms.
     private const int NodeBytes = 128;
     private const int ArcBytes = 24;
     private readonly List<(int To, double Weight)>[] _arcs;
@@ -14,7 +14,7 @@ internal sealed class Subgraph
 
     public int Count => _arcs.Length;
 
-    /// <summary>Reads the edges between nodes, whose ids are sorted.</summary>
+    /// <summary>Loads the edges between the given nodes, whose ids must be sorted.</summary>
     public static async Task<Subgraph> LoadAsync(ElementReader reader, List<ElementId> nodes, GraphAlgorithm algorithm)
     {
         reader.Budget.Remember((long)nodes.Count * NodeBytes);

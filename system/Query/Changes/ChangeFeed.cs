@@ -1,9 +1,9 @@
-// Tells subscribers what was applied to the graph. The publisher is whoever applies log entries, and never waits: each subscriber has a
-// bounded queue and a task of its own, and one that is too slow is told from which index to which it has missed changes. Nothing is
-// dropped in silence.
+// Notifies subscribers of changes applied to the graph. The publisher is the task that applies log entries, and it never blocks: each
+// subscriber has its own bounded queue and task, and a slow subscriber is notified of the index range that it missed. Nothing is dropped
+// silently.
 //
-// Concurrency model: one lock orders publications and subscriptions, so a subscriber is told of everything behind the index at which it
-// subscribed, and of nothing before it. Handlers run outside of it.
+// Concurrency model: one lock orders publications and subscriptions, so a subscriber sees every change after the index at which it
+// subscribed, and none before. Handlers run outside the lock.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -23,11 +23,11 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
     private ulong _last;
     private bool _closed;
 
-    /// <summary>A feed without subscribers.</summary>
-    /// <param name="platform">Logs and probes.</param>
-    /// <param name="owner">The feed stops with it at the latest.</param>
-    /// <param name="applied">Index of the last entry that is in the graph already.</param>
-    /// <param name="options">Sizes.</param>
+    /// <summary>Creates a feed without subscribers.</summary>
+    /// <param name="platform">Provides logging and probes.</param>
+    /// <param name="owner">The parent scope; stopping it also stops the feed.</param>
+    /// <param name="applied">The index of the last entry already applied to the graph.</param>
+    /// <param name="options">The limits of the feed.</param>
     /// <exception cref="ScopeStoppedException">The owner is stopped.</exception>
     public ChangeFeed(IPlatform platform, TaskScope owner, ulong applied, ChangeFeedOptions options)
     {
@@ -49,7 +49,7 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
     /// <summary>Calls a handler with every change from now on.</summary>
     /// <param name="name">Names the subscriber in reports.</param>
     /// <param name="handler">
-    /// Gets one notice at a time, in order, and a token that is cancelled when the subscription ends; it must then return soon. An
+    /// Receives one notice at a time, in order, and a token that is cancelled when the subscription ends; it must then return promptly. An
     /// exception ends the subscription (<see cref="Subscription.Failure"/>).
     /// </param>
     /// <exception cref="ObjectDisposedException">The feed is stopping or has stopped.</exception>
@@ -106,8 +106,8 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
     }
 
     /// <summary>
-    /// Ends every subscription and waits for the handlers that are running. Idempotent, safe against concurrent calls. What is applied
-    /// afterwards is told to nobody. Must not be awaited by a handler.
+    /// Ends every subscription and waits for running handlers. Later changes are not delivered. Idempotent and safe to call concurrently.
+    /// Must not be awaited by a handler.
     /// </summary>
     /// <exception cref="StopTimeoutException">A handler did not return within <see cref="ChangeFeedOptions.StopLimit"/>; a later call
     /// waits again.</exception>
@@ -147,7 +147,9 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
         }
     }
 
-    /// <summary>Under the lock: it is what orders a publication and a subscription. A queue calls nobody.</summary>
+    /// <summary>
+    /// Called under the lock, which orders publications and subscriptions. This is safe because enqueuing runs no handler.
+    /// </summary>
     private void Offer(ChangeNotice notice)
     {
         _last = notice.Last;

@@ -2,7 +2,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>What a subscriber is told: one change, or that it has missed some.</summary>
+/// <summary>A notification to a subscriber: either one change or a range of missed changes.</summary>
 public sealed record ChangeNotice
 {
     private ChangeNotice(ulong first, ulong last, GraphCommand? command, GraphOutcome? outcome)
@@ -13,20 +13,21 @@ public sealed record ChangeNotice
         Outcome = outcome;
     }
 
-    /// <summary>Index of the log entry; of what was missed, the first index that may hold a change.</summary>
+    /// <summary>The index of the log entry; for a missed range, the first index that may hold a change.</summary>
     public ulong First { get; }
 
-    /// <summary>The same index; of what was missed, the last one.</summary>
+    /// <summary>Equal to <see cref="First"/>; for a missed range, its last index.</summary>
     public ulong Last { get; }
 
-    /// <summary>What was done; null when changes were missed.</summary>
+    /// <summary>The applied command; null if changes were missed.</summary>
     public GraphCommand? Command { get; }
 
-    /// <summary>What came of it; null when changes were missed.</summary>
+    /// <summary>The outcome of the command; null if changes were missed.</summary>
     public GraphOutcome? Outcome { get; }
 
     /// <summary>
-    /// The changes from <see cref="First"/> to <see cref="Last"/> are not told: to go on, read the graph at <see cref="Last"/> or later.
+    /// True if the changes from <see cref="First"/> to <see cref="Last"/> were not delivered. To catch up, read the graph at <see
+    /// cref="Last"/> or later.
     /// </summary>
     public bool IsMissed => Command is null;
 

@@ -1,11 +1,11 @@
-// The notices that wait for one subscriber. Bounded: when it is full, what comes is not kept, but the gap is, and the subscriber is told
-// of it in its place: behind what it was told before, and ahead of whatever comes later.
+// A bounded queue. When it is full, new notices are dropped and their range is recorded as a gap. The gap is delivered in their place:
+// after the notices already queued and before any later ones.
 
 using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Query;
 
-/// <summary>Notices from the publisher to one subscriber's task. Thread-safe, one reader.</summary>
+/// <summary>Carries notices from the publisher to one subscriber's task. Thread-safe, with a single reader.</summary>
 internal sealed class ChangeQueue(int capacity)
 {
     private readonly object _gate = new();
@@ -14,7 +14,7 @@ internal sealed class ChangeQueue(int capacity)
     private ChangeNotice? _gap;
     private bool _closed;
 
-    /// <summary>Adds a notice. False when it did not fit and is part of a gap now.</summary>
+    /// <summary>Adds a notice. Returns false if it did not fit and became part of a gap.</summary>
     public bool Add(ChangeNotice notice)
     {
         bool fits = false;
@@ -74,7 +74,7 @@ internal sealed class ChangeQueue(int capacity)
         }
     }
 
-    /// <summary>Gives out nothing more. Idempotent.</summary>
+    /// <summary>Discards pending notices and stops delivery. Idempotent.</summary>
     public void Close()
     {
         lock (_gate)

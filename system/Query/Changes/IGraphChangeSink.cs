@@ -3,17 +3,19 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Query;
 
 /// <summary>
-/// Hears of what was applied to a graph. Called by whoever applies log entries, in their order, behind each one; never blocks and never
-/// throws.
+/// Receives the changes applied to a graph. Called after each log entry, in log order, by the task that applies the entries. Must never
+/// block or throw.
 /// </summary>
 public interface IGraphChangeSink
 {
-    /// <summary>A command was applied. Commands that were refused and entries without a command are not told.</summary>
-    /// <param name="index">Index of its log entry; greater than any before.</param>
-    /// <param name="command">What was done.</param>
-    /// <param name="outcome">What came of it: the ids that it gave.</param>
+    /// <summary>Reports an applied command. Refused commands and entries without a command are not reported.</summary>
+    /// <param name="index">The index of its log entry; strictly increasing.</param>
+    /// <param name="command">The applied command.</param>
+    /// <param name="outcome">Its outcome, including the ids that it assigned.</param>
     void Applied(ulong index, GraphCommand command, GraphOutcome outcome);
 
-    /// <summary>The graph was replaced as a whole by the one after an entry: what was applied in between is not told one by one.</summary>
+    /// <summary>
+    /// Reports that the entire graph was replaced by the state at this index. The changes in between are not reported individually.
+    /// </summary>
     void Replaced(ulong index);
 }

@@ -25,18 +25,18 @@ public sealed class Subscription : IAsyncDisposable
         After = after;
     }
 
-    /// <summary>Its name, for reports.</summary>
+    /// <summary>The subscriber's name, for reports.</summary>
     public string Name { get; }
 
-    /// <summary>It is told of every change behind this index: one by one, or as missed.</summary>
+    /// <summary>Every change after this index is delivered, either individually or as part of a missed range.</summary>
     public ulong After { get; }
 
-    /// <summary>What the handler threw; the subscription ended with it. Null while none did.</summary>
+    /// <summary>The exception from the handler that ended the subscription; null if there was none.</summary>
     public Exception? Failure => Volatile.Read(ref _failure);
 
     /// <summary>
-    /// Ends the subscription without waiting: no further notification begins, but one that has begun may still run. The way to end it from
-    /// its own handler; then nothing follows the notification that is being handled.
+    /// Ends the subscription without waiting: no new notification starts, but one in progress may still run. A handler calls this to end
+    /// its own subscription, and the current notification is then the last.
     /// </summary>
     public void Close()
     {
@@ -45,8 +45,8 @@ public sealed class Subscription : IAsyncDisposable
     }
 
     /// <summary>
-    /// Ends the subscription: when the call has returned, no notification begins and none runs. The token of one that is running is
-    /// cancelled. Idempotent. Must not be awaited by the handler, which would wait for itself: it calls <see cref="Close"/>.
+    /// Ends the subscription, cancels any running notification and waits for it. No notification runs after the call returns. Idempotent. A
+    /// handler must call <see cref="Close"/> instead, or it would wait for itself.
     /// </summary>
     /// <exception cref="StopTimeoutException">The handler did not return within <see cref="ChangeFeedOptions.StopLimit"/>; a later call
     /// waits again.</exception>
@@ -58,7 +58,7 @@ public sealed class Subscription : IAsyncDisposable
 
     internal void Start() => _scope.Run("notify", NotifyAsync);
 
-    /// <summary>False when the notice is missed.</summary>
+    /// <summary>Returns false if the queue is full and the notice is missed.</summary>
     internal bool Offer(ChangeNotice notice) => _queue.Add(notice);
 
     private async Task NotifyAsync(CancellationToken stopping)
@@ -74,7 +74,7 @@ public sealed class Subscription : IAsyncDisposable
             {
                 return;
             }
-#pragma warning disable CA1031 // A handler is not ours: its failure ends its subscription, and is told.
+#pragma warning disable CA1031 // Handlers are external code: a failure is logged and ends only that subscription.
             catch (Exception exception)
 #pragma warning restore CA1031
             {

@@ -3,10 +3,10 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Queries over a graph: streams, and counts. Thread-safe. What it starts ends with its owner at the latest.</summary>
+/// <summary>Streaming and counting queries over a graph. Thread-safe. No task that it starts outlives the owner scope.</summary>
 public sealed class GraphQueries
 {
-    // Ranges of ids for each worker: one that holds little leaves its worker to another.
+    // Several id ranges per worker balance the load: a worker with a sparse range moves on to another.
     private const int RangesPerWorker = 4;
 
     private readonly TaskScope _owner;
@@ -24,10 +24,12 @@ public sealed class GraphQueries
         _options = options;
     }
 
-    /// <summary>Queries over one graph that keep vector indexes for approximate searches. Without a feed, those are exact.</summary>
+    /// <summary>
+    /// Creates queries that maintain vector indexes for approximate searches. Without a change feed, such searches are exact.
+    /// </summary>
     /// <param name="owner">Owns the streams and the indexes.</param>
     /// <param name="options">Sizes and limits.</param>
-    /// <param name="changes">The changes of that graph.</param>
+    /// <param name="changes">The change feed of the queried graph.</param>
     public GraphQueries(TaskScope owner, QueryOptions options, ChangeFeed changes)
         : this(owner, options)
     {
@@ -57,11 +59,11 @@ public sealed class GraphQueries
             _owner, "nodes-with-label", (writer, cancellation) => FindAsync(view, query, writer, cancellation), _options.Stream);
     }
 
-    /// <summary>The nodes that are reached from a start, nearest first, each once; the start is the first of them.</summary>
+    /// <summary>Streams the nodes reachable from a start node, each once and nearest first, beginning with the start itself.</summary>
     /// <param name="view">The state to read.</param>
-    /// <param name="start">Where to begin. When it is not there, reading fails with a <see cref="NodeNotFoundException"/>.</param>
-    /// <param name="traversal">Which way to go.</param>
-    /// <param name="pool">Reads with its workers, in the same order; null: without.</param>
+    /// <param name="start">The start node. If it does not exist, reading fails with a <see cref="NodeNotFoundException"/>.</param>
+    /// <param name="traversal">The depth and the edges to follow.</param>
+    /// <param name="pool">Reads in parallel without changing the result order; null reads sequentially.</param>
     public ResultStream<Visit> Traverse(GraphView view, ElementId start, TraversalOptions traversal, WorkerPool? pool = null)
     {
         ArgumentNullException.ThrowIfNull(view);
@@ -73,8 +75,8 @@ public sealed class GraphQueries
             _options.Stream);
     }
 
-    /// <summary>What a search finds.</summary>
-    /// <exception cref="ArgumentException">The parts of the search do not go together.</exception>
+    /// <summary>Streams the results of a search.</summary>
+    /// <exception cref="ArgumentException">The parts of the search are incompatible.</exception>
     public ResultStream<SearchResult> Search(GraphView view, GraphSearch search)
     {
         ArgumentNullException.ThrowIfNull(view);
@@ -85,8 +87,8 @@ public sealed class GraphQueries
             _options.Stream);
     }
 
-    /// <summary>The steps in which a search would be carried out, and how much each reads where that is known.</summary>
-    /// <exception cref="ArgumentException">The parts of the search do not go together.</exception>
+    /// <summary>Returns the plan of a search, with the number of elements that each step reads where it is known.</summary>
+    /// <exception cref="ArgumentException">The parts of the search are incompatible.</exception>
     public async Task<IReadOnlyList<PlanStep>> ExplainAsync(GraphView view, GraphSearch search, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(view);
@@ -95,7 +97,7 @@ public sealed class GraphQueries
         return await new SearchRun(view, search, _options, _vectors, cancellation).ExplainAsync();
     }
 
-    /// <summary>How many nodes have each label, from a scan of all nodes.</summary>
+    /// <summary>Counts the nodes per label by scanning all nodes.</summary>
     public async Task<IReadOnlyDictionary<string, long>> CountByLabelAsync(GraphView view, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(view);
@@ -104,10 +106,11 @@ public sealed class GraphQueries
         return counts;
     }
 
-    /// <summary>The same, with the workers of a pool.</summary>
+    /// <summary>Counts the nodes per label in parallel, using the workers of a pool.</summary>
     /// <exception cref="PoolClosedException">The pool is stopping.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled, or the pool stopped. Nothing of the count runs any
-    /// more.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// The token was cancelled or the pool stopped. No part of the count is still running.
+    /// </exception>
     public async Task<IReadOnlyDictionary<string, long>> CountByLabelAsync(GraphView view, WorkerPool pool, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(view);
@@ -135,7 +138,7 @@ public sealed class GraphQueries
         return counts;
     }
 
-    /// <summary>Ranges of ids that have all ids up to an index of the log, and the last one all behind it.</summary>
+    /// <summary>Splits the ids up to a log index into ranges. The last range also covers all higher ids.</summary>
     internal static (ElementId First, ElementId Last)[] Split(ulong index, int count)
     {
         ulong step = (index / (ulong)count) + 1;

@@ -3,15 +3,13 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Query;
 
-/// <summary>
-/// A graph as it was after one command: whatever is asked of it is answered from that state. Thread-safe. Dispose it after its streams.
-/// </summary>
+/// <summary>A snapshot of the graph after one command; every query reads that state. Thread-safe. Dispose it after its streams.</summary>
 public sealed class GraphView : IDisposable
 {
     private readonly GraphStore _store;
     private readonly LsmSnapshot _snapshot;
 
-    /// <summary>The graph as it is now.</summary>
+    /// <summary>Takes a snapshot of the current graph.</summary>
     /// <exception cref="LsmClosedException">The store's tree is stopped.</exception>
     public GraphView(GraphStore store)
     {
@@ -20,12 +18,11 @@ public sealed class GraphView : IDisposable
         _snapshot = store.TakeSnapshot();
     }
 
-    /// <summary>Index of the last log entry that is in it. No element is newer.</summary>
+    /// <summary>The index of the last log entry in the snapshot. No element is newer.</summary>
     public ulong Index => _snapshot.Sequence;
 
     internal GraphStore Store => _store;
 
-    /// <summary>Answers a question.</summary>
     public ValueTask<GraphAnswer> AskAsync(GraphQuery query, CancellationToken cancellation) =>
         _store.AskAsync(query, _snapshot, cancellation);
 
@@ -33,7 +30,7 @@ public sealed class GraphView : IDisposable
     public Task<IReadOnlyList<IndexStatus>> ListIndexesAsync(CancellationToken cancellation) =>
         _store.ListIndexesAsync(_snapshot, cancellation);
 
-    /// <summary>Lets the state go. Idempotent; what still reads it fails.</summary>
+    /// <summary>Releases the snapshot; reads still in progress fail. Idempotent.</summary>
     public void Dispose() => _snapshot.Dispose();
 
     /// <summary>Calls a function with each node whose id is in a range, in the order of the ids, one at a time.</summary>
@@ -55,7 +52,6 @@ public sealed class GraphView : IDisposable
         }
     }
 
-    /// <summary>A page of the nodes whose ids are in a range.</summary>
     internal ValueTask<NodePage> ListNodesAsync(ElementId first, ElementId last, int limit, CancellationToken cancellation) =>
         _store.ListNodesAsync(first, last, limit, _snapshot, cancellation);
 

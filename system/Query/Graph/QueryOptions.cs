@@ -5,29 +5,26 @@ namespace SimGraph.Query;
 /// <summary>Sizes and limits of queries over a graph.</summary>
 public sealed record QueryOptions
 {
-    /// <summary>Sizes of the streams.</summary>
     public StreamOptions Stream { get; init; } = new();
 
-    /// <summary>Elements that are read at a time. Default 256.</summary>
+    /// <summary>Elements read per page. Default 256.</summary>
     public int PageSize { get; init; } = 256;
 
-    /// <summary>Nodes that one traversal may meet: it remembers each. Default 1 million.</summary>
+    /// <summary>Maximum nodes that one traversal may visit; each is kept in memory. Default 1 million.</summary>
     public int VisitedMax { get; init; } = 1_000_000;
 
-    /// <summary>Labels that one count may meet. Default 65,536.</summary>
+    /// <summary>Maximum distinct labels in one count. Default 65,536.</summary>
     public int GroupsMax { get; init; } = 65_536;
 
-    /// <summary>Elements and edges of nodes that one search may read. Default 10 million.</summary>
+    /// <summary>Maximum elements and adjacency entries that one search may read. Default 10 million.</summary>
     public long ReadMax { get; init; } = 10_000_000;
 
-    /// <summary>
-    /// Bytes that one search may remember, about: of elements that it has met, groups, and results to sort. Default 64 MiB.
-    /// </summary>
+    /// <summary>Approximate memory limit in bytes for one search's visited elements, groups and results to sort. Default 64 MiB.</summary>
     public long MemoryMax { get; init; } = 64 << 20;
 
     /// <summary>
-    /// The label of bookkeeping nodes, whose only edges are loops. Searches and scans of all nodes leave both out, unless they select by
-    /// id or label. Default none.
+    /// The label of bookkeeping nodes, whose only edges are self-loops. Searches and full scans omit these nodes and edges, unless they
+    /// select by id or label. Default none.
     /// </summary>
     public string? HiddenLabel { get; init; }
 

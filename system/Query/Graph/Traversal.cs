@@ -1,6 +1,6 @@
-// Breadth first, level by level: the neighbours of each node of a level in the level's order, each node's in the order of its edges. In
-// parallel the neighbours of a level are read by several workers at once, and merged in the level's order; so both ways give the same
-// nodes in the same order.
+// Breadth-first, level by level. Nodes are expanded in the order of their level, and each node's neighbours in the order of its edges. In
+// parallel mode, several workers read the neighbours of a level and the results are merged in that order, so both modes return the same
+// sequence.
 
 using SimGraph.Storage.Graph;
 

@@ -2,13 +2,12 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Which way a traversal goes.</summary>
-/// <param name="Depth">Steps from the start at most; 0 is the start alone.</param>
-/// <param name="Direction">Which edges it follows.</param>
-/// <param name="Type">Edges of this type only; null: all.</param>
+/// <summary>The depth of a traversal and the edges that it follows.</summary>
+/// <param name="Depth">Maximum distance from the start; 0 visits only the start.</param>
+/// <param name="Direction">The direction in which edges are followed.</param>
+/// <param name="Type">Restricts the edges to this type; null allows all types.</param>
 public sealed record TraversalOptions(int Depth, EdgeDirection Direction = EdgeDirection.Outgoing, string? Type = null)
 {
-    /// <summary>Steps from the start at most.</summary>
     public int Depth { get; } = Depth >= 0 ? Depth
         : throw new ArgumentOutOfRangeException(nameof(Depth), Depth, "The depth is not negative.");
 }
