@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Choices;
 
-/// <summary>A <see cref="Random"/> whose every draw is a choice, so that it is recorded, replayed and can shrink.</summary>
+/// <summary>A <see cref="Random"/> whose every draw is a choice, so that it can be recorded, replayed and shrunk.</summary>
 #pragma warning disable RS0030 // The base class's own stream is never drawn from.
 public abstract class ChoiceRandom() : Random(0)
 #pragma warning restore RS0030
@@ -61,10 +61,10 @@ public abstract class ChoiceRandom() : Random(0)
         }
     }
 
-    /// <summary>A choice below the bound, which is at least 1.</summary>
+    /// <summary>Draws a value in [0, <paramref name="bound"/>). The bound is at least 1.</summary>
     protected abstract uint Draw(uint bound);
 
-    /// <summary>64 bits, from as many choices as that takes.</summary>
+    /// <summary>Draws 64 random bits, using as many choices as needed.</summary>
     protected abstract ulong Draw64();
 
     /// <inheritdoc/>

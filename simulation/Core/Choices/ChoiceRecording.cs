@@ -1,6 +1,9 @@
 namespace SimGraph.Simulation.Choices;
 
-/// <summary>The choices of one run, in order, each with a fingerprint of what was asked. Two flat lists: a long run has many.</summary>
+/// <summary>
+/// The choices of one run, in order, each with a fingerprint of the request. Stored as two flat lists because a long run makes many
+/// choices.
+/// </summary>
 public sealed class ChoiceRecording
 {
     private readonly List<uint> _values = [];
@@ -9,19 +12,21 @@ public sealed class ChoiceRecording
     /// <summary>Whether the recorded run was scheduled by picks (<see cref="IChoiceSource.Picks"/>) instead of priorities.</summary>
     public bool Picks { get; init; }
 
-    /// <summary>Number of choices that are kept.</summary>
+    /// <summary>The number of stored choices.</summary>
     public int Count => _values.Count;
 
-    /// <summary>How many choices the run made after the kept ones: they are those of its seed. 0 in a whole recording.</summary>
+    /// <summary>
+    /// How many choices the run made after the stored ones. A replay derives them from the seed. 0 in a complete recording.
+    /// </summary>
     public long Omitted { get; internal set; }
 
-    /// <summary>The chosen number.</summary>
+    /// <summary>Returns the value chosen at a position.</summary>
     public uint ValueAt(int position) => _values[position];
 
-    /// <summary>The fingerprint of the question.</summary>
+    /// <summary>Returns the fingerprint of the request at a position.</summary>
     public ushort QuestionAt(int position) => _questions[position];
 
-    /// <summary>Adds a choice.</summary>
+    /// <summary>Appends a choice.</summary>
     public void Add(uint value, ushort question)
     {
         _values.Add(value);

@@ -12,12 +12,12 @@ public sealed class ChoiceSite
         Key = StableHash.Of(name);
     }
 
-    /// <summary>Dotted, lower case.</summary>
+    /// <summary>The name, in dotted lower case.</summary>
     public string Name { get; }
 
     /// <summary>Hash of the name; equal in every process.</summary>
     public ulong Key { get; }
 
-    /// <summary>Position in the world's table of sites; differs between worlds and decides nothing.</summary>
+    /// <summary>Position in the world's site table. It differs between worlds and never affects a choice.</summary>
     internal int Index { get; }
 }

@@ -1,14 +1,13 @@
 namespace SimGraph.Simulation.Choices;
 
-/// <summary>Passes every choice on, counts them, and remembers one of them.</summary>
-/// <param name="inner">Answers.</param>
-/// <param name="watched">Number of the choice that is remembered, from 0; below 0 for none.</param>
+/// <summary>Forwards and counts all choices, and captures one of them.</summary>
+/// <param name="inner">The source that makes the choices.</param>
+/// <param name="watched">Zero-based number of the choice to capture; negative for none.</param>
 internal sealed class CountedChoices(IChoiceSource inner, long watched = -1) : IChoiceSource
 {
-    /// <summary>How many were made.</summary>
     public long Count { get; private set; }
 
-    /// <summary>The watched one, once it was made.</summary>
+    /// <summary>The captured choice; null until it has been made.</summary>
     public MadeChoice? Watched { get; private set; }
 
     public bool Picks => inner.Picks;

@@ -1,11 +1,11 @@
 namespace SimGraph.Simulation.Choices;
 
-/// <summary>The one answer that a site of choices always gives.</summary>
+/// <summary>The constant answer of a fixed choice site.</summary>
 public enum FixedAnswer
 {
-    /// <summary>Zero: the first of several, the shortest delay, and a chance that always comes true.</summary>
+    /// <summary>Zero: the first alternative, the shortest delay, and a random event that always occurs.</summary>
     Least,
 
-    /// <summary>The bound less one: the last of several, the longest delay, and a chance that never comes true.</summary>
+    /// <summary>The bound minus one: the last alternative, the longest delay, and a random event that never occurs.</summary>
     Largest,
 }

@@ -1,15 +1,14 @@
 namespace SimGraph.Simulation.Choices;
 
 /// <summary>
-/// Answers some sites of choices always in the same way, and passes the others on: what is fixed has nothing to do with a failure that
-/// still happens.
+/// Gives constant answers at some choice sites and forwards the others. If a failure still occurs, it does not depend on the fixed sites.
 /// </summary>
 public sealed class FixedSites(IChoiceSource inner, IReadOnlyDictionary<string, FixedAnswer> answers) : IChoiceSource
 {
     /// <inheritdoc/>
     public bool Picks => inner.Picks;
 
-    /// <summary>Seeded choices with some sites fixed.</summary>
+    /// <summary>Creates seeded choices with some sites fixed.</summary>
     public static FixedSites Of(ulong seed, params (string Site, FixedAnswer Answer)[] answers) =>
         new(new SeededChoices(seed), answers.ToDictionary(answer => answer.Site, answer => answer.Answer, StringComparer.Ordinal));
 

@@ -1,14 +1,14 @@
 namespace SimGraph.Simulation.Choices;
 
 /// <summary>
-/// Draws a plan from a source of choices before there is a world: the options of a run are choices like any other, recorded and replayed
-/// with it. The ordinals are counted for each name, so that a new option shifts no other.
+/// Draws a plan from a choice source before the world exists, so a run's options are recorded and replayed like any other choice. Ordinals
+/// are counted per name, so adding an option does not shift the others.
 /// </summary>
 public sealed class PlanChoices(IChoiceSource choices)
 {
     private readonly Dictionary<string, (ChoiceSite Site, ulong Count)> _drawn = new(StringComparer.Ordinal);
 
-    /// <summary>A number in [0, <paramref name="bound"/>).</summary>
+    /// <summary>Draws a number in [0, <paramref name="bound"/>).</summary>
     public int Draw(string option, int bound)
     {
         ArgumentException.ThrowIfNullOrEmpty(option);

@@ -2,13 +2,13 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Choices;
 
-/// <summary>Passes every choice on to another source and keeps the answers.</summary>
+/// <summary>Forwards every choice to another source and records the answers.</summary>
 public sealed class RecordingChoices(IChoiceSource inner) : IChoiceSource
 {
-    /// <summary>What was chosen so far.</summary>
+    /// <summary>The choices made so far.</summary>
     public ChoiceRecording Recording { get; } = new() { Picks = inner.Picks };
 
-    /// <summary>Later choices are only counted. For a source that a replay can make again, from a seed.</summary>
+    /// <summary>Choices beyond this limit are only counted. Use it only with a source that a replay can recreate from a seed.</summary>
     internal int KeptMax { get; init; } = int.MaxValue;
 
     /// <inheritdoc/>

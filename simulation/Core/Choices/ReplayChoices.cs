@@ -2,15 +2,15 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Choices;
 
-/// <summary>Answers from a recording, and checks at every choice that the run asks what it asked when it was recorded.</summary>
+/// <summary>Answers from a recording, and checks that each request matches the recorded one.</summary>
 public sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
 {
     private readonly IChoiceSource? _omitted;
     private int _position;
     private long _asked;
 
-    /// <param name="recording">What was kept.</param>
-    /// <param name="omitted">Answers as the recorded run was answered after that.</param>
+    /// <param name="recording">The stored choices.</param>
+    /// <param name="omitted">Reproduces the choices that the recorded run made after the stored ones.</param>
     internal ReplayChoices(ChoiceRecording recording, IChoiceSource omitted)
         : this(recording) => _omitted = omitted;
 
@@ -18,7 +18,9 @@ public sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
     public bool Picks => recording.Picks;
 
     /// <inheritdoc/>
-    /// <exception cref="ReplayDivergedException">The run asks for another choice than the recorded one did, or for more.</exception>
+    /// <exception cref="ReplayDivergedException">
+    /// The run requests a different choice than the recorded run did, or more choices.
+    /// </exception>
     public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound)
     {
         if (_position >= recording.Count)
@@ -43,7 +45,7 @@ public sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
     }
 
     /// <inheritdoc/>
-    /// <exception cref="ReplayDivergedException">As for <see cref="Next"/>.</exception>
+    /// <exception cref="ReplayDivergedException">The pick does not match the recording.</exception>
     public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready)
     {
         ArgumentNullException.ThrowIfNull(ready);

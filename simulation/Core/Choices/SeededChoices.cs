@@ -1,5 +1,5 @@
-// Values are keyed by (seed, site, machine, ordinal) instead of being drawn from one stream: a choice that is added or removed in one
-// place shifts no other, so a seed that found a bug still finds it after unrelated changes of the code.
+// Values are keyed by (seed, site, machine, ordinal) instead of being drawn from one stream. Adding or removing a choice in one place does
+// not shift the others, so a seed that found a bug still finds it after unrelated code changes.
 
 namespace SimGraph.Simulation.Choices;
 

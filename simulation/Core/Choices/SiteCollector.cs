@@ -1,11 +1,11 @@
 namespace SimGraph.Simulation.Choices;
 
-/// <summary>Passes every choice on and remembers which sites asked for one that was not settled anyway.</summary>
+/// <summary>Forwards every choice and collects the sites that had more than one possible answer.</summary>
 internal sealed class SiteCollector(IChoiceSource inner) : IChoiceSource
 {
     private readonly SortedSet<string> _sites = new(StringComparer.Ordinal);
 
-    /// <summary>In the order of their names.</summary>
+    /// <summary>Sorted by name.</summary>
     public IReadOnlyCollection<string> Sites => _sites;
 
     public bool Picks => inner.Picks;

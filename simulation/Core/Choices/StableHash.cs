@@ -13,7 +13,7 @@ internal static class StableHash
 
     public static ulong Of(string text) => XxHash3.HashToUInt64(MemoryMarshal.AsBytes(text.AsSpan()));
 
-    /// <summary>Equal for texts that differ only in their digits.</summary>
+    /// <summary>Hashes a text, ignoring its digits.</summary>
     public static ulong OfLetters(string text)
     {
         ulong hash = 0;

@@ -1,10 +1,11 @@
 namespace SimGraph.Simulation.Choices;
 
-/// <summary>One source up to a moment of the run, another from there on: another course from the same situation.</summary>
+/// <summary>Switches from one source to another during a run, to explore a different execution from the same state.</summary>
 /// <param name="before">Answers the first choices.</param>
-/// <param name="after">Answers all others. Keyed, as <see cref="SeededChoices"/> are: it is asked for ordinals whose predecessors it has
-/// not seen.</param>
-/// <param name="count">How many the first source answers.</param>
+/// <param name="after">
+/// Answers the remaining choices. It must be keyed, like <see cref="SeededChoices"/>, because it does not see the earlier ordinals.
+/// </param>
+/// <param name="count">The number of choices that the first source answers.</param>
 internal sealed class SwitchedChoices(IChoiceSource before, IChoiceSource after, long count) : IChoiceSource
 {
     private long _answered;

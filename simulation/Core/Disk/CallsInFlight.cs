@@ -2,16 +2,16 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>The calls of a disk that have begun and not taken effect yet.</summary>
+/// <summary>The disk calls that have started but not yet taken effect.</summary>
 internal sealed class CallsInFlight
 {
     private readonly List<DiskOperation> _calls = [];
     private long _begun;
 
-    /// <summary>In no particular order.</summary>
+    /// <summary>Unordered.</summary>
     public List<DiskOperation> All => _calls;
 
-    /// <summary>The one that began last; null if there is none.</summary>
+    /// <summary>The most recently started call; null if there is none.</summary>
     public DiskOperation? Latest => _calls.MaxBy(static call => call.Number);
 
     public void Add(DiskOperation call)
@@ -35,7 +35,7 @@ internal sealed class CallsInFlight
         Renumber();
     }
 
-    /// <summary>In the order in which they began.</summary>
+    /// <summary>Returns the calls in start order.</summary>
     public IReadOnlyList<DiskOperation> InOrder()
     {
         _calls.Sort(static (left, right) => left.Number.CompareTo(right.Number));
@@ -43,7 +43,7 @@ internal sealed class CallsInFlight
         return _calls;
     }
 
-    /// <summary>A change that must end before this call begins; null if there is none.</summary>
+    /// <summary>Finds a change that should have completed before this call starts; null if there is none.</summary>
     public DiskOperation? FindUnfinishedBefore(DiskOperation later)
     {
         foreach (DiskOperation earlier in _calls)

@@ -1,14 +1,14 @@
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>
-/// Walks through every combination of a sequence of choices, the last ones first; later choices may depend on earlier ones.
+/// Enumerates every combination of a sequence of choices, varying the last choice fastest. Later choices may depend on earlier ones.
 /// </summary>
 internal sealed class ChoiceOdometer
 {
     private readonly List<(uint Value, uint Bound)> _digits = [];
     private int _position;
 
-    /// <summary>How many combinations there are if no choice depends on another: the product of the bounds met last.</summary>
+    /// <summary>The product of the most recent bounds: the number of combinations if the choices are independent.</summary>
     public ulong Combinations
     {
         get
@@ -23,7 +23,7 @@ internal sealed class ChoiceOdometer
         }
     }
 
-    /// <summary>The next choice of the present combination.</summary>
+    /// <summary>Returns the next choice of the current combination.</summary>
     public uint Next(uint bound)
     {
         if (_position == _digits.Count)
@@ -34,7 +34,7 @@ internal sealed class ChoiceOdometer
         return _digits[_position++].Value;
     }
 
-    /// <summary>Goes on to the next combination. False when there is none.</summary>
+    /// <summary>Moves to the next combination. Returns false when there is none.</summary>
     public bool Advance()
     {
         _position = 0;

@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>Decides one thing about the disk. Zero always means the mildest outcome, so that shrinking moves towards no loss.</summary>
+/// <summary>Makes one decision about the disk. Zero always means the mildest outcome, so that shrinking moves towards no loss.</summary>
 /// <param name="what">A stable dotted name.</param>
-/// <param name="bound">The answer is below it; at least 1.</param>
+/// <param name="bound">The exclusive upper bound of the answer; at least 1.</param>
 public delegate uint DiskChooser(string what, uint bound);

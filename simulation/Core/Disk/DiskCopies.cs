@@ -1,8 +1,8 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>Which node of a fork stands for which of its original.</summary>
+/// <summary>Maps the nodes of an original image to their copies in a fork.</summary>
 internal sealed class DiskCopies(Dictionary<DiskNode, DiskNode> nodes)
 {
-    /// <summary>Null for a file that no name, seen or durable, stands for: nothing done to it is ever seen again.</summary>
+    /// <summary>Returns null for a file without a visible or durable name, because changes to such a file can never be observed.</summary>
     internal DiskInode? Of(DiskInode inode) => nodes.TryGetValue(inode, out DiskNode? copy) ? (DiskInode)copy : null;
 }

@@ -1,9 +1,9 @@
-// The names of one folder, twice: those that are seen and those that the device holds, with the list of changes between them. The file
-// system journals its metadata, so a folder's changes become durable in their order: power loss keeps a prefix of them.
+// A folder keeps two sets of names, the visible ones and the durable ones, and the list of changes between them. The file system journals
+// its metadata, so a folder's changes become durable in order: power loss keeps a prefix of them.
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>A folder's visible names, durable names, and what is between them.</summary>
+/// <summary>A folder's visible names, durable names, and unflushed changes.</summary>
 internal sealed class DiskDirectory : DiskNode
 {
     private readonly SortedDictionary<string, DiskNode> _visible = new(StringComparer.Ordinal);
@@ -16,7 +16,7 @@ internal sealed class DiskDirectory : DiskNode
 
     internal IReadOnlyList<UnflushedName> Unflushed => _unflushed;
 
-    /// <summary>Changes that power loss will keep, while it is being decided: those with a sequence up to this.</summary>
+    /// <summary>Scratch value during a power loss: changes up to this sequence number survive.</summary>
     internal long SurvivesTo { get; set; }
 
     internal void Change(in UnflushedName change)
@@ -25,7 +25,7 @@ internal sealed class DiskDirectory : DiskNode
         _unflushed.Add(change);
     }
 
-    /// <summary>Enters copies of this folder and of everything that its names stand for, visible or not, into the map.</summary>
+    /// <summary>Adds copies of this folder and of every node that it references, visible or not, to the map.</summary>
     internal void Fork(Dictionary<DiskNode, DiskNode> copies)
     {
         var copy = new DiskDirectory();
@@ -41,7 +41,7 @@ internal sealed class DiskDirectory : DiskNode
         }
     }
 
-    /// <summary>Gives a copy its names, when all copies are there.</summary>
+    /// <summary>Fills in the names of this folder's copy, once all copies exist.</summary>
     internal void FillFork(Dictionary<DiskNode, DiskNode> copies, Dictionary<RenameAcrossFolders, RenameAcrossFolders> renames)
     {
         var copy = (DiskDirectory)copies[this];
@@ -65,7 +65,7 @@ internal sealed class DiskDirectory : DiskNode
         }
     }
 
-    /// <summary>Makes every change up to the mark durable, and the new names of what it moved elsewhere before that.</summary>
+    /// <summary>Makes every change up to the mark durable. For a file moved to another folder, the new name is flushed first.</summary>
     internal void Flush(long mark)
     {
         int covered = 0;
@@ -79,7 +79,7 @@ internal sealed class DiskDirectory : DiskNode
             return;
         }
 
-        // Taken out first: a folder that files moved to may have had files moved here, and comes back for them.
+        // Remove the changes first: if files moved in both directions, flushing the target folder re-enters this method.
         UnflushedName[] changes = [.. _unflushed[..covered]];
         _unflushed.RemoveRange(0, covered);
         foreach (UnflushedName change in changes)
@@ -98,7 +98,7 @@ internal sealed class DiskDirectory : DiskNode
         }
     }
 
-    /// <summary>A flush that failed: a chosen part from the start is durable, and no later flush makes up for the rest.</summary>
+    /// <summary>Applies a failed flush: a chosen prefix becomes durable, and no later flush recovers the rest.</summary>
     internal void FailFlush(long mark, DiskChooser choose)
     {
         int covered = 0;
@@ -113,7 +113,7 @@ internal sealed class DiskDirectory : DiskNode
             Flush(_unflushed[covered - lost - 1].Sequence);
         }
 
-        // A flush may have dragged in more than it was asked for, never less: what is left of the covered part is at the start.
+        // A flush may cover more than requested, never less, so the remaining covered changes are at the start of the list.
         int dropped = 0;
         while (dropped < _unflushed.Count && _unflushed[dropped].Sequence <= mark)
         {
@@ -127,7 +127,7 @@ internal sealed class DiskDirectory : DiskNode
         _unflushed.RemoveRange(0, dropped);
     }
 
-    /// <summary>Lowers <see cref="SurvivesTo"/> below a move whose new name will not survive. True if it did.</summary>
+    /// <summary>Lowers <see cref="SurvivesTo"/> below a move whose new name will not survive. Returns true if it changed.</summary>
     internal bool HoldBackRenames()
     {
         foreach (UnflushedName change in _unflushed)
@@ -171,7 +171,7 @@ internal sealed class DiskDirectory : DiskNode
         }
     }
 
-    // Flushed already, so that it is no longer listed, or kept now.
+    // True if the change survives this power loss, or was already flushed and is no longer listed.
     private bool WillHold(long sequence) => sequence <= SurvivesTo || _unflushed.Count == 0 || _unflushed[0].Sequence > sequence;
 
     private static void ForkNodes(SortedDictionary<string, DiskNode>.ValueCollection nodes, Dictionary<DiskNode, DiskNode> copies)

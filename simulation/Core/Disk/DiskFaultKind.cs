@@ -1,26 +1,24 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>What a simulated disk can do wrong to one operation.</summary>
+/// <summary>The faults that a simulated disk can inject into one operation.</summary>
 public enum DiskFaultKind
 {
     /// <summary>A read fails.</summary>
     ReadError,
 
-    /// <summary>A write fails after a part of it, from its start, was written.</summary>
+    /// <summary>A write fails after a prefix of its bytes was written.</summary>
     WriteError,
 
-    /// <summary>
-    /// The flush of a file fails; what it covered is lost at the next power loss, in part or whole, and visible until then.
-    /// </summary>
+    /// <summary>A file flush fails. The data that it covered stays visible, but some or all of it is lost at the next power loss.</summary>
     FailedFlush,
 
-    /// <summary>The flush of a folder fails, in the same way.</summary>
+    /// <summary>A folder flush fails. The names that it covered stay visible, but some or all are lost at the next power loss.</summary>
     FailedDirectoryFlush,
 
     /// <summary>Opening, renaming, deleting or listing fails.</summary>
     MetadataError,
 
-    /// <summary>A write that needs space fails, and all do for some time.</summary>
+    /// <summary>A write that needs space fails, and so do all such writes for some time.</summary>
     Full,
 
     /// <summary>A bit flips in durable bytes that are being read.</summary>
@@ -33,8 +31,7 @@ public enum DiskFaultKind
     Stall,
 
     /// <summary>
-    /// The flush of a file or a folder reports success and does nothing: what it covered is lost at the next power loss, and visible
-    /// until then.
+    /// A file or folder flush reports success but does nothing. The data that it covered stays visible, but is lost at the next power loss.
     /// </summary>
     IgnoredFlush,
 }

@@ -1,65 +1,66 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>How a simulated disk behaves. Probabilities are in parts per million of the operations concerned.</summary>
+/// <summary>How a simulated disk behaves. Probabilities are in parts per million of the affected operations.</summary>
 public sealed record DiskFaultOptions
 {
-    /// <summary>A healthy, fast disk: nothing fails, nothing is slow. Power loss still takes what was not flushed.</summary>
+    /// <summary>A healthy, fast disk: nothing fails and nothing is slow. Unflushed data can still be lost at power loss.</summary>
     public static DiskFaultOptions None { get; } = new();
 
     /// <summary>Space for files, in bytes. Default 16 GiB.</summary>
     public long CapacityBytes { get; init; } = 16L << 30;
 
-    /// <summary>What power loss does to what was not flushed.</summary>
+    /// <summary>How power loss treats unflushed data.</summary>
     public PowerLossPolicy PowerLoss { get; init; } = PowerLossPolicy.Chosen;
 
-    /// <summary>Reads that fail.</summary>
+    /// <summary>Probability that a read fails.</summary>
     public int ReadErrorPartsPerMillion { get; init; }
 
-    /// <summary>Writes, and changes of length, that fail.</summary>
+    /// <summary>Probability that a write or a length change fails.</summary>
     public int WriteErrorPartsPerMillion { get; init; }
 
-    /// <summary>Flushes of files that fail.</summary>
+    /// <summary>Probability that a file flush fails.</summary>
     public int FailedFlushPartsPerMillion { get; init; }
 
-    /// <summary>Flushes of folders that fail.</summary>
+    /// <summary>Probability that a folder flush fails.</summary>
     public int FailedDirectoryFlushPartsPerMillion { get; init; }
 
-    /// <summary>Opens, renames, deletes and lists that fail.</summary>
+    /// <summary>Probability that an open, rename, delete or list fails.</summary>
     public int MetadataErrorPartsPerMillion { get; init; }
 
-    /// <summary>Writes at which the disk becomes full for <see cref="FullTime"/>.</summary>
+    /// <summary>Probability that the disk becomes full at a write, for <see cref="FullTime"/>.</summary>
     public int FullPartsPerMillion { get; init; }
 
-    /// <summary>How long the disk then stays full. Default 5 s.</summary>
+    /// <summary>How long the disk stays full. Default 5 s.</summary>
     public TimeSpan FullTime { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Reads that find a flipped bit.</summary>
+    /// <summary>Probability that a read finds a flipped bit.</summary>
     public int BitRotPartsPerMillion { get; init; }
 
-    /// <summary>Writes that land elsewhere.</summary>
+    /// <summary>Probability that a write lands in the wrong place.</summary>
     public int MisdirectedWritePartsPerMillion { get; init; }
 
     /// <summary>
-    /// Flushes, of files and of folders, that report success and do nothing. No program survives that: for tests of what notices it.
+    /// Probability that a file or folder flush reports success but does nothing. No program survives this fault; it exists to test the
+    /// checks that detect data loss.
     /// </summary>
     public int IgnoredFlushPartsPerMillion { get; init; }
 
-    /// <summary>Operations that hang.</summary>
+    /// <summary>Probability that an operation stalls.</summary>
     public int StallPartsPerMillion { get; init; }
 
-    /// <summary>The longest of them. Default 2 s.</summary>
+    /// <summary>The longest stall. Default 2 s.</summary>
     public TimeSpan StallTimeMax { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Time of a read. Default around 50 µs.</summary>
+    /// <summary>Read latency. Default around 50 µs.</summary>
     public DiskLatency Read { get; init; } = DiskLatency.Around(TimeSpan.FromMicroseconds(50));
 
-    /// <summary>Time of a write. Default around 10 µs: it goes to the page cache.</summary>
+    /// <summary>Write latency. Default around 10 µs, because a write only goes to the page cache.</summary>
     public DiskLatency Write { get; init; } = DiskLatency.Around(TimeSpan.FromMicroseconds(10));
 
-    /// <summary>Time of a flush. Default around 500 µs.</summary>
+    /// <summary>Flush latency. Default around 500 µs.</summary>
     public DiskLatency Flush { get; init; } = DiskLatency.Around(TimeSpan.FromMicroseconds(500));
 
-    /// <summary>Time of an open, rename, delete or list. Default around 30 µs.</summary>
+    /// <summary>Latency of an open, rename, delete or list. Default around 30 µs.</summary>
     public DiskLatency Metadata { get; init; } = DiskLatency.Around(TimeSpan.FromMicroseconds(30));
 
     /// <summary>Checks the ranges.</summary>
@@ -91,7 +92,7 @@ public sealed record DiskFaultOptions
         Metadata.Validate();
     }
 
-    /// <summary>The same disk, in good order: as large and as slow, and nothing fails.</summary>
+    /// <summary>Returns options with the same capacity, latencies and power loss policy, but no faults.</summary>
     public DiskFaultOptions WithoutFaults() =>
         None with { CapacityBytes = CapacityBytes, PowerLoss = PowerLoss, Read = Read, Write = Write, Flush = Flush, Metadata = Metadata };
 

@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>Faults that a scenario has asked for, and how often each kind could have struck.</summary>
+/// <summary>The faults that a scenario has requested, and the number of opportunities for each kind.</summary>
 internal sealed class DiskFaultRequests(int kinds)
 {
     private readonly int[] _next = new int[kinds];
@@ -24,7 +24,7 @@ internal sealed class DiskFaultRequests(int kinds)
 
     internal void SetAlways(DiskFaultKind kind) => _always[(int)kind] = true;
 
-    /// <summary>Takes back what still lies ahead.</summary>
+    /// <summary>Cancels all pending requests.</summary>
     internal void Clear()
     {
         Array.Clear(_next);
@@ -32,7 +32,7 @@ internal sealed class DiskFaultRequests(int kinds)
         Array.Clear(_always);
     }
 
-    /// <summary>Counts an operation that can suffer the fault. True when it was asked for.</summary>
+    /// <summary>Counts an opportunity for the fault. Returns true if the fault was requested for it.</summary>
     internal bool Take(DiskFaultKind kind)
     {
         int index = (int)kind;

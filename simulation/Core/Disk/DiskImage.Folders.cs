@@ -4,9 +4,9 @@ namespace SimGraph.Simulation.Disk;
 
 internal sealed partial class DiskImage
 {
-    /// <summary>For hosted programs: renames a folder, or removes an empty one. Durable at once, like its creation.</summary>
+    /// <summary>Renames a folder or removes an empty one, for hosted programs. Durable immediately, like creating a folder.</summary>
     /// <param name="source">The folder.</param>
-    /// <param name="target">Its new path, which is not inside it; null to remove it.</param>
+    /// <param name="target">The new path, which must not be inside the folder; null to remove the folder.</param>
     internal void MoveDirectory(string source, string? target)
     {
         DiskDirectory moved = FindDirectory(source) ?? throw new DiskException(DiskError.NotFound, source, "the folder does not exist");

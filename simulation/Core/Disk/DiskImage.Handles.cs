@@ -40,7 +40,7 @@ internal sealed partial class DiskImage
         return Opened(created, path);
     }
 
-    /// <summary>Opens or creates a file for one owner alone.</summary>
+    /// <summary>Opens or creates a file for exclusive use.</summary>
     internal DiskInode Lock(string path)
     {
         DiskInode inode = Open(path, FileOpenMode.OpenOrCreate);
@@ -60,12 +60,12 @@ internal sealed partial class DiskImage
         ReleaseIfUnreachable(inode);
     }
 
-    /// <summary>A process is gone: its handles are closed, and the page cache stays.</summary>
+    /// <summary>Closes the handles of a process that has ended. The page cache is kept.</summary>
     internal void EndProcess() => EndProcess([], []);
 
-    /// <summary>The same while other processes go on.</summary>
-    /// <param name="handles">What they have open.</param>
-    /// <param name="operations">Their calls in flight.</param>
+    /// <summary>Closes the handles of a process that has ended while other processes keep running.</summary>
+    /// <param name="handles">The open handles of the surviving processes.</param>
+    /// <param name="operations">The in-flight calls of the surviving processes.</param>
     internal void EndProcess(IReadOnlyCollection<OpenHandle> handles, IReadOnlyCollection<DiskOperation> operations)
     {
         foreach ((_, DiskInode inode) in Files())

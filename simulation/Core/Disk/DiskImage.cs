@@ -1,6 +1,6 @@
-// The storage of one machine, without time, tasks or faults that strike by themselves: a tree of folders and files, each with what is seen
-// and what is durable. It outlives processes. What power loss takes is decided by the chooser that is passed in, so the model needs no
-// simulator and can be tested on its own.
+// The storage of one machine, without time, tasks or spontaneous faults: a tree of folders and files, each with a visible and a durable
+// state. It outlives processes. The caller's chooser decides what power loss destroys, so the model needs no simulator and can be tested on
+// its own.
 
 using System.IO.Hashing;
 using System.Runtime.InteropServices;
@@ -39,26 +39,23 @@ internal sealed partial class DiskImage
         HasForgotten = original.HasForgotten;
     }
 
-    /// <summary>Space for files.</summary>
     internal long CapacityBytes { get; set; } = long.MaxValue;
 
     /// <summary>While true nothing that needs space succeeds.</summary>
     internal bool IsFull { get; set; }
 
-    /// <summary>True from a flush that failed until power loss: readers may see what no later flush makes durable.</summary>
+    /// <summary>True from a failed flush until power loss: readers may see data that no later flush makes durable.</summary>
     internal bool HasForgotten { get; set; }
 
-    /// <summary>Bytes that files hold, in whole pages.</summary>
+    /// <summary>Bytes used by files, rounded up to full pages.</summary>
     internal long BytesUsed => _pagesUsed * SparseBytes.PageBytes;
 
-    /// <summary>Every change of names so far is at or before it.</summary>
+    /// <summary>The sequence number of the latest name change.</summary>
     internal long NamesMark => _sequence;
 
     private long PagesFree => IsFull ? 0 : Math.Max(0, (CapacityBytes / SparseBytes.PageBytes) - _pagesUsed);
 
-    /// <summary>
-    /// The same disk once more: changes of either are not seen by the other. Costs a few objects for each file, and no bytes.
-    /// </summary>
+    /// <summary>Creates an independent copy of the disk. It allocates a few objects per file and copies no file data.</summary>
     internal DiskImage Fork(out DiskCopies copies)
     {
         var nodes = new Dictionary<DiskNode, DiskNode>(ReferenceEqualityComparer.Instance);
@@ -161,7 +158,7 @@ internal sealed partial class DiskImage
     }
 
     /// <summary>
-    /// Creates the folder and those above it, durably: what was pending in the folders above goes with it, as in a journal.
+    /// Durably creates the folder and its ancestors. As in a journal, this also flushes pending changes in each folder that gains an entry.
     /// </summary>
     internal void CreateDirectory(string path)
     {
@@ -192,8 +189,8 @@ internal sealed partial class DiskImage
         }
     }
 
-    /// <summary>Writes as much from the start as there is space for.</summary>
-    /// <exception cref="DiskException">Not all of it fitted.</exception>
+    /// <summary>Writes the longest prefix that fits.</summary>
+    /// <exception cref="DiskException">Not all bytes fit.</exception>
     internal void Write(DiskInode inode, string path, long offset, ReadOnlySpan<byte> bytes)
     {
         if (offset > SparseBytes.LengthMax - bytes.Length)
@@ -224,7 +221,7 @@ internal sealed partial class DiskImage
         _pagesUsed += inode.Visible.PagesHeld - pagesBefore;
     }
 
-    /// <summary>The power fails: what was not flushed survives as the chooser says.</summary>
+    /// <summary>Applies a power loss. The chooser decides which unflushed changes survive.</summary>
     internal DiskLoss LosePower(DiskChooser choose)
     {
         int namesLost = DecideNames(choose);
@@ -254,7 +251,7 @@ internal sealed partial class DiskImage
         return files;
     }
 
-    /// <summary>How many changes, of names and of files that have one, are not durable yet.</summary>
+    /// <summary>Counts the changes to names and to named files that are not durable yet.</summary>
     internal int UnflushedChanges()
     {
         var directories = new List<DiskDirectory>();
@@ -273,7 +270,7 @@ internal sealed partial class DiskImage
         return count;
     }
 
-    /// <summary>A hash of names and bytes that are durable; at rest, after power loss, that is all there is.</summary>
+    /// <summary>Hashes the durable names and bytes, which after a power loss are the entire state.</summary>
     internal UInt128 Digest()
     {
         var hash = new XxHash128();
@@ -286,7 +283,7 @@ internal sealed partial class DiskImage
         return hash.GetCurrentHashAsUInt128();
     }
 
-    // The journal keeps a prefix of each folder's changes. A name that moved elsewhere is not gone from here before it is there.
+    // The journal keeps a prefix of each folder's changes. A moved file keeps its old name until its new name is durable.
     private int DecideNames(DiskChooser choose)
     {
         var directories = new List<DiskDirectory>();

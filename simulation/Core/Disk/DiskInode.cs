@@ -1,20 +1,20 @@
-// The bytes of one file, twice: what its readers see (the page cache) and what the device holds, with the list of changes that separate
-// them. A flush applies the changes to the device's side; power loss applies what the chooser lets through (SurvivingChanges) and forgets
-// the rest. Nothing here copies a whole file: a fork, and what is left after power loss, share pages until they are written to.
+// A file keeps two versions of its bytes, the visible one (the page cache) and the durable one, and the list of changes between them. A
+// flush applies the changes to the durable version. Power loss applies those that the chooser selects (SurvivingChanges) and discards the
+// rest. Files are never copied in full: forks and the state after power loss share pages, copy-on-write.
 
 using SimGraph.Runtime;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>A file's visible bytes, durable bytes, and what is between them. It has a name only while a folder gives it one.</summary>
+/// <summary>A file's visible bytes, durable bytes, and unflushed changes. Names belong to folders, not to the file.</summary>
 internal sealed class DiskInode(long id) : DiskNode
 {
-    // The kernel writes back on its own when too much is dirty: that keeps these bounded, and is one more way to be kept.
+    // The kernel writes back by itself when too much is dirty. This bounds the buffers, and is another way for data to survive.
     private const int UnflushedBytesMax = 64 << 20;
     private const int UnflushedChangesMax = 1 << 16;
     private const int BufferBytesKept = 1 << 20;
 
-    // Logs write zeros ahead of their records, in large parts. They need not be kept.
+    // Logs preallocate by writing large blocks of zeros, which need not be buffered.
     private static readonly byte[] Zeros = new byte[64 << 10];
 
     private readonly List<UnflushedChange> _unflushed = [];
@@ -22,12 +22,12 @@ internal sealed class DiskInode(long id) : DiskNode
     private int _unflushedBytesUsed;
     private long _sequence;
 
-    // A fork reads what the buffer held when it was made. So its original may append to the buffer but not begin it anew, and the fork may
-    // do neither.
+    // A fork shares the buffer contents that existed when it was made. The original may therefore append to the buffer but not reuse it
+    // from the start, and the fork may do neither.
     private bool _bufferIsLent;
     private bool _bufferIsBorrowed;
 
-    /// <summary>Ascending in the order of creation on its disk.</summary>
+    /// <summary>Increases in creation order within a disk.</summary>
     internal long Id { get; } = id;
 
     internal SparseBytes Visible { get; } = new();
@@ -36,19 +36,19 @@ internal sealed class DiskInode(long id) : DiskNode
 
     internal IReadOnlyList<UnflushedChange> Unflushed => _unflushed;
 
-    /// <summary>For hosted programs. A power loss does not take it back.</summary>
+    /// <summary>The last write time, for hosted programs. Power loss does not revert it.</summary>
     internal DateTimeOffset? WrittenAt { get; set; }
 
-    /// <summary>Handles that are open.</summary>
+    /// <summary>The number of open handles.</summary>
     internal int Opens { get; set; }
 
     /// <summary>True while a process has the lock on it. The lock counts as an open handle.</summary>
     internal bool IsLocked { get; set; }
 
-    /// <summary>Visible names that stand for it: one, or none; two after a power loss in the middle of a rename between folders.</summary>
+    /// <summary>The number of visible names: one or none, or two after a power loss during a rename between folders.</summary>
     internal int Links { get; set; }
 
-    /// <summary>Every change made so far is at or before it.</summary>
+    /// <summary>The sequence number of the latest change.</summary>
     internal long Mark => _sequence;
 
     internal ReadOnlySpan<byte> BytesOf(in UnflushedChange write) =>
@@ -97,7 +97,7 @@ internal sealed class DiskInode(long id) : DiskNode
         _unflushed.Add(new UnflushedChange(++_sequence, length, -1, 0));
     }
 
-    /// <summary>The same file for another image: changes of either are not seen by the other.</summary>
+    /// <summary>Creates an independent copy of the file for another image.</summary>
     internal DiskInode Fork()
     {
         var fork = new DiskInode(Id)
@@ -138,8 +138,8 @@ internal sealed class DiskInode(long id) : DiskNode
     }
 
     /// <summary>
-    /// A flush that failed: what it should have made durable is durable or not, as chosen, and no later flush makes up for it, because the
-    /// kernel marks the pages clean. Readers go on seeing it until power loss.
+    /// Applies a failed flush. The chooser decides which covered changes become durable, and no later flush recovers the rest, because the
+    /// kernel marks the pages clean. Readers still see the data until power loss.
     /// </summary>
     internal DiskLoss FailFlush(long mark, DiskChooser choose)
     {
@@ -149,7 +149,7 @@ internal sealed class DiskInode(long id) : DiskNode
         return loss;
     }
 
-    /// <summary>What is durable, and what the chooser lets through, is all that is left.</summary>
+    /// <summary>Keeps only the durable bytes and the changes that the chooser selects.</summary>
     internal DiskLoss LosePower(DiskChooser choose)
     {
         DiskLoss loss = SurvivingChanges.Apply(this, _unflushed.Count, choose);
@@ -159,7 +159,6 @@ internal sealed class DiskInode(long id) : DiskNode
         return loss;
     }
 
-    /// <summary>Every process that had it open has ended.</summary>
     internal void CloseAll()
     {
         Opens = 0;

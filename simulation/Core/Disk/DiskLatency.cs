@@ -1,15 +1,17 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>How long one kind of operation takes: evenly spread around a mean, and now and then anything up to the tail.</summary>
-/// <param name="Min">The least; not negative.</param>
-/// <param name="Mean">The mean of an ordinary operation; at least <paramref name="Min"/>. Ordinary ones end by twice the mean.</param>
-/// <param name="Tail">The most of a slow one; at least <paramref name="Mean"/>.</param>
-/// <param name="SlowPartsPerMillion">How many are slow.</param>
+/// <summary>The latency of one kind of operation: uniform around a mean, with occasional slow operations up to the tail.</summary>
+/// <param name="Min">The minimum latency; not negative.</param>
+/// <param name="Mean">
+/// The mean latency of an ordinary operation; at least <paramref name="Min"/>. Ordinary operations take at most twice the mean.
+/// </param>
+/// <param name="Tail">The maximum latency of a slow operation; at least <paramref name="Mean"/>.</param>
+/// <param name="SlowPartsPerMillion">The probability that an operation is slow.</param>
 public sealed record DiskLatency(TimeSpan Min, TimeSpan Mean, TimeSpan Tail, int SlowPartsPerMillion = 0)
 {
     private static readonly TimeSpan LongestTime = TimeSpan.FromMinutes(1);
 
-    /// <summary>Spread around a mean, with nothing slow.</summary>
+    /// <summary>Creates a latency that is uniform around a mean, with no slow operations.</summary>
     public static DiskLatency Around(TimeSpan mean) => new(mean / 2, mean, mean * 2);
 
     internal uint OrdinarySpread => (uint)(2 * (Mean - Min).Ticks) + 1;

@@ -1,9 +1,9 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>What a power loss or a failed flush took.</summary>
-/// <param name="Names">Changes of names that are undone.</param>
-/// <param name="Changes">Writes and length changes that are lost whole.</param>
-/// <param name="Torn">Writes of which a part is lost.</param>
+/// <summary>The changes lost to a power loss or a failed flush.</summary>
+/// <param name="Names">Name changes that are undone.</param>
+/// <param name="Changes">Writes and length changes that are lost entirely.</param>
+/// <param name="Torn">Writes that are partly lost.</param>
 internal readonly record struct DiskLoss(int Names, int Changes, int Torn)
 {
     public static DiskLoss operator +(DiskLoss left, DiskLoss right) =>

@@ -1,4 +1,4 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>What a name in a folder stands for: a file or a folder.</summary>
+/// <summary>A file or a folder.</summary>
 internal abstract class DiskNode;

@@ -2,49 +2,48 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>One call in flight: it takes effect when its time is over, as a whole. Never reused.</summary>
+/// <summary>One call in flight. It takes effect atomically when its latency has elapsed. Never reused.</summary>
 internal abstract class DiskOperation(SimulatedDisk disk, string path) : ScheduledEvent
 {
-    /// <summary>Place in the disk's list of what is in flight.</summary>
+    /// <summary>Index in the disk's list of in-flight calls.</summary>
     internal int Place { get; set; }
 
-    /// <summary>Ascending in the order in which the calls began.</summary>
+    /// <summary>Increases in the order in which calls start.</summary>
     internal long Number { get; set; }
 
-    /// <summary>True when it changes nothing, neither what is seen nor what is durable.</summary>
+    /// <summary>True if the call changes neither the visible nor the durable state.</summary>
     internal virtual bool OnlyReads => false;
 
-    /// <summary>The process that began it.</summary>
     internal Incarnation? Process { get; set; }
 
-    /// <summary>The task that began it; null for the harness.</summary>
+    /// <summary>The calling task; null for the harness.</summary>
     internal SimulatedTask? Owner { get; set; }
 
-    /// <summary>How many continuations the owner had had when it began: a task that awaits it gets none before it ends.</summary>
+    /// <summary>The owner's continuation count at the start of the call. It stays the same while the owner awaits the call.</summary>
     internal uint OwnerContinuations { get; set; }
 
-    /// <summary>The file whose bytes or length it changes or flushes; null for none.</summary>
+    /// <summary>The file that the call changes or flushes; null for none.</summary>
     internal virtual DiskInode? File => null;
 
-    /// <summary>The file that it holds open; null for none.</summary>
+    /// <summary>The file that the call holds open; null for none.</summary>
     internal virtual DiskInode? HeldFile => File;
 
-    /// <summary>Whether it changes bytes or length of <see cref="File"/>.</summary>
+    /// <summary>Whether the call changes the bytes or length of <see cref="File"/>.</summary>
     internal virtual bool ChangesFile => false;
 
-    /// <summary>The fault that makes it fail.</summary>
+    /// <summary>The kind of fault that fails this call.</summary>
     internal abstract DiskFaultKind Error { get; }
 
-    /// <summary>Whether the scenario has asked that it fails.</summary>
+    /// <summary>Whether the scenario has requested that this call fail.</summary>
     internal bool MustFail { get; set; }
 
-    /// <summary>For messages.</summary>
+    /// <summary>Used only in messages.</summary>
     internal string Path { get; } = path;
 
     protected SimulatedDisk Disk { get; } = disk;
 
-    /// <summary>What it leaves behind, perhaps, when its process ends while it is in flight; null when that is nothing.</summary>
-    /// <param name="copies">Given when it is to be done to a fork, and later: then it must hold bytes of its own.</param>
+    /// <summary>The change that may still take effect if the process ends during the call; null for none.</summary>
+    /// <param name="copies">Set if the change will be applied later, to a fork. The change must then own a copy of its bytes.</param>
     internal virtual InFlightChange? Change(DiskCopies? copies) => null;
 
     protected internal override void Fire()

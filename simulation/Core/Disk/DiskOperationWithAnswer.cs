@@ -3,7 +3,7 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>One call in flight, with its answer. Awaited once.</summary>
+/// <summary>A call in flight that has a result. Awaited once.</summary>
 internal abstract class DiskOperationWithAnswer<T>(SimulatedDisk disk, string path)
     : DiskOperation(disk, path), IValueTaskSource<T>, IValueTaskSource
 {
@@ -12,7 +12,7 @@ internal abstract class DiskOperationWithAnswer<T>(SimulatedDisk disk, string pa
 
     internal ValueTask<T> Answer => new(this, _answer.Version);
 
-    /// <summary>The same without the answer.</summary>
+    /// <summary>Completes like <see cref="Answer"/>, but without the result.</summary>
     internal ValueTask End => new(this, _answer.Version);
 
     public T GetResult(short token) => _answer.GetResult(token);
@@ -24,7 +24,7 @@ internal abstract class DiskOperationWithAnswer<T>(SimulatedDisk disk, string pa
     public void OnCompleted(Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
         _answer.OnCompleted(continuation, state, token, flags);
 
-    /// <summary>Takes effect.</summary>
+    /// <summary>Applies the call to the disk.</summary>
     /// <exception cref="DiskException">The call fails.</exception>
     protected abstract T Apply();
 

@@ -1,10 +1,10 @@
-// A disk at one moment, apart from its machine: what a power loss or a crash then would leave can be made of it again and again, each time
-// with other decisions, without running what led to it again. Forks share pages until they are written to, so a snapshot for every disk
-// operation is cheap.
+// A disk at one moment, detached from its machine. The state after a crash or power loss at that moment can be derived from it repeatedly,
+// with different decisions each time, without repeating the run. Forks share pages copy-on-write, so a snapshot per disk operation is
+// cheap.
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>A disk at one moment, with the calls that were in flight. It never changes.</summary>
+/// <summary>An immutable disk state, with the calls that were in flight.</summary>
 public sealed class DiskSnapshot
 {
     private readonly List<InFlightChange> _inFlight;
@@ -19,7 +19,7 @@ public sealed class DiskSnapshot
     /// <summary>A disk on which nothing was ever written.</summary>
     public static DiskSnapshot Empty { get; } = new(new DiskImage(), []);
 
-    /// <summary>How many changes a power loss now could undo or finish.</summary>
+    /// <summary>The number of changes that a power loss at this point could undo or complete.</summary>
     public int Pending { get; }
 
     /// <summary>Paths of all files, in ordinal order within each folder.</summary>
@@ -27,10 +27,11 @@ public sealed class DiskSnapshot
 
     internal DiskImage Image { get; }
 
-    /// <summary>The disk after the process has ended here, without or with a loss of power.</summary>
+    /// <summary>Returns the disk as it is after the process ends at this point, with or without power loss.</summary>
     /// <param name="losesPower">False for a process that is killed: everything that was written stays visible, flushed or not.</param>
-    /// <param name="choose">Decides what survives; 0 is always the mildest. It is asked by the names that <see cref="SimulatedDisk"/> uses
-    /// for its choices.</param>
+    /// <param name="choose">
+    /// Decides what survives; 0 is always the mildest outcome. It receives the same choice names that <see cref="SimulatedDisk"/> uses.
+    /// </param>
     public DiskSnapshot After(bool losesPower, DiskChooser choose)
     {
         ArgumentNullException.ThrowIfNull(choose);
@@ -53,16 +54,16 @@ public sealed class DiskSnapshot
         return new DiskSnapshot(image, []);
     }
 
-    /// <summary>The disk with one bit flipped that was durable; null when there is no such file or byte.</summary>
+    /// <summary>Returns the disk with one durable bit flipped; null if there is no such file or byte.</summary>
     public DiskSnapshot? WithFlippedBit(string path, long offset, int bit)
     {
         DiskImage image = Image.Fork(out _);
         return image.Find(path)?.FlipBit(offset, bit) == true ? new DiskSnapshot(image, []) : null;
     }
 
-    /// <summary>How many bytes of a file are durable; 0 when there is none of this name.</summary>
+    /// <summary>Returns the durable length of a file; 0 if the file does not exist.</summary>
     public long DurableBytesOf(string path) => Image.Find(path)?.Durable.Length ?? 0;
 
-    /// <summary>A hash of the names and bytes that are durable. After a power loss that is all there is.</summary>
+    /// <summary>Hashes the durable names and bytes, which after a power loss are the entire state.</summary>
     public UInt128 Digest() => Image.Digest();
 }

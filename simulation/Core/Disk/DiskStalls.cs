@@ -1,26 +1,25 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>Until when calls hang: all of a disk, or those for one folder.</summary>
+/// <summary>Tracks the end of stalls that affect an entire disk or one folder.</summary>
 internal sealed class DiskStalls
 {
     private long _untilTicks;
     private long _folderUntilTicks;
     private string _folder = string.Empty;
 
-    /// <summary>Every call that begins before then hangs until then.</summary>
+    /// <summary>Stalls every call until the given time.</summary>
     public void Add(long untilTicks) => _untilTicks = Math.Max(_untilTicks, untilTicks);
 
-    /// <summary>Every call for something in this folder that begins before then hangs until then. Replaces the folder before.</summary>
+    /// <summary>Stalls every call within a folder until the given time. Replaces any previously stalled folder.</summary>
     public void Add(long untilTicks, string folder)
     {
         _folderUntilTicks = folder == _folder ? Math.Max(_folderUntilTicks, untilTicks) : untilTicks;
         _folder = folder;
     }
 
-    /// <summary>Until when a call for this path hangs.</summary>
     public long UntilTicks(string path) => _folderUntilTicks > _untilTicks && IsInFolder(path) ? _folderUntilTicks : _untilTicks;
 
-    /// <summary>Nothing that begins from now on hangs.</summary>
+    /// <summary>Ends the stalls for future calls.</summary>
     public void Clear()
     {
         _untilTicks = 0;

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>The flush of a folder: covers what was changed before it began.</summary>
+/// <summary>A folder flush. It covers the changes made before it started.</summary>
 internal sealed class FlushDirectoryOperation(SimulatedDisk disk, string path) : DiskOperationWithAnswer<bool>(disk, path)
 {
     private readonly long _mark = disk.Image.NamesMark;

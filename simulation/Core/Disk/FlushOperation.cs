@@ -3,7 +3,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>The flush of a file: covers the writes that had ended before it began, and no others.</summary>
+/// <summary>A file flush. It covers only the writes that completed before it started.</summary>
 internal sealed class FlushOperation(SimulatedDisk disk, DiskInode inode, string path) : DiskOperationWithAnswer<bool>(disk, path)
 {
     private readonly long _mark = inode.Mark;

@@ -1,14 +1,13 @@
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>
-/// What a call in flight would still do to the disk, apart from the process that made the call: it is done, in part or whole, to any fork
-/// of the image.
+/// The effect of an in-flight call, detached from the calling process. It can be applied, partly or fully, to any fork of the image.
 /// </summary>
 internal abstract class InFlightChange
 {
-    /// <summary>The process has ended: it may have taken effect all the same, in part or whole. Zero means it did not.</summary>
-    /// <param name="image">The image that it is done to.</param>
-    /// <param name="copies">Given when that is a fork of the image that it was meant for.</param>
-    /// <param name="choose">Decides.</param>
+    /// <summary>Applies none, some or all of the change after its process has ended. A choice of zero applies none.</summary>
+    /// <param name="image">The image to change.</param>
+    /// <param name="copies">Set if the image is a fork of the original one.</param>
+    /// <param name="choose">Decides how much takes effect.</param>
     internal abstract void Orphaned(DiskImage image, DiskCopies? copies, DiskChooser choose);
 }

@@ -1,6 +1,5 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>A change of length in flight.</summary>
 internal sealed class InFlightLength(DiskInode inode, string path, long length) : InFlightChange
 {
     internal override void Orphaned(DiskImage image, DiskCopies? copies, DiskChooser choose)

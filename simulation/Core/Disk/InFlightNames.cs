@@ -2,7 +2,7 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>A change of names in flight.</summary>
+/// <summary>An in-flight change to a folder's names.</summary>
 internal sealed class InFlightNames(Action<DiskImage> apply) : InFlightChange
 {
     internal override void Orphaned(DiskImage image, DiskCopies? copies, DiskChooser choose)
@@ -15,7 +15,7 @@ internal sealed class InFlightNames(Action<DiskImage> apply) : InFlightChange
             }
             catch (DiskException)
             {
-                // Nobody is left to be told.
+                // The process has ended, so there is no caller to report to.
             }
         }
     }

@@ -2,7 +2,7 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>A write in flight. The bytes are the caller's while its call lasts: a snapshot takes a copy.</summary>
+/// <summary>A write in flight. The bytes are the caller's buffer, valid only during the call, so a snapshot copies them.</summary>
 internal sealed class InFlightWrite(DiskInode inode, string path, long offset, ReadOnlyMemory<byte> bytes) : InFlightChange
 {
     internal override void Orphaned(DiskImage image, DiskCopies? copies, DiskChooser choose)
@@ -21,7 +21,7 @@ internal sealed class InFlightWrite(DiskInode inode, string path, long offset, R
         }
         catch (DiskException)
         {
-            // Nobody is left to be told.
+            // The process has ended, so there is no caller to report to.
         }
     }
 }

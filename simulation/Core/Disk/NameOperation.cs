@@ -3,10 +3,10 @@ using SimGraph.Runtime.Disk;
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>A call that reads or changes names: open, exists, rename, delete, list, create folder.</summary>
-/// <param name="disk">Its disk.</param>
-/// <param name="path">For messages.</param>
-/// <param name="changes">Whether it leaves something behind when its process ends before it.</param>
-/// <param name="apply">What it does.</param>
+/// <param name="disk">The disk.</param>
+/// <param name="path">Used only in messages.</param>
+/// <param name="changes">Whether the call can still take effect if its process ends first.</param>
+/// <param name="apply">Performs the call.</param>
 internal sealed class NameOperation<T>(
     SimulatedDisk disk, string path, bool changes, Func<DiskImage, T> apply) : DiskOperationWithAnswer<T>(disk, path)
 {

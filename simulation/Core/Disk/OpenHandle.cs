@@ -3,10 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>
-/// One open handle of a process: of a file, or of a lock. It is there from the moment at which the call takes effect, and ends with its
-/// process.
-/// </summary>
+/// <summary>A process's open file or lock handle. It exists from the moment the call takes effect, and ends with its process.</summary>
 internal sealed class OpenHandle
 {
     private readonly SimulatedDisk _disk;
@@ -29,7 +26,7 @@ internal sealed class OpenHandle
 
     internal bool IsClosed => _entry is null;
 
-    /// <summary>Called by the task that gets it, so that the ledger names that task.</summary>
+    /// <summary>Called by the task that receives the handle, so that the ledger names that task.</summary>
     internal void Enter(string path)
     {
         Invariant.Check(_entry is null, "a handle is given out once");

@@ -1,12 +1,12 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>What happens at power loss to what was not flushed.</summary>
+/// <summary>How power loss treats unflushed data.</summary>
 public enum PowerLossPolicy
 {
-    /// <summary>The run's choices decide, piece by piece.</summary>
+    /// <summary>The run's choices decide for each change.</summary>
     Chosen,
 
-    /// <summary>All of it is lost.</summary>
+    /// <summary>All unflushed data is lost.</summary>
     LosesAll,
 
     /// <summary>Nothing is lost.</summary>

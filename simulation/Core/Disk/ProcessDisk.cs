@@ -111,7 +111,7 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
         },
         cancellationToken);
 
-    // Null when the call is done after the end of its process, or to a copy of the disk.
+    // Returns null if the call is applied after its process has ended, or to a copy of the disk.
     private OpenHandle? Hold(DiskImage image, DiskInode inode, bool isLock) =>
         process.IsAlive && image == disk.Image ? new OpenHandle(disk, process, inode, isLock) : null;
 

@@ -26,7 +26,7 @@ internal sealed class ReadOperation(SimulatedDisk disk, DiskInode inode, string 
         return count;
     }
 
-    // Only what is on the device can rot, and rot that nobody reads is none.
+    // Only durable bytes can rot. Rot is injected on read, because it has no effect until then.
     private void Rot()
     {
         long end = Math.Min(Math.Min(inode.Durable.Length, inode.Visible.Length), offset + buffer.Length);

@@ -1,17 +1,16 @@
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>
-/// Ties the two halves of a rename from one folder to another: the old name must not be gone durably before the new one is there, because
+/// Links the two halves of a rename between folders. The removal of the old name must not become durable before the new name does, because
 /// the file system journals both as one transaction.
 /// </summary>
 internal sealed class RenameAcrossFolders(DiskDirectory target, long sequence)
 {
-    /// <summary>The folder that gains the name.</summary>
     internal DiskDirectory Target { get; } = target;
 
-    /// <summary>The change there that adds it.</summary>
+    /// <summary>The sequence number of the change that adds the name to the target.</summary>
     internal long Sequence { get; } = sequence;
 
-    /// <summary>The new name never reached the device: a flush of its folder failed.</summary>
+    /// <summary>True if the new name never became durable because a flush of its folder failed.</summary>
     internal bool Dropped { get; set; }
 }

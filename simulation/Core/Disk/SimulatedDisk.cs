@@ -1,7 +1,7 @@
-// The disk of one machine. It outlives the machine's processes: a crash leaves what was written, power loss leaves what was flushed and
-// whatever else the run's choices let through. Every call takes virtual time and takes effect at its end; every fault is a choice of the
-// run, counted by kind and traced, or was asked for by the scenario (FailNext and the other members below). docs/disk-model.md says what
-// it models and what it leaves out.
+// The disk of one machine. It outlives the machine's processes: a crash keeps all written data, while power loss keeps the flushed data and
+// whatever else the run's choices select. Every call takes virtual time and takes effect when it completes. Every fault is counted by kind
+// and traced; it is either a choice of the run or requested by the scenario (FailNext and the other members below). docs/disk-model.md
+// describes the model and its limits.
 
 using System.Diagnostics;
 using System.IO.Hashing;
@@ -48,7 +48,7 @@ public sealed class SimulatedDisk : MachineDevice
         Faults = faults;
     }
 
-    /// <summary>How it behaves from now on. Validated when set.</summary>
+    /// <summary>The current fault options. Validated when set.</summary>
     public DiskFaultOptions Faults
     {
         get;
@@ -61,15 +61,14 @@ public sealed class SimulatedDisk : MachineDevice
         }
     }
 
-    /// <summary>Bytes that files hold, in whole pages.</summary>
+    /// <summary>Bytes used by files, rounded up to full pages.</summary>
     public long BytesUsed => Image.BytesUsed;
 
-    /// <summary>True until the time of <see cref="FillFor"/>, or of a <see cref="DiskFaultKind.Full"/>, is over.</summary>
+    /// <summary>True while the disk is full because of <see cref="FillFor"/> or a <see cref="DiskFaultKind.Full"/> fault.</summary>
     public bool IsFull => _world.Scheduler.NowTicks < _fullUntilTicks;
 
     /// <summary>
-    /// Grows whenever a call that may change something begins or takes effect: while it stays, a snapshot would be the same as the one
-    /// before.
+    /// Increases whenever a call that may modify the disk starts or takes effect. While it is unchanged, snapshots are identical.
     /// </summary>
     public long Changes { get; private set; }
 
@@ -78,28 +77,28 @@ public sealed class SimulatedDisk : MachineDevice
 
     internal DiskImage Image { get; private set; } = new();
 
-    /// <summary>What is open, in any process.</summary>
+    /// <summary>The open handles of all processes.</summary>
     internal HashSet<OpenHandle> Handles { get; } = [];
 
-    /// <summary>True while a process of any machine uses it.</summary>
+    /// <summary>True while a process of any machine uses the disk.</summary>
     internal bool HasProcesses => _processes > 0;
 
-    /// <summary>A choice of the run for this machine. With a bound of 1 there is nothing to choose.</summary>
+    /// <summary>Makes a choice of the run for this machine. A bound of 1 consumes no choice.</summary>
     internal DiskChooser Choose { get; }
 
-    /// <summary>Lets the next operations that can suffer this fault suffer it.</summary>
+    /// <summary>Injects the fault into the next operations that are eligible for it.</summary>
     public void FailNext(DiskFaultKind kind, int count = 1) => _requests.AddNext(kind, count);
 
-    /// <summary>Lets the <paramref name="nth"/> operation that can suffer this fault, counted from the run's start, suffer it.</summary>
+    /// <summary>Injects the fault into the <paramref name="nth"/> eligible operation, counted from the start of the run.</summary>
     public void FailAt(DiskFaultKind kind, long nth) => _requests.SetAt(kind, nth);
 
-    /// <summary>Lets every later operation that can suffer this fault suffer it, until <see cref="Heal"/>.</summary>
+    /// <summary>Injects the fault into every eligible operation until <see cref="Heal"/> is called.</summary>
     public void FailFromNowOn(DiskFaultKind kind) => _requests.SetAlways(kind);
 
-    /// <summary>Lets the call that began last fail with an I/O error. Does nothing if no call is in flight.</summary>
+    /// <summary>Fails the most recently started call with an I/O error. Does nothing if no call is in flight.</summary>
     public void FailLatestCall() => _inFlight.Latest?.MustFail = true;
 
-    /// <summary>Lets the call that began last take so much longer, while others go on. Does nothing if no call is in flight.</summary>
+    /// <summary>Delays only the most recently started call. Does nothing if no call is in flight.</summary>
     public void DelayLatestCall(TimeSpan time)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(time.Ticks, nameof(time));
@@ -110,10 +109,10 @@ public sealed class SimulatedDisk : MachineDevice
         }
     }
 
-    /// <summary>How many operations so far could have suffered this fault.</summary>
+    /// <summary>Returns how many operations so far were eligible for this fault.</summary>
     public long OpportunitiesOf(DiskFaultKind kind) => _requests.OpportunitiesOf(kind);
 
-    /// <summary>The disk as it is now, with the calls in flight. Later changes do not touch it.</summary>
+    /// <summary>Captures the current disk state and the calls in flight. Later changes do not affect the snapshot.</summary>
     public DiskSnapshot TakeSnapshot()
     {
         var changes = new List<InFlightChange>();
@@ -129,7 +128,7 @@ public sealed class SimulatedDisk : MachineDevice
         return new DiskSnapshot(image, changes);
     }
 
-    /// <summary>Puts another disk, as it was then, in the place of this one. The machine must be off.</summary>
+    /// <summary>Replaces the contents of the disk with a snapshot. The machine must be off.</summary>
     public void Load(DiskSnapshot snapshot)
     {
         ArgumentNullException.ThrowIfNull(snapshot);
@@ -139,7 +138,7 @@ public sealed class SimulatedDisk : MachineDevice
         Image.IsFull = IsFull;
     }
 
-    /// <summary>Lets nothing that needs space succeed for some time. Zero ends it.</summary>
+    /// <summary>Fails every operation that needs space for the given time. Zero ends the condition.</summary>
     public void FillFor(TimeSpan time)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(time.Ticks, nameof(time));
@@ -151,7 +150,7 @@ public sealed class SimulatedDisk : MachineDevice
         }
     }
 
-    /// <summary>Lets every operation that begins within this time hang until it is over.</summary>
+    /// <summary>Stalls every operation that starts within the given time, until that time has elapsed.</summary>
     public void StallFor(TimeSpan time)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(time, TimeSpan.Zero);
@@ -159,7 +158,7 @@ public sealed class SimulatedDisk : MachineDevice
         Report(DiskFaultKind.Stall, string.Empty);
     }
 
-    /// <summary>Lets every operation on this folder and on what is in it hang that begins within this time. One folder at a time.</summary>
+    /// <summary>Stalls operations on a folder and its contents for the given time. Only one folder can be stalled at a time.</summary>
     public void StallFor(TimeSpan time, string folder)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(time, TimeSpan.Zero);
@@ -169,7 +168,7 @@ public sealed class SimulatedDisk : MachineDevice
     }
 
     /// <summary>
-    /// Takes back every fault that was asked for and still lies ahead, and heals what lasts. Lost and rotten bytes stay so.
+    /// Cancels all pending fault requests, ends ongoing faults and turns off random ones. Lost and corrupted bytes are not restored.
     /// </summary>
     public void Heal()
     {
@@ -181,7 +180,7 @@ public sealed class SimulatedDisk : MachineDevice
         Faults = Faults.WithoutFaults();
     }
 
-    /// <summary>Flips a bit of a file's durable bytes. False when there is no such file, or the byte is not on the device.</summary>
+    /// <summary>Flips a bit in a file's durable bytes. Returns false if there is no such file, or the byte is not durable.</summary>
     public bool FlipBit(string path, long offset, int bit)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
@@ -197,7 +196,7 @@ public sealed class SimulatedDisk : MachineDevice
     /// <summary>Paths of all files, in ordinal order within each folder.</summary>
     public IReadOnlyList<string> Files() => Image.Files().ConvertAll(static file => file.Path);
 
-    /// <summary>What a reader would see of a file now; null when there is none.</summary>
+    /// <summary>Returns the currently visible contents of a file; null if it does not exist.</summary>
     public byte[]? Peek(string path)
     {
         if (Image.Find(path) is not { } inode)
@@ -245,7 +244,7 @@ public sealed class SimulatedDisk : MachineDevice
         Image.IsFull = IsFull;
     }
 
-    /// <summary>True when the fault strikes now, by chance or because it was asked for. It is counted and traced here.</summary>
+    /// <summary>Returns true if the fault occurs now, by chance or on request, and then counts and traces it.</summary>
     internal bool Strikes(DiskFaultKind kind, string path, bool isForced = false)
     {
         if (!_requests.Take(kind) && !isForced && !Chance(_faultSites[(int)kind], Faults.PartsPerMillion(kind)))
@@ -268,7 +267,7 @@ public sealed class SimulatedDisk : MachineDevice
         }
     }
 
-    /// <summary>Called when something begins to be read, with a token that is not cancelled.</summary>
+    /// <summary>Called when a read starts with a token that is not cancelled.</summary>
     internal void CheckStopIsHeard(string path, CancellationToken cancellationToken) =>
         _machine.CheckStopIsHeard("read", path, cancellationToken);
 
@@ -277,7 +276,7 @@ public sealed class SimulatedDisk : MachineDevice
 
     internal void EmitWrite(long offset, ReadOnlySpan<byte> bytes, string path)
     {
-        // What was written is part of the run's hash, so that a difference in content is found where it arises.
+        // The written bytes are part of the run's hash, so that a difference in content is detected where it arises.
         _world.Scheduler.Fold(XxHash3.HashToUInt64(bytes));
         Emit(TraceKind.Write, offset, bytes.Length, path);
     }
@@ -302,7 +301,7 @@ public sealed class SimulatedDisk : MachineDevice
         _inFlight.RemoveAllOf(process);
         Handles.RemoveWhere(handle => handle.Process == process);
 
-        // Machines that share a disk lose their power together, and the last of their processes takes the page cache with it.
+        // Machines that share a disk lose power together. The page cache is lost when the last of their processes ends.
         if (--_processes == 0 && exit.Kind == ProcessExitKind.PowerLost)
         {
             LosePower(choose);
@@ -339,7 +338,7 @@ public sealed class SimulatedDisk : MachineDevice
         }
     }
 
-    // The high values strike: a choice that shrinks towards zero removes its fault.
+    // High values trigger the fault, so shrinking a choice towards zero removes it.
     private bool Chance(ChoiceSite site, int partsPerMillion) =>
         partsPerMillion > 0 && _world.Choose(site, _machine, Million) >= Million - (uint)partsPerMillion;
 

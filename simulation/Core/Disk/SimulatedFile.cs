@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>An open file of a simulated process. It dies with the process.</summary>
+/// <summary>An open file of a simulated process. It is closed when the process ends.</summary>
 internal sealed class SimulatedFile : IFile
 {
     private readonly SimulatedDisk _disk;
@@ -86,7 +86,7 @@ internal sealed class SimulatedFile : IFile
         return _process.Machine.World.Scheduler.CompletedAsync("closes", Path);
     }
 
-    // Like the real side, a call in flight holds the file open: it ends first, whatever becomes of the handle.
+    // As on a real disk, an in-flight call keeps the file open until it completes, even if the handle is closed.
     private void Enter()
     {
         ThrowIfDisposed();

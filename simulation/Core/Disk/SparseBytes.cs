@@ -5,22 +5,22 @@ using System.Runtime.InteropServices;
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>
-/// A growable byte array in pages; a page that was never written is not held and reads as zeros. Bytes behind the length are zero. A copy
-/// shares the pages with its original until one of the two writes to them.
+/// A growable, paged byte array. A page that was never written is not allocated and reads as zeros, as do bytes past the length. Copies
+/// share pages, copy-on-write.
 /// </summary>
 internal sealed class SparseBytes
 {
     internal const int PageBytes = 4_096;
 
-    /// <summary>The largest length: a bound on the page table, far above what a simulation writes.</summary>
+    /// <summary>The maximum length. It bounds the page table, and is far above what a simulation writes.</summary>
     internal const long LengthMax = 1L << 36;
 
-    // Stands for every page that was written with zeros only: it counts as held, and is never owned.
+    // Shared by all pages that were written with zeros only. It counts as held, but is never owned.
     private static readonly byte[] ZeroPage = new byte[PageBytes];
 
     private List<byte[]?> _pages = [];
 
-    // Pages at places where this is true, or behind its end, may be written to; null: the list itself is shared too.
+    // True for pages that may be written in place, as may pages past the end of the list. Null if the page list is shared too.
     private List<bool>? _owned = [];
 
     internal long Length { get; private set; }
@@ -119,9 +119,7 @@ internal sealed class SparseBytes
         Length = length;
     }
 
-    /// <summary>
-    /// How many bytes of a write, from its start, find their page held or are among the first <paramref name="pagesFree"/> new pages.
-    /// </summary>
+    /// <summary>Returns the length of the longest prefix of a write that needs at most <paramref name="pagesFree"/> new pages.</summary>
     internal int Fitting(long offset, int count, long pagesFree)
     {
         int done = 0;
@@ -164,7 +162,6 @@ internal sealed class SparseBytes
         PagesHeld = other.PagesHeld;
     }
 
-    /// <summary>Adds length and content to a hash.</summary>
     internal void AppendTo(XxHash128 hash)
     {
         Span<byte> number = stackalloc byte[8];
@@ -224,7 +221,7 @@ internal sealed class SparseBytes
         return held;
     }
 
-    // The list becomes this object's own; the pages in it are still shared, and are copied one by one when they are written to.
+    // Takes a private copy of the page list. The pages stay shared, and each is copied on its first write.
     private void OwnPages()
     {
         if (_owned is null)

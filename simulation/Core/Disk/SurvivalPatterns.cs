@@ -1,22 +1,22 @@
-// What power loss may leave of one moment, as a sequence: the extreme patterns first (killed process, everything kept, everything lost),
-// then every subset of what was not durable (each write and length kept or lost, each folder's changes up to any point, each call in
-// flight done or not), then patterns drawn freely from all that the disk model can do (torn writes, hollow growth, parts of calls). When
-// there are more subsets than wanted, a drawn sample of them stands for all.
+// Enumerates the disk states that a crash or power loss may leave. The extreme patterns come first (killed process, everything kept,
+// everything lost). Next comes every subset of the unflushed changes (each write and length change kept or lost, each prefix of a folder's
+// changes, each in-flight call applied or not). Last come random patterns from the full disk model (torn writes, zero-filled growth,
+// partial calls). If there are more subsets than the limit, they are sampled.
 
 using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>Enumerates survivors of a moment. The same arguments give the same sequence.</summary>
-/// <param name="snapshot">The moment.</param>
-/// <param name="subsetsMax">How many subsets at most.</param>
-/// <param name="chosenMax">How many freely drawn patterns.</param>
-/// <param name="seed">Where samples are drawn from.</param>
+/// <summary>Enumerates the disk states that can survive a crash. The same arguments give the same sequence.</summary>
+/// <param name="snapshot">The disk at the moment of the crash.</param>
+/// <param name="subsetsMax">The maximum number of subsets.</param>
+/// <param name="chosenMax">The number of random patterns.</param>
+/// <param name="seed">The seed for samples and random patterns.</param>
 public sealed class SurvivalPatterns(DiskSnapshot snapshot, int subsetsMax, int chosenMax, ulong seed)
 {
     private const uint EachAlone = 3;
 
-    /// <summary>The survivors, each made when it is asked for.</summary>
+    /// <summary>Enumerates all survivors lazily.</summary>
     public IEnumerable<Survivor> All()
     {
         if (snapshot.Pending > 0 || snapshot.Image.HasForgotten)
@@ -46,7 +46,7 @@ public sealed class SurvivalPatterns(DiskSnapshot snapshot, int subsetsMax, int 
         }
     }
 
-    /// <summary>Only what a power loss does at its worst: everything lost, and the freely drawn survivors.</summary>
+    /// <summary>Enumerates only the worst cases of power loss: everything lost, and the random patterns.</summary>
     public IEnumerable<Survivor> Worst()
     {
         yield return Make(snapshot.Pending == 0 ? "at rest" : "all lost", losesPower: true, LoseAll);
@@ -102,7 +102,7 @@ public sealed class SurvivalPatterns(DiskSnapshot snapshot, int subsetsMax, int 
         return Make($"chosen {number}", losesPower: true, (_, bound) => Draw(key, ordinal++, bound));
     }
 
-    // Whole changes only, each kept or lost.
+    // Restricts the choices so that each change is either fully kept or fully lost.
     private static uint Restrict(string what, uint bound, Func<uint, uint> digit) => what switch
     {
         "disk.loss.file" => EachAlone,

@@ -1,21 +1,21 @@
-// What of a file's unflushed changes reaches the device when the power fails, or when its flush does.
+// Determines which of a file's unflushed changes reach the device after a power loss or a failed flush.
 //
-// The device writes whole sectors of 512 bytes out of the page cache, in any order, some of them several times. So afterwards each sector
-// holds one of the versions that it had since the last flush, independently of the others, and the length is one of the lengths that the
-// file had. The chooser decides change by change (kept, lost, torn, hollow); a sector's version is that of the newest change that was kept
-// in it, which brings the older bytes of the same sector along, as the page cache does. A cut that survives clears what lay behind it:
-// length and allocation are one journaled record.
+// The device writes complete 512-byte sectors from the page cache, in any order, some of them several times. Afterwards each sector holds
+// one of the versions that it had since the last flush, independently of the others, and the length is one of the lengths that the file
+// had. The chooser decides for each change (kept, lost, torn, hollow). A sector has the version of the newest change that was kept in it,
+// including the older bytes of that sector, as in the page cache. A truncation that survives clears the bytes past the new length, because
+// length and allocation are one journal record.
 //
-// After Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage" (FAST 2018), and Pillai et al. (OSDI 2014).
+// Based on Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage" (FAST 2018), and Pillai et al. (OSDI 2014).
 
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>Applies to a file's durable bytes what survives of its first unflushed changes.</summary>
+/// <summary>Applies the surviving parts of a file's oldest unflushed changes to its durable bytes.</summary>
 internal sealed class SurvivingChanges
 {
     internal const int SectorBytes = 512;
 
-    // How a file fares as a whole: choosing for each of many changes alone would hardly ever lose nothing, or everything, or just the end.
+    // The outcome for the entire file is chosen first: independent choices would rarely lose nothing, everything, or only the tail.
     private const uint AllKept = 0;
     private const uint AllLost = 1;
     private const uint EndLost = 2;
@@ -44,7 +44,7 @@ internal sealed class SurvivingChanges
         Lost,
         Torn,
 
-        // The file grew, but over zeros: the length was written and the bytes were not.
+        // The file grew but reads as zeros: the length was written and the bytes were not.
         Hollow,
     }
 
@@ -76,7 +76,7 @@ internal sealed class SurvivingChanges
                 AllLost => Fate.Lost,
                 EndLost when index < _count - lost => Fate.Kept,
 
-                // The first change of the lost end is the one that the device was busy with.
+                // The device was in the middle of the first change of the lost tail.
                 EndLost when index == _count - lost => Choose(change),
                 EndLost => Fate.Lost,
                 _ => Choose(change),
@@ -91,11 +91,11 @@ internal sealed class SurvivingChanges
             length = lengthAfter;
         }
 
-        RaiseWhatCutsTouch();
+        RaiseTruncatedSectors();
     }
 
-    // A cut that survives, alone or under a later length, brings along the sector that it ends in.
-    private void RaiseWhatCutsTouch()
+    // A truncation that survives, by itself or through a later length, also persists the sector in which it ends.
+    private void RaiseTruncatedSectors()
     {
         long length = _inode.Durable.Length;
         for (int index = 0; index <= _lengthVersion; index++)
@@ -126,7 +126,7 @@ internal sealed class SurvivingChanges
             KeepSectors(index, change, fate);
         }
 
-        // A torn write that grew the file may also leave the old length, so that nothing of its growth is seen.
+        // A torn write that grew the file may also leave the old length, which hides the appended bytes.
         if (grows && (fate != Fate.Torn || _choose("disk.loss.growth", 2) == 0))
         {
             _lengthVersion = index;
@@ -178,7 +178,7 @@ internal sealed class SurvivingChanges
             finalLength = index == _lengthVersion ? length : finalLength;
         }
 
-        // Writes behind the surviving length grew the image: the cut takes them away again.
+        // Writes past the surviving length grew the image, so truncate it again.
         durable.SetLength(finalLength);
     }
 
@@ -212,7 +212,7 @@ internal sealed class SurvivingChanges
             return;
         }
 
-        // The cut itself is lost, but a sector written later came from a page cache in which its rest was zero.
+        // The truncation is lost, but a sector written later came from a page cache in which the truncated part was zero.
         foreach ((long sector, int version) in _versions)
         {
             long start = Math.Max(sector * SectorBytes, newLength);

@@ -1,9 +1,9 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>A change of a folder's names that no flush has covered yet; both halves happen together.</summary>
-/// <param name="Sequence">Ascending on the whole disk.</param>
-/// <param name="Removed">The name that goes, if any.</param>
-/// <param name="Added">The name that comes, replacing what had it, if any.</param>
-/// <param name="Node">What <paramref name="Added"/> stands for.</param>
+/// <summary>A change to a folder's names that no flush has covered yet. The removal and the addition are atomic.</summary>
+/// <param name="Sequence">Increases across the entire disk.</param>
+/// <param name="Removed">The removed name, if any.</param>
+/// <param name="Added">The added name, if any. It replaces an existing entry.</param>
+/// <param name="Node">The node that <paramref name="Added"/> refers to.</param>
 /// <param name="Rename">Set on both halves of a rename between folders.</param>
 internal readonly record struct UnflushedName(long Sequence, string? Removed, string? Added, DiskNode? Node, RenameAcrossFolders? Rename);

@@ -46,8 +46,8 @@ internal sealed class WriteOperation(SimulatedDisk disk, DiskInode inode, string
         }
     }
 
-    // The device puts the sectors in another place that exists. The file grows as asked, and holds there what it held before: nothing, or
-    // old bytes.
+    // The device writes the sectors to another existing location. The file grows as requested, but the intended range keeps its previous
+    // contents: zeros or old bytes.
     private bool TryMisdirect()
     {
         if (buffer.IsEmpty || !Disk.Strikes(DiskFaultKind.MisdirectedWrite, Path))
@@ -58,7 +58,7 @@ internal sealed class WriteOperation(SimulatedDisk disk, DiskInode inode, string
         var places = new List<(string Path, DiskInode Inode, long Sectors)>();
         foreach ((string otherPath, DiskInode other) in Disk.Image.Files())
         {
-            // Whole sectors in which the write fits, at the same place within its sector.
+            // Count the sectors at which the write fits, with the same offset within the sector.
             long room = other.Visible.Length - (offset % SectorBytes) - buffer.Length;
             if (room >= 0)
             {

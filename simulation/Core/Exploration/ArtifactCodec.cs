@@ -1,14 +1,13 @@
-// Layout of an artifact, little-endian: mark (8 bytes), version (4), body, XxHash128 over all before it (16). The mark has a byte above
-// 127 and a line end, so that a transfer as text is noticed, as in PNG. Numbers in the body are varints (LEB128); texts are UTF-8 behind
-// their length. The choices are two Brotli streams, values as varints and questions as 16-bit numbers: side by side each compresses
-// better. The checksum is looked at before the body is, and every length is checked against what is there, so that a damaged file costs no
-// more memory than its size.
+// Layout of an artifact, little-endian: mark (8 bytes), version (4), body, XxHash128 of all preceding bytes (16). As in PNG, the mark
+// contains a byte above 127 and a line ending, to detect a transfer in text mode. Numbers in the body are varints (LEB128); strings are
+// length-prefixed UTF-8. The choices are two Brotli streams, values as varints and fingerprints as 16-bit numbers, because they compress
+// better separately. The checksum is verified before the body is parsed, and every length is checked against the remaining bytes, so a
+// damaged file cannot use more memory than its size.
 //
-// Version 2 has the layout of version 1 and says that the run's schedule was picked by a strategy (IChoiceSource.Picks); a run by
-// priorities stays version 1. Version 3, by priorities too, has the plan that the run was given and the sites of choices that were fixed
-// for it, behind the choices.
+// Version 2 has the layout of version 1 and indicates that a strategy picked the run's schedule (IChoiceSource.Picks); a run scheduled by
+// priorities stays version 1. Version 3, also scheduled by priorities, appends the run's plan and its fixed choice sites after the choices.
 //
-// Version 4 has the number of omitted choices there, then whether there is a plan, and the rest of version 3 if so.
+// Version 4 follows the choices with the number of omitted choices, a flag for a plan, and, if it is set, the rest of version 3.
 
 using System.Buffers.Binary;
 using System.Collections.Immutable;
@@ -53,7 +52,7 @@ internal static class ArtifactCodec
         return [.. body, .. XxHash128.Hash(body)];
     }
 
-    /// <exception cref="FormatException">It is no artifact, newer, or damaged.</exception>
+    /// <exception cref="FormatException">The bytes are not an artifact, have a newer version, or are damaged.</exception>
     public static RunArtifact Decode(byte[] bytes)
     {
         if (bytes.Length < HeadBytes + ChecksumBytes || !bytes.AsSpan().StartsWith(Mark))

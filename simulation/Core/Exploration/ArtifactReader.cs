@@ -2,14 +2,14 @@ using System.Text;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Reads the parts of an artifact's body. Nothing is allocated for a length that the rest of the file cannot fill.</summary>
+/// <summary>Reads the fields of an artifact's body. It never allocates for a length that exceeds the rest of the file.</summary>
 internal sealed class ArtifactReader(ReadOnlyMemory<byte> body)
 {
     private int _position;
 
     public bool AtEnd => _position == body.Length;
 
-    /// <exception cref="FormatException">The body ends, or the number has more than 64 bits.</exception>
+    /// <exception cref="FormatException">The body is truncated, or the number has more than 64 bits.</exception>
     public ulong Number()
     {
         ulong value = 0;
@@ -31,14 +31,13 @@ internal sealed class ArtifactReader(ReadOnlyMemory<byte> body)
         throw new FormatException("damaged: a number is longer than 64 bits");
     }
 
-    /// <exception cref="FormatException">As <see cref="Number"/>, or the number is too large.</exception>
+    /// <exception cref="FormatException">The body is truncated, or the number is too large.</exception>
     public long Signed()
     {
         ulong value = Number();
         return value <= long.MaxValue ? (long)value : throw new FormatException($"damaged: {value} is too large");
     }
 
-    /// <exception cref="FormatException">The body ends.</exception>
     public ReadOnlyMemory<byte> Bytes()
     {
         ulong length = Number();
@@ -52,10 +51,9 @@ internal sealed class ArtifactReader(ReadOnlyMemory<byte> body)
         return bytes;
     }
 
-    /// <exception cref="FormatException">The body ends.</exception>
     public string Text() => Encoding.UTF8.GetString(Bytes().Span);
 
-    /// <exception cref="FormatException">The body ends, or the list is too long.</exception>
+    /// <exception cref="FormatException">The body is truncated, or the list is too long.</exception>
     public IReadOnlyList<T> List<T>(int countMax, Func<ArtifactReader, T> read)
     {
         ulong count = Number();

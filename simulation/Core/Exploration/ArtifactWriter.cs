@@ -2,7 +2,7 @@ using System.Text;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Writes the parts of an artifact's body.</summary>
+/// <summary>Writes the fields of an artifact's body.</summary>
 internal sealed class ArtifactWriter(Stream stream)
 {
     public void Number(ulong value)

@@ -3,13 +3,13 @@ using System.Reflection;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>
-/// Which build a run was made with: the module version of every assembly that could change it. Builds are deterministic, so equal sources
+/// Identifies the build of a run by the module version of every assembly that could affect it. Builds are deterministic, so equal sources
 /// give equal versions.
 /// </summary>
-/// <param name="Modules">Assembly names and module versions, in order of the names.</param>
+/// <param name="Modules">Assembly names and module versions, sorted by name.</param>
 public sealed record BuildIdentity(IReadOnlyList<KeyValuePair<string, Guid>> Modules)
 {
-    /// <summary>The build of an assembly, of the simulator, and of everything that they refer to outside the .NET runtime.</summary>
+    /// <summary>Identifies the build of an assembly, the simulator, and all their references outside the .NET runtime.</summary>
     public static BuildIdentity Of(Assembly root)
     {
         ArgumentNullException.ThrowIfNull(root);
@@ -37,7 +37,7 @@ public sealed record BuildIdentity(IReadOnlyList<KeyValuePair<string, Guid>> Mod
         return new BuildIdentity([.. modules]);
     }
 
-    /// <summary>Names of the assemblies that are not the same in both builds, in order.</summary>
+    /// <summary>Returns the sorted names of the assemblies that differ between the two builds.</summary>
     public IReadOnlyList<string> DifferencesFrom(BuildIdentity other)
     {
         ArgumentNullException.ThrowIfNull(other);

@@ -61,7 +61,7 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
             bool same = artifact.Hash == group.Hash && artifact.Violation?.Name == group.First.Name;
             if (same)
             {
-                // Taken with stacks: it says more.
+                // The second run captured stacks, so its violation has more detail.
                 return (saved with { First = artifact.Violation! }, null);
             }
 

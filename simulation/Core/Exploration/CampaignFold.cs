@@ -1,12 +1,12 @@
-// Counts runs in the order of their seeds, not in the order in which they end, and counts none behind a violation that ends the campaign:
-// so the report of a range of seeds does not depend on the number of threads or their speed.
+// Counts runs in seed order, not completion order, and counts none after a violation that ends the campaign. The report for a range of
+// seeds therefore does not depend on the number of threads or their speed.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>The counting of a campaign. Not thread-safe.</summary>
+/// <summary>Aggregates the results of a campaign. Not thread-safe.</summary>
 internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
 {
     private readonly SortedDictionary<ulong, RunDigest> _pending = [];
@@ -27,7 +27,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
     /// <summary>True when a violation has ended the campaign; later seeds do not count.</summary>
     public bool Ended { get; private set; }
 
-    /// <summary>How many runs wait for one of a smaller seed.</summary>
+    /// <summary>The number of completed runs that are waiting for a run with a smaller seed.</summary>
     public int Pending => _pending.Count;
 
     public void Add(RunDigest run)
@@ -40,7 +40,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options)
         }
     }
 
-    /// <summary>Counts what still waits; seeds that never ended are left out.</summary>
+    /// <summary>Counts the pending runs, skipping seeds that never completed.</summary>
     public void Finish()
     {
         foreach (RunDigest run in _pending.Values)

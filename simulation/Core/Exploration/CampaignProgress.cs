@@ -1,9 +1,9 @@
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Where a campaign is, for a live view.</summary>
+/// <summary>The progress of a campaign, for live display.</summary>
 public sealed record CampaignProgress
 {
-    /// <summary>Real time since it began.</summary>
+    /// <summary>Real time since the campaign started.</summary>
     public required TimeSpan Elapsed { get; init; }
 
     /// <summary>Seeds completed.</summary>
@@ -21,7 +21,7 @@ public sealed record CampaignProgress
     /// <summary>Runs with a violation.</summary>
     public required long Violations { get; init; }
 
-    /// <summary>The largest seed that was begun.</summary>
+    /// <summary>The largest seed started so far.</summary>
     public required ulong LastSeed { get; init; }
 
     /// <summary>Counters of the scenario, summed.</summary>

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>What a campaign did. For a fixed range of seeds everything but the times is a function of the code.</summary>
+/// <summary>The results of a campaign. For a fixed range of seeds, everything except the timings is determined by the code.</summary>
 public sealed record CampaignReport
 {
     internal const long DefaultRunsForProbes = 200;
@@ -16,31 +16,31 @@ public sealed record CampaignReport
     /// <summary>The first seed.</summary>
     public required ulong FromSeed { get; init; }
 
-    /// <summary>Seeds completed. After a violation that ended the campaign, only seeds up to its own count.</summary>
+    /// <summary>Seeds completed. If a violation ended the campaign, later seeds are not counted.</summary>
     public required long Runs { get; init; }
 
-    /// <summary>How many of them were run a second time and compared.</summary>
+    /// <summary>The number of seeds that were run a second time and compared.</summary>
     public required long RunsTwice { get; init; }
 
-    /// <summary>Runs that were begun and given up, because the campaign ended.</summary>
+    /// <summary>Runs that were started but abandoned because the campaign ended.</summary>
     public required long Unfinished { get; init; }
 
-    /// <summary>Steps of the runs.</summary>
+    /// <summary>Total steps of all runs.</summary>
     public required long Steps { get; init; }
 
-    /// <summary>Steps of second runs.</summary>
+    /// <summary>Total steps of the repeated runs.</summary>
     public required long RepeatedSteps { get; init; }
 
-    /// <summary>Timed events of the runs.</summary>
+    /// <summary>Total timed events fired in all runs.</summary>
     public required long EventsFired { get; init; }
 
-    /// <summary>Virtual time of the runs.</summary>
+    /// <summary>Total virtual time of all runs.</summary>
     public required TimeSpan VirtualTime { get; init; }
 
-    /// <summary>Real time.</summary>
+    /// <summary>Real time that the campaign took.</summary>
     public required TimeSpan WallTime { get; init; }
 
-    /// <summary>Processor time of the process meanwhile.</summary>
+    /// <summary>CPU time that the process used during the campaign.</summary>
     public required TimeSpan CpuTime { get; init; }
 
     /// <summary>Counters of the scenario, summed.</summary>
@@ -52,31 +52,31 @@ public sealed record CampaignReport
     /// <summary>Probes, summed.</summary>
     public required IReadOnlyDictionary<string, ProbeCount> Probes { get; init; }
 
-    /// <summary>Probes that the scenario requires, and that no run hit; in order of their names.</summary>
+    /// <summary>Required probes that no run hit, sorted by name.</summary>
     public required IReadOnlyList<string> RequiredProbesMissed { get; init; }
 
-    /// <summary>Violations by class and name, in order of their first seeds.</summary>
+    /// <summary>Violations grouped by class and name, ordered by first seed.</summary>
     public required IReadOnlyList<ViolationGroup> Violations { get; init; }
 
-    /// <summary>True when it was cancelled.</summary>
+    /// <summary>True if the campaign was cancelled.</summary>
     public required bool Interrupted { get; init; }
 
-    /// <summary>Hash over the hashes of all runs, in order of the seeds.</summary>
+    /// <summary>Combined hash of all runs, in seed order.</summary>
     public required ulong Hash { get; init; }
 
-    /// <summary>Steps for each second of real time.</summary>
+    /// <summary>Steps per second of real time.</summary>
     public double StepsPerWallSecond => PerSecond(Steps + RepeatedSteps, WallTime);
 
-    /// <summary>Steps for each second of processor time.</summary>
+    /// <summary>Steps per second of CPU time.</summary>
     public double StepsPerCpuSecond => PerSecond(Steps + RepeatedSteps, CpuTime);
 
-    /// <summary>That of the scenario: a shorter campaign is not expected to hit every required probe.</summary>
+    /// <summary>The scenario's threshold: a campaign with fewer runs is not expected to hit every required probe.</summary>
     public long RunsForProbes { get; init; } = DefaultRunsForProbes;
 
     /// <summary>
-    /// Why the campaign proves nothing, or not all that it is for, although it found no violation: no run was completed, or a required
-    /// probe was not hit in <see cref="RunsForProbes"/> runs of the profile <see cref="Profiles.Swarm"/>; the others leave out situations
-    /// on purpose. Null when there is no such reason.
+    /// The reason why a campaign without violations is still inconclusive; null if there is none. Either no run completed, or a required
+    /// probe was not hit in <see cref="RunsForProbes"/> runs with the <see cref="Profiles.Swarm"/> profile. The other profiles omit some
+    /// situations on purpose.
     /// </summary>
     public string? Shortcoming => this switch
     {
@@ -87,8 +87,8 @@ public sealed record CampaignReport
     };
 
     /// <summary>
-    /// The exit code: that of the worst class of violations (the smallest, as a broken safety property is worse than a late answer);
-    /// without one 130 for an interrupted campaign, 7 for one with a <see cref="Shortcoming"/>, and otherwise 0.
+    /// The exit code of the most severe violation class (the smallest number, since a safety violation is worse than a late response).
+    /// Without violations it is 130 for an interrupted campaign, 7 for a <see cref="Shortcoming"/>, and otherwise 0.
     /// </summary>
     public int ExitCode => Violations.Count > 0 ? Violations.Min(group => (int)group.First.Class)
         : Interrupted ? 130

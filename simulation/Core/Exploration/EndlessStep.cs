@@ -3,14 +3,13 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>
-/// A run looks at its limits between steps, so one that loops within a step cannot be stopped: it is left behind, on a background thread.
+/// A run checks its limits only between steps, so a run that loops within a step cannot be stopped. Its background thread is abandoned.
 /// </summary>
 internal static class EndlessStep
 {
-    /// <summary>A run that does not end in this time of the clock on the wall, after it should have, loops within a step.</summary>
+    /// <summary>A run that is still going this long (in real time) after it should have stopped is assumed to loop within a step.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(20);
 
-    /// <summary>What such a run violates.</summary>
     public static Violation Violation { get; } = new(
         ViolationClass.Liveness,
         "liveness.endless-step",

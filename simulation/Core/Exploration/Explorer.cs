@@ -1,17 +1,16 @@
-// Runs many seeds on many threads. Each run is single-threaded and owns its thread from begin to end, so the threads share nothing but the
-// list of seeds and the counts, under one lock. The calling thread watches them: it ends the campaign in time, gives up runs that must
-// end, and does not wait for a run that loops for ever within a step (such a thread is left behind: it is a background thread, and the
-// campaign fails with its seed).
+// Runs many seeds on many threads. Each run is single-threaded and owns its thread from start to finish, so the threads share only the seed
+// list and the counters, under one lock. The calling thread supervises them: it ends the campaign on time, aborts runs that must stop, and
+// does not wait for a run that loops forever within a step. Such a background thread is abandoned, and the campaign fails with its seed.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>A campaign: explores a scenario over a range of seeds. Runs once.</summary>
+/// <summary>A campaign: explores a scenario over a range of seeds. An instance runs only once.</summary>
 public sealed class Explorer
 {
-    /// <summary>Seeds that may be completed ahead of one that is not: what the fold has to keep.</summary>
+    /// <summary>The number of seeds that may complete ahead of an unfinished one. It bounds the memory of the fold.</summary>
     private const int PendingMax = 100_000;
 
     private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(50);
@@ -33,8 +32,8 @@ public sealed class Explorer
     private TimeSpan _cpuBefore;
     private bool _closed;
 
-    /// <param name="scenario">What to run.</param>
-    /// <param name="options">Validated here.</param>
+    /// <param name="scenario">The scenario to run.</param>
+    /// <param name="options">The campaign options, which are validated here.</param>
     public Explorer(IScenario scenario, ExplorerOptions options)
     {
         ArgumentNullException.ThrowIfNull(scenario);
@@ -46,7 +45,7 @@ public sealed class Explorer
         _fold = new CampaignFold(scenario, options);
     }
 
-    /// <summary>Where the campaign is. May be called on any thread.</summary>
+    /// <summary>The current progress. May be read on any thread.</summary>
     public CampaignProgress Progress
     {
         get
@@ -70,7 +69,7 @@ public sealed class Explorer
 
     private TimeSpan CpuTime => Environment.CpuUsage.TotalTime - _cpuBefore;
 
-    /// <summary>Runs the campaign. Returns when it is over; cancelling ends it soon, with a report of what was done.</summary>
+    /// <summary>Runs the campaign to its end. Cancellation ends it promptly and returns a report of the work so far.</summary>
     public CampaignReport Run(CancellationToken cancellation)
     {
         if (_clock.IsRunning || _begun > 0)
@@ -110,7 +109,7 @@ public sealed class Explorer
         return new CampaignArtifacts(_scenario, _options).SaveAll(report, cancellation);
     }
 
-    /// <summary>The next seed for a worker; false when there is none.</summary>
+    /// <summary>Assigns the next seed to a worker. Returns false if there is none.</summary>
     internal bool TryBegin(ExplorerWorker worker, out ulong seed)
     {
         while (true)
@@ -198,7 +197,7 @@ public sealed class Explorer
                 }
                 else if (worker.AbortedAt is { } aborted && now - aborted >= EndlessStep.Grace)
                 {
-                    GiveUp(worker);
+                    Abandon(worker);
                 }
             }
         }
@@ -212,7 +211,7 @@ public sealed class Explorer
             0, TimeSpan.Zero),
     };
 
-    private void GiveUp(ExplorerWorker worker)
+    private void Abandon(ExplorerWorker worker)
     {
         worker.IsLost = true;
         var run = new RunDigest { Seed = worker.Seed, Violation = EndlessStep.Violation };

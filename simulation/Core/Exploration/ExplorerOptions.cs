@@ -1,42 +1,42 @@
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>What a campaign runs, and until when.</summary>
+/// <summary>The seeds, profile and limits of a campaign.</summary>
 public sealed record ExplorerOptions
 {
     /// <summary>One of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
-    /// <summary>The first seed; the others follow it.</summary>
+    /// <summary>The first seed; the others are consecutive.</summary>
     public ulong FromSeed { get; init; } = 1;
 
-    /// <summary>How many seeds; null for no limit.</summary>
+    /// <summary>The number of seeds; null for no limit.</summary>
     public long? Seeds { get; init; }
 
-    /// <summary>For how long new runs begin; null for no limit.</summary>
+    /// <summary>The real time after which no new run starts; null for no limit.</summary>
     public TimeSpan? Time { get; init; }
 
     /// <summary>
-    /// For how much processor time of this process new runs begin; null for no limit. On a busy machine this is fairer than
-    /// <see cref="Time"/>.
+    /// The CPU time of this process after which no new run starts; null for no limit. On a busy machine this is fairer than <see
+    /// cref="Time"/>.
     /// </summary>
     public TimeSpan? CpuTime { get; init; }
 
-    /// <summary>How many runs at a time, each on a thread of its own. Default: the number of cores.</summary>
+    /// <summary>The number of concurrent runs, each on its own thread. Default: the number of cores.</summary>
     public int Jobs { get; init; } = Environment.ProcessorCount;
 
-    /// <summary>Go on after a violation.</summary>
+    /// <summary>Whether the campaign continues after a violation.</summary>
     public bool KeepGoing { get; init; }
 
-    /// <summary>Which share of the runs is run twice, to find nondeterminism. Default 5.</summary>
+    /// <summary>The percentage of seeds that run twice, to detect nondeterminism. Default 5.</summary>
     public int RunTwicePercent { get; init; } = 5;
 
-    /// <summary>Where artifacts of failed runs go; null for none.</summary>
+    /// <summary>The folder for the artifacts of failed runs; null to save none.</summary>
     public string? ArtifactFolder { get; init; }
 
     /// <summary>How long one run may take in real time. Default 10 minutes.</summary>
     public TimeSpan RunTimeMax { get; init; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long runs in flight may go on when the time or the processor time is up. Default 10 seconds.</summary>
+    /// <summary>How long in-flight runs may continue after the time or CPU time limit. Default 10 seconds.</summary>
     public TimeSpan Grace { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Checks the ranges.</summary>

@@ -1,8 +1,6 @@
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>
-/// One thread of a campaign, and the run on it. The members are guarded by the explorer's lock, except the thread's own loop.
-/// </summary>
+/// <summary>One thread of a campaign, and its current run. The explorer's lock guards all members except the thread's own loop.</summary>
 internal sealed class ExplorerWorker : IDisposable
 {
     private readonly Explorer _explorer;
@@ -15,20 +13,20 @@ internal sealed class ExplorerWorker : IDisposable
         _thread = new Thread(Work) { Name = name, IsBackground = true };
     }
 
-    /// <summary>True until its thread has ended or was given up.</summary>
+    /// <summary>True until the thread has ended or been abandoned.</summary>
     public bool IsRunning => !IsLost && _thread.IsAlive;
 
-    /// <summary>True when its thread is stuck and nobody waits for it any more.</summary>
+    /// <summary>True if the thread is stuck and has been abandoned.</summary>
     public bool IsLost { get; set; }
 
     public ulong Seed { get; private set; }
 
-    /// <summary>When the run on it began, in time of the campaign; null between runs.</summary>
+    /// <summary>The start of the current run, relative to the start of the campaign; null between runs.</summary>
     public TimeSpan? BegunAt { get; private set; }
 
     public TimeSpan? AbortedAt { get; private set; }
 
-    /// <summary>True when its run was given up because it took too long, and not because the campaign ended.</summary>
+    /// <summary>True if the run was aborted because it took too long, and not because the campaign ended.</summary>
     public bool IsTooLong { get; private set; }
 
     public void Start() => _thread.Start();
@@ -59,7 +57,7 @@ internal sealed class ExplorerWorker : IDisposable
         AbortedAt = null;
     }
 
-    /// <summary>Only when the thread has ended.</summary>
+    /// <summary>Call only after the thread has ended.</summary>
     public void Dispose() => _abort.Dispose();
 
     private void Work()

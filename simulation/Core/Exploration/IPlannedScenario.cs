@@ -1,17 +1,17 @@
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>A scenario that draws a plan before there is a world, and can be run with a given one.</summary>
+/// <summary>A scenario that draws a plan before its world exists, and can also run a given plan.</summary>
 public interface IPlannedScenario : IScenario
 {
-    /// <summary>The record that its plans are.</summary>
+    /// <summary>The record type of the scenario's plans.</summary>
     Type PlanType { get; }
 
-    /// <summary>Whether every recording has the plan, because the name of the scenario alone does not say what to run.</summary>
+    /// <summary>Whether every recording includes the plan, because the scenario's name alone does not determine what to run.</summary>
     bool IsPlanRecorded => false;
 
-    /// <summary>The plan that a request's run is made from.</summary>
+    /// <summary>Returns the plan that the request would run.</summary>
     object Plan(ScenarioRequest request);
 
-    /// <summary>Runs a plan. The seed and the choices of the request answer what the plan leaves open.</summary>
+    /// <summary>Runs a plan. The request's seed and choices decide everything that the plan leaves open.</summary>
     ScenarioOutcome Run(ScenarioRequest request, object plan);
 }

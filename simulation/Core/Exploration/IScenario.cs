@@ -1,34 +1,34 @@
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>
-/// Something that can be run in a simulated world again and again: machines, what they do, which faults they meet, and what must hold. One
-/// object serves many threads at a time, so it keeps no state between runs.
+/// A test that can run repeatedly in a simulated world: machines, their workload, the faults to inject, and the invariants to check. One
+/// instance serves many threads at once, so it must keep no state between runs.
 /// </summary>
 public interface IScenario
 {
-    /// <summary>Short, lower case, letters, digits and dashes: it is typed on command lines and is part of file names.</summary>
+    /// <summary>A short name of lower-case letters, digits and dashes, used on command lines and in file names.</summary>
     string Name { get; }
 
-    /// <summary>One line for a reader.</summary>
+    /// <summary>A one-line description.</summary>
     string Description { get; }
 
     /// <summary>
-    /// Probes that a campaign must hit; one that was never hit is reported, because then the campaign proved less than it seems.
+    /// Probes that a campaign must hit. A missed probe is reported, because the campaign then tested less than it appears to.
     /// </summary>
     IReadOnlyList<string> RequiredProbes { get; }
 
     /// <summary>
-    /// A campaign with the profile <see cref="Profiles.Swarm"/> fails if it misses a required probe in this many runs or more.
-    /// Raise it where one is rare.
+    /// A campaign with the <see cref="Profiles.Swarm"/> profile fails if it misses a required probe in this many runs or more. Raise it if
+    /// a probe is rare.
     /// </summary>
     long RunsForProbes => CampaignReport.DefaultRunsForProbes;
 
-    /// <summary>The code that its runs execute: a recorded run comes back as long as this is the same.</summary>
+    /// <summary>Identifies the code that the runs execute. A recorded run replays exactly as long as this is unchanged.</summary>
     BuildIdentity Build => BuildIdentity.Of(GetType().Assembly);
 
     /// <summary>
-    /// Runs once, on the calling thread, to the end. The outcome is a function of the seed, the profile and the choices; everything else
-    /// in the request only changes what is seen of the run.
+    /// Runs once to completion on the calling thread. The outcome is a function of the seed, the profile and the choices; the rest of the
+    /// request only affects how the run is observed.
     /// </summary>
     ScenarioOutcome Run(ScenarioRequest request);
 }

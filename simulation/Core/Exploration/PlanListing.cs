@@ -5,12 +5,10 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>
-/// Every option of a plan by name, for printing: those of the records in it behind a dot, the items of lists by their number.
-/// </summary>
+/// <summary>Lists every option of a plan by name, for printing. Nested records use dotted names, and list items use their index.</summary>
 public static class PlanListing
 {
-    /// <summary>Numbers, times, flags and names in the order of the record's properties, then its lists.</summary>
+    /// <summary>Lists numbers, times, flags and names in property order, followed by the lists.</summary>
     public static IReadOnlyList<KeyValuePair<string, string>> Of(object plan)
     {
         ArgumentNullException.ThrowIfNull(plan);
@@ -52,7 +50,7 @@ public static class PlanListing
         }
     }
 
-    /// <summary>Few runs are printed, and to list a plan costs as much as a hundred steps.</summary>
+    /// <summary>Lazy, because few runs are printed and listing a plan costs as much as a hundred steps.</summary>
     private sealed class ListingOnDemand(object plan) : IReadOnlyList<KeyValuePair<string, string>>
     {
         private readonly Lazy<List<KeyValuePair<string, string>>> _options = new(() => List(plan));

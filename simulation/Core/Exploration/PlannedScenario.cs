@@ -2,7 +2,7 @@ using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>A scenario whose runs are made from a plan: a record of everything but the world's own choices.</summary>
+/// <summary>A scenario whose runs follow a plan: a record that determines everything except the world's own choices.</summary>
 /// <typeparam name="TPlan">An immutable record; its properties may be records, and lists of records.</typeparam>
 public abstract class PlannedScenario<TPlan> : IPlannedScenario
     where TPlan : class
@@ -42,7 +42,7 @@ public abstract class PlannedScenario<TPlan> : IPlannedScenario
     /// <inheritdoc/>
     public ScenarioOutcome Run(ScenarioRequest request, object plan) => Run(request, (TPlan)plan);
 
-    /// <summary>Runs a plan, on the calling thread, to the end.</summary>
+    /// <summary>Runs a plan to completion on the calling thread.</summary>
     public abstract ScenarioOutcome Run(ScenarioRequest request, TPlan plan);
 
     /// <summary>Draws a plan.</summary>

@@ -1,14 +1,12 @@
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>How rough the world of a run is.</summary>
+/// <summary>The profiles, which determine how many faults a run injects.</summary>
 public static class Profiles
 {
     /// <summary>A few mild faults.</summary>
     public const string Lite = "lite";
 
-    /// <summary>
-    /// A random subset of the kinds of faults for each run, with random intensities (Groce and others, Swarm Testing, 2012).
-    /// </summary>
+    /// <summary>A random subset of the fault kinds for each run, with random intensities (Groce et al., Swarm Testing, 2012).</summary>
     public const string Swarm = "swarm";
 
     /// <summary>Every kind of fault, often.</summary>
@@ -17,14 +15,14 @@ public static class Profiles
     /// <summary>No faults.</summary>
     public const string Performance = "performance";
 
-    /// <summary>All of them.</summary>
+    /// <summary>The names of all profiles.</summary>
     public static IReadOnlyList<string> All { get; } = [Lite, Swarm, Brutal, Performance];
 
-    /// <summary>Whether there is a profile of this name.</summary>
+    /// <summary>Returns whether a profile with this name exists.</summary>
     public static bool IsValid(string? name) => name is Lite or Swarm or Brutal or Performance;
 
-    /// <summary>Refuses a name that is no profile.</summary>
-    /// <exception cref="ArgumentException">There is none of this name.</exception>
+    /// <summary>Validates a profile name.</summary>
+    /// <exception cref="ArgumentException">No profile has this name.</exception>
     public static void Check(string? name)
     {
         if (!IsValid(name))

@@ -7,15 +7,13 @@ namespace SimGraph.Simulation.Exploration;
 /// <summary>Replays recorded runs.</summary>
 public static class Replay
 {
-    /// <summary>
-    /// Runs a recorded run again: every choice is answered from the recording, after a check that the run asks what it asked then. Runs on
-    /// the calling thread.
-    /// </summary>
-    /// <param name="scenario">The scenario of the artifact's name.</param>
+    /// <summary>Replays a recorded run on the calling thread. Every choice is checked against the recording and answered from it.</summary>
+    /// <param name="scenario">The scenario that the artifact names.</param>
     /// <param name="artifact">The recorded run.</param>
-    /// <exception cref="ArtifactException">It has a plan, and the scenario takes none, or none of that kind.</exception>
-    /// <param name="view">What is to be seen of it: listener, stacks, where to stop. Its seed, profile and choices are replaced by those
-    /// of the artifact.</param>
+    /// <exception cref="ArtifactException">The artifact has a plan that the scenario does not accept.</exception>
+    /// <param name="view">
+    /// How to observe the run: listener, stacks, where to stop. The artifact's seed, profile and choices replace those of this request.
+    /// </param>
     public static ReplayReport Run(IScenario scenario, RunArtifact artifact, ScenarioRequest view)
     {
         ArgumentNullException.ThrowIfNull(scenario);

@@ -1,6 +1,5 @@
-// The artifact of a run: all that is needed to replay it exactly, choice by choice, and to tell whether the replay is the same run. One
-// file. Its layout is in ArtifactCodec; this file is about files: where it is, how it is replaced at once, and what is said when it cannot
-// be read.
+// An artifact is one file with everything needed to replay a run choice by choice, and to verify that the replay is the same run.
+// ArtifactCodec defines the layout. This type handles naming the file, replacing it atomically, and reporting read errors.
 
 using System.Collections.Immutable;
 using SimGraph.Simulation.Choices;
@@ -13,10 +12,10 @@ namespace SimGraph.Simulation.Exploration;
 /// <summary>A recorded run.</summary>
 public sealed record RunArtifact
 {
-    /// <summary>Ending of the file names.</summary>
+    /// <summary>The file name extension.</summary>
     public const string Extension = ".simgraph";
 
-    /// <summary>A larger file is refused.</summary>
+    /// <summary>The maximum size of a file that can be loaded.</summary>
     public const long FileBytesMax = 1L << 30;
 
     /// <summary>Name of the scenario.</summary>
@@ -28,28 +27,30 @@ public sealed record RunArtifact
     /// <summary>The seed from which the choices were drawn.</summary>
     public required ulong Seed { get; init; }
 
-    /// <summary>What was drawn for the run, for reading.</summary>
+    /// <summary>The options drawn for the run, for display.</summary>
     public required IReadOnlyList<KeyValuePair<string, string>> Options { get; init; }
 
-    /// <summary>The code that ran.</summary>
+    /// <summary>The build that made the run.</summary>
     public required BuildIdentity Build { get; init; }
 
-    /// <summary>What did not hold; null when all did.</summary>
+    /// <summary>The run's violation; null if it passed.</summary>
     public required Violation? Violation { get; init; }
 
     /// <summary>The run's hash.</summary>
     public required ulong Hash { get; init; }
 
-    /// <summary>The run's steps.</summary>
+    /// <summary>The run's step count.</summary>
     public required long Steps { get; init; }
 
-    /// <summary>Hashes on the way.</summary>
+    /// <summary>The intermediate hashes of the run.</summary>
     public required IReadOnlyList<HashCheckpoint> Checkpoints { get; init; }
 
     /// <summary>The plan that the run was given (<see cref="PlanText"/>); null when it drew its own.</summary>
     public string? Plan { get; init; }
 
-    /// <summary>Sites of choices that were fixed for the run, and how; what they answered is among the choices.</summary>
+    /// <summary>
+    /// The choice sites that were fixed for the run, with their answers. These answers also appear in <see cref="Choices"/>.
+    /// </summary>
     public ImmutableSortedDictionary<string, FixedAnswer> Fixed { get; init; } = ImmutableSortedDictionary.Create<string, FixedAnswer>(
         StringComparer.Ordinal);
 
@@ -57,17 +58,18 @@ public sealed record RunArtifact
     public required ChoiceRecording Choices { get; init; }
 
     /// <summary>
-    /// What became of the seed's run, such as <c>shrunk</c>, as a part of the name under which it is kept; null when it is the seed's own.
-    /// Not stored.
+    /// A file name suffix for a run derived from the seed's run, such as <c>shrunk</c>; null for the original run. Not stored in the file.
     /// </summary>
     public string? Variant { get; init; }
 
-    /// <summary>The name under which it is kept.</summary>
+    /// <summary>The file name under which the artifact is saved.</summary>
     public string FileName => $"{Scenario}-{Profile}-{Seed}{(Variant is null ? string.Empty : $"-{Variant}")}{Extension}";
 
-    /// <summary>Writes it into a folder, which is created if need be; replaces an older one of the same run at once.</summary>
+    /// <summary>
+    /// Writes the artifact to a folder, which is created if needed. Atomically replaces an older artifact of the same run.
+    /// </summary>
     /// <returns>The path of the file.</returns>
-    /// <exception cref="ArtifactException">It cannot be written.</exception>
+    /// <exception cref="ArtifactException">The file cannot be written.</exception>
     public string Save(string folder)
     {
         ArgumentException.ThrowIfNullOrEmpty(folder);
@@ -87,18 +89,18 @@ public sealed record RunArtifact
         }
     }
 
-    /// <summary>Reads a file.</summary>
-    /// <exception cref="ArtifactException">There is none, it is no artifact, it is of a newer version, or it is damaged.</exception>
+    /// <summary>Loads an artifact from a file.</summary>
+    /// <exception cref="ArtifactException">The file is missing, is not an artifact, has a newer version, or is damaged.</exception>
     public static RunArtifact Load(string path)
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
         return Decode(ReadFile(path), path);
     }
 
-    /// <summary>Reads the bytes of a file.</summary>
-    /// <param name="bytes">All of them.</param>
-    /// <param name="name">What to call the file in an error.</param>
-    /// <exception cref="ArtifactException">They are no artifact, of a newer version, or damaged.</exception>
+    /// <summary>Decodes an artifact from bytes.</summary>
+    /// <param name="bytes">The complete file contents.</param>
+    /// <param name="name">The file name to use in error messages.</param>
+    /// <exception cref="ArtifactException">The bytes are not an artifact, have a newer version, or are damaged.</exception>
     public static RunArtifact Decode(byte[] bytes, string name)
     {
         ArgumentNullException.ThrowIfNull(bytes);

@@ -1,20 +1,19 @@
-// Two runs of one seed that differ. The checkpoints of the hash say between which steps the first difference lies. Another run is then
-// recorded event by event, and further ones are compared with it while they are made: at the first event that differs the running code is
-// caught in the act, so the report has its stack, and that of the code that did otherwise. What differed twice need not differ again: when
-// it does not, the checkpoints are all that is known.
+// Explains why two runs of one seed differ. The hash checkpoints give the range of steps with the first difference. One more run is then
+// recorded event by event, and further runs are compared with it as they execute. At the first differing event the responsible code is
+// still on the stack, so the report can show the stacks of both sides. If the difference does not recur, only the checkpoints are reported.
 
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Finds where two runs that should be equal part.</summary>
+/// <summary>Finds where two runs that should be identical diverge.</summary>
 public static class RunComparison
 {
     private const int RecordsMax = 1_000_000;
     private const int AttemptsMax = 3;
 
-    /// <summary>The violation that two runs of one request differ, with the first difference that shows.</summary>
+    /// <summary>Builds the violation for two differing runs of one request, including the first observable difference.</summary>
     public static Violation Explain(IScenario scenario, ScenarioRequest request, RunResult first, RunResult second)
     {
         ArgumentNullException.ThrowIfNull(scenario);
@@ -77,7 +76,7 @@ public static class RunComparison
             text += $"\n  the second came from\n{comparison.Stack}";
         }
 
-        // A run that does what the first did, and is stopped there, tells where that came from; it may take some.
+        // To get the first run's stack, stop a run that behaves like it at this event. That may take several attempts.
         for (int i = 0; i < AttemptsMax && first is not null; i++)
         {
             TraceComparison again = Compare(scenario, request, expected[..position]);

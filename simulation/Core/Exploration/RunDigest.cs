@@ -2,7 +2,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>What a campaign keeps of a run until it is its turn to be counted.</summary>
+/// <summary>The summary of a run that a campaign keeps until the run can be counted in seed order.</summary>
 internal sealed record RunDigest
 {
     public required ulong Seed { get; init; }

@@ -3,19 +3,19 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Runs with every choice recorded.</summary>
+/// <summary>Runs a scenario and records its choices.</summary>
 public static class RunRecorder
 {
     /// <summary>
-    /// Choices that are kept of a run whose seed gives them all: an endless loop makes a hundred million, and its artifact is to be
-    /// attached to a ticket.
+    /// The number of choices stored for a run that its seed can reproduce. An endless loop makes a hundred million choices, and the
+    /// artifact must stay small enough to attach to a ticket.
     /// </summary>
     private const int KeptMax = 200_000;
 
-    /// <summary>Runs a request, whose choices are seeded if it has none, and makes an artifact of the run.</summary>
-    /// <param name="scenario">What to run.</param>
-    /// <param name="request">Which run.</param>
-    /// <param name="stopped">True when it was stopped before its end.</param>
+    /// <summary>Runs a request and returns its artifact. Uses seeded choices if the request has no choice source.</summary>
+    /// <param name="scenario">The scenario to run.</param>
+    /// <param name="request">The run to record.</param>
+    /// <param name="stopped">True if the run was stopped early.</param>
     public static RunArtifact Record(IScenario scenario, ScenarioRequest request, out bool stopped)
     {
         ArgumentNullException.ThrowIfNull(scenario);
@@ -31,7 +31,7 @@ public static class RunRecorder
         };
     }
 
-    /// <summary>Runs a case, whose plan is given and kept in the artifact.</summary>
+    /// <summary>Runs a case and returns its artifact, which includes the plan.</summary>
     public static RunArtifact Record(IPlannedScenario scenario, FailingCase failing, ScenarioRequest view)
     {
         ArgumentNullException.ThrowIfNull(scenario);
@@ -47,7 +47,7 @@ public static class RunRecorder
         };
     }
 
-    /// <summary>The artifact of a run that was made with its choices recorded.</summary>
+    /// <summary>Builds the artifact of a run whose choices were recorded.</summary>
     public static RunArtifact ArtifactOf(
         IScenario scenario, ScenarioRequest request, ScenarioOutcome outcome, ChoiceRecording choices) => new()
     {

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>What a run of a scenario did.</summary>
+/// <summary>The outcome of one run of a scenario.</summary>
 /// <param name="Result">Verdict, hash and counts.</param>
-/// <param name="Options">What was drawn for this run (machines, clients, fault kinds, limits), in a fixed order, for printing.</param>
+/// <param name="Options">The options drawn for this run (machines, clients, fault kinds, limits), in a fixed order, for printing.</param>
 public sealed record ScenarioOutcome(RunResult Result, IReadOnlyList<KeyValuePair<string, string>> Options);

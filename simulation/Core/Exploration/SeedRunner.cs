@@ -3,10 +3,10 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Runs one seed, some of them twice.</summary>
+/// <summary>Runs a seed, and repeats a sample of the seeds to check determinism.</summary>
 internal sealed class SeedRunner(IScenario scenario, ExplorerOptions options)
 {
-    /// <summary>Stirs the seed for the decision to run it twice, so that it has nothing to do with the choices of the run.</summary>
+    /// <summary>Salts the seed, so that the decision to run it twice is independent of the run's choices.</summary>
     private const ulong TwiceSalt = 0x7477696365;
 
     public RunDigest Run(ulong seed, CancellationToken abort)

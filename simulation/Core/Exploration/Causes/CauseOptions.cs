@@ -1,23 +1,24 @@
 namespace SimGraph.Simulation.Exploration.Causes;
 
-/// <summary>How hard the cause of a failure is looked for.</summary>
+/// <summary>Limits for the search for a failure's cause.</summary>
 public sealed record CauseOptions
 {
-    /// <summary>Most courses that are tried at one place.</summary>
+    /// <summary>The maximum value of <see cref="Courses"/>.</summary>
     public const int CoursesLimit = 1000;
 
-    /// <summary>The search ends when this is over, with what it has by then.</summary>
+    /// <summary>The time limit. When it expires, the search returns its results so far.</summary>
     public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// Other courses that are tried from one moment on, and other seeds without one fault: more make a rarer escape visible.
+    /// The number of variants tried from each branch point, and of other seeds tried for each removed fault. More variants reveal rarer
+    /// ways to avoid the failure.
     /// </summary>
     public int Courses { get; init; } = 16;
 
-    /// <summary>Runs at a time, each on a thread of its own.</summary>
+    /// <summary>The number of concurrent runs, each on its own thread.</summary>
     public int Jobs { get; init; } = Environment.ProcessorCount;
 
-    /// <exception cref="ArgumentOutOfRangeException">They make no sense.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">A value is out of range.</exception>
     public void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(Time, TimeSpan.Zero, nameof(Time));

@@ -1,15 +1,16 @@
 namespace SimGraph.Simulation.Exploration.Causes;
 
-/// <summary>What a failure needs, and when it was sealed.</summary>
+/// <summary>The plan elements that a failure depends on, and the point at which it became inevitable.</summary>
 /// <param name="Outcome">How the run fails.</param>
-/// <param name="Choices">How many choices it made.</param>
-/// <param name="Needs">Everything that could be taken out of its plan, in the plan's order.</param>
-/// <param name="Trials">Moments from which other courses were tried, earliest first.</param>
-/// <param name="Sealed">The choice that sealed it; null when the plan leads there whatever is chosen, or when the search was cut
-/// short.</param>
-/// <param name="Runs">Runs that were made.</param>
-/// <param name="Elapsed">Real time that it took.</param>
-/// <param name="IsFinished">Whether everything was tried; false when the time was up or somebody interrupted.</param>
+/// <param name="Choices">The number of choices that the run made.</param>
+/// <param name="Needs">One entry for each removable element of the plan, in plan order.</param>
+/// <param name="Trials">The branch points from which variants were tried, earliest first.</param>
+/// <param name="Sealed">
+/// The choice that made the failure inevitable; null if the plan fails regardless of the choices, or the search ended early.
+/// </param>
+/// <param name="Runs">The number of runs in the search.</param>
+/// <param name="Elapsed">Real time that the search took.</param>
+/// <param name="IsFinished">Whether the search completed; false if it timed out or was cancelled.</param>
 public sealed record CauseReport(
     ScenarioOutcome Outcome,
     long Choices,
@@ -20,6 +21,6 @@ public sealed record CauseReport(
     TimeSpan Elapsed,
     bool IsFinished)
 {
-    /// <summary>Whether no course at all was found that does not fail: the plan leads there.</summary>
+    /// <summary>True if every tried variant fails, so the plan alone causes the failure.</summary>
     public bool IsOfThePlan => Trials.Count > 0 && Trials[0] is { Choices: 0, Escaped: 0 };
 }

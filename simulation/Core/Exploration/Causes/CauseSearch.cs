@@ -1,7 +1,7 @@
-// What a failure needs and when it was sealed, found by running it differently (docs/decisions/0013). A need: the plan without one thing,
-// under the same seed and then under others. The moment: the first n choices as they were, the rest by another seed; the largest n from
-// which one of the courses escapes is searched by bisection. The choice of courses depends on the case alone, so the result does not
-// depend on the number of threads, unless the time runs out.
+// Finds what a failure depends on and when it became inevitable, by running variants of it (docs/decisions/0013). To test a dependency, the
+// plan runs without one element, first with the same seed and then with others. To find the deciding choice, a variant keeps the first n
+// choices and takes the rest from another seed; bisection finds the largest n for which some variant avoids the failure. The variants
+// depend only on the case, so the result does not depend on the number of threads, unless the time runs out.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;
@@ -10,7 +10,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Exploration.Causes;
 
-/// <summary>Looks for the cause of one failure. Runs once.</summary>
+/// <summary>Searches for the cause of one failure. An instance runs only once.</summary>
 public sealed class CauseSearch
 {
     private const int StepsFactor = 4;
@@ -27,9 +27,9 @@ public sealed class CauseSearch
     private long _stepsMax;
     private long _runs;
 
-    /// <param name="scenario">What the case is a run of.</param>
+    /// <param name="scenario">The scenario that the case belongs to.</param>
     /// <param name="failing">The run that fails.</param>
-    /// <param name="options">Validated here.</param>
+    /// <param name="options">The search limits, which are validated here.</param>
     public CauseSearch(IPlannedScenario scenario, FailingCase failing, CauseOptions options)
     {
         ArgumentNullException.ThrowIfNull(scenario);
@@ -41,13 +41,13 @@ public sealed class CauseSearch
         _options = options;
     }
 
-    /// <summary>Told after every batch of runs, on the calling thread: what is looked at, and how many runs were made.</summary>
+    /// <summary>Called on the calling thread before each trial, with its description and the number of runs so far.</summary>
     public Action<string, long>? Progress { get; init; }
 
-    private bool IsOver => _clock.Elapsed >= _options.Time || _cancellation.IsCancellationRequested;
+    private bool ShouldStop => _clock.Elapsed >= _options.Time || _cancellation.IsCancellationRequested;
 
     /// <summary>
-    /// Searches, on the calling thread and others, until everything was tried or the time is up. Cancelling ends it with what it has.
+    /// Searches, on the calling thread and others, until all variants are tried or the time is up. Cancellation returns the results so far.
     /// </summary>
     /// <returns>Null when the case does not fail.</returns>
     public CauseReport? Run(CancellationToken cancellation)
@@ -71,7 +71,7 @@ public sealed class CauseSearch
         _stepsMax = Math.Max(StepsLeast, outcome.Result.Steps * StepsFactor);
         long? sealing = FindSealing(counted.Count);
         FindNeeds();
-        bool isFinished = !IsOver;
+        bool isFinished = !ShouldStop;
         return new CauseReport(
             outcome, counted.Count, _needs, [.. _trials.Values], sealing is { } number ? Describe(number) : null, _runs, _clock.Elapsed,
             isFinished);
@@ -86,7 +86,7 @@ public sealed class CauseSearch
             bool failsAtOnce = Failing([() => _same!.Find(without, _stepsMax)]) == 1;
             int failing = failsAtOnce ? 0 : Failing(
                 [.. OtherSeeds().Select(seed => (Func<ScenarioOutcome?>)(() => _same!.Find(without with { Seed = seed }, _stepsMax)))]);
-            if (IsOver)
+            if (ShouldStop)
             {
                 return;
             }
@@ -95,7 +95,9 @@ public sealed class CauseSearch
         }
     }
 
-    /// <summary>The number, from 0, of the choice that sealed it: with those before it some course escapes, with it none does.</summary>
+    /// <summary>
+    /// Finds the zero-based number of the deciding choice: before it some variant avoids the failure, after it none does.
+    /// </summary>
     private long? FindSealing(long count)
     {
         if (TryFrom(0) is not { Escaped: > 0 })
@@ -126,13 +128,13 @@ public sealed class CauseSearch
         return open;
     }
 
-    /// <summary>Null when the time was up before all courses had been tried.</summary>
+    /// <summary>Returns null if the time ran out before all variants were tried.</summary>
     private CauseTrial? TryFrom(long choices)
     {
         Progress?.Invoke($"variants after choice {choices}", _runs);
         int failing = Failing([.. OtherSeeds().Select(seed => (Func<ScenarioOutcome?>)(() => _same!.Find(
             _case.Seed, new SwitchedChoices(_case.CreateChoices(), new SeededChoices(seed), choices), _case.Plan, _stepsMax)))]);
-        if (IsOver)
+        if (ShouldStop)
         {
             return null;
         }
@@ -142,12 +144,12 @@ public sealed class CauseSearch
         return trial;
     }
 
-    private int Failing(Func<ScenarioOutcome?>[] courses)
+    private int Failing(Func<ScenarioOutcome?>[] variants)
     {
         int failing = 0;
-        foreach (Func<ScenarioOutcome?>[] batch in courses.Chunk(_options.Jobs))
+        foreach (Func<ScenarioOutcome?>[] batch in variants.Chunk(_options.Jobs))
         {
-            if (IsOver)
+            if (ShouldStop)
             {
                 break;
             }

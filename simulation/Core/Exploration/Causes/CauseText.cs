@@ -2,10 +2,10 @@ using static System.FormattableString;
 
 namespace SimGraph.Simulation.Exploration.Causes;
 
-/// <summary>The cause of a failure in lines of text.</summary>
+/// <summary>Formats the cause of a failure as lines of text.</summary>
 public static class CauseText
 {
-    /// <summary>What the failure needs, how many variants avoid it from which choice on, and the choice after which none does.</summary>
+    /// <summary>Lists what the failure depends on, how many variants avoid it at each branch point, and the deciding choice.</summary>
     public static IReadOnlyList<string> Of(CauseReport report)
     {
         ArgumentNullException.ThrowIfNull(report);

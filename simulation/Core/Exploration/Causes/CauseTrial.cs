@@ -1,7 +1,7 @@
 namespace SimGraph.Simulation.Exploration.Causes;
 
-/// <summary>Other courses from one moment on.</summary>
-/// <param name="Choices">How many choices were left as they were.</param>
-/// <param name="Escaped">Courses that did not fail in the same way.</param>
-/// <param name="Tried">Courses that were tried.</param>
+/// <summary>The results of the variants tried from one branch point.</summary>
+/// <param name="Choices">The number of choices kept from the original run.</param>
+/// <param name="Escaped">The number of variants that did not fail in the same way.</param>
+/// <param name="Tried">The number of variants tried.</param>
 public sealed record CauseTrial(long Choices, int Escaped, int Tried);

@@ -3,8 +3,8 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Exploration.Causes;
 
-/// <summary>The choice behind which no course was found that does not fail.</summary>
-/// <param name="Number">Its number in the run, from 1.</param>
+/// <summary>The choice after which every tried variant fails.</summary>
+/// <param name="Number">The one-based number of the choice in the run.</param>
 /// <param name="Choice">What was chosen.</param>
-/// <param name="Event">The last event before it; null when it came before all events.</param>
+/// <param name="Event">The last event before the choice; null if there was none.</param>
 public sealed record SealingChoice(long Number, MadeChoice Choice, TraceRecord? Event);

@@ -1,5 +1,7 @@
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>Marks a property of a plan that says what is tested, and not what happens to it: a smaller plan has the same.</summary>
+/// <summary>
+/// Marks a plan property that defines the system under test rather than the workload or faults. Shrinking leaves it unchanged.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class KeptInShrinkingAttribute : Attribute;

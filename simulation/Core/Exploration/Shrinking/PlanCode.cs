@@ -5,11 +5,11 @@ using System.Text;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>Writes a plan as the C# expression that makes it. What is at its default is left out.</summary>
+/// <summary>Writes a plan as the C# expression that creates it, omitting default values.</summary>
 internal sealed class PlanCode(TypeNames types)
 {
     private const int IndentSize = 4;
-    /// <summary>An expression, whose lines after the first are indented by this much at least.</summary>
+    /// <summary>Returns an expression whose continuation lines are indented by at least <paramref name="indent"/>.</summary>
     public string Write(object? value, int indent)
     {
         switch (value)

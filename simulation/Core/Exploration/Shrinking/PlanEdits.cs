@@ -1,5 +1,5 @@
-// Everything that could be smaller in a plan, found by reflection: a plan is a record of numbers, times, flags, records and lists of them.
-// Large steps come first, so that a hopeless plan costs few runs and a good one is reached in few.
+// Uses reflection to find every way to make a plan smaller: a plan is a record of numbers, times, flags, records and lists of them. Large
+// reductions come first, so that few runs are needed to reach a small plan or to find that there is none.
 
 using System.Collections;
 using System.Globalization;
@@ -7,21 +7,21 @@ using System.Reflection;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>The smaller neighbours of a plan, each made when it is asked for.</summary>
+/// <summary>Lazily enumerates the smaller variants of a plan.</summary>
 internal static class PlanEdits
 {
     /// <summary>
-    /// Much less at once: a small part of all times, first with no lists and every option at its default, then with those of the plan.
-    /// Runs of these are short, so that many of them cost less than one of the plan itself.
+    /// Large reductions: all times cut to a fraction, first with empty lists and default options, then with those of the plan. These runs
+    /// are so short that many of them cost less than one run of the original plan.
     /// </summary>
     public static IEnumerable<PlanEdit> ToFraction(object plan)
     {
         object bare = Emptied(Plain(plan) ?? plan);
         foreach (int divisor in (int[])[64, 16, 4])
         {
-            foreach ((object whole, string what) in ((object, string)[])[(bare, "nothing else"), (plan, "the rest")])
+            foreach ((object source, string what) in ((object, string)[])[(bare, "nothing else"), (plan, "the rest")])
             {
-                if (Sooner(whole, divisor, isInList: false) is var sooner && !ReferenceEquals(sooner, plan))
+                if (Sooner(source, divisor, isInList: false) is var sooner && !ReferenceEquals(sooner, plan))
                 {
                     yield return new PlanEdit($"everything {divisor} times as soon, and {what}", sooner);
                 }
@@ -29,22 +29,20 @@ internal static class PlanEdits
         }
     }
 
-    /// <summary>Less to happen: shorter lists, everything sooner, fewer machines, operations, seconds.</summary>
+    /// <summary>Edits that reduce the work: shorter lists, earlier events, and fewer machines, operations and seconds.</summary>
     public static IEnumerable<PlanEdit> ToLess(object plan) =>
         Within(plan, string.Empty, Shorter).Concat(Sooner(plan)).Concat(Within(plan, string.Empty, Less));
 
-    /// <summary>Less to know about: options at their defaults.</summary>
+    /// <summary>Edits that reset options to their defaults.</summary>
     public static IEnumerable<PlanEdit> ToPlainer(object plan) =>
         Plain(plan) is { } plain ? [new PlanEdit("everything at its default", plain), .. Within(plan, string.Empty, Plainer)]
             : Within(plan, string.Empty, Plainer);
 
-    /// <summary>Less to read: small and round numbers in what is left.</summary>
+    /// <summary>Edits that make the remaining numbers small and round.</summary>
     public static IEnumerable<PlanEdit> ToReadable(object plan) =>
         Within(plan, string.Empty, Simpler).Concat(Within(plan, string.Empty, Rounder));
 
-    /// <summary>
-    /// One thing taken away, and everything else as it is: each item of each list, each option that is not at its default.
-    /// </summary>
+    /// <summary>Edits that each remove exactly one element: a list item, or an option that differs from its default.</summary>
     public static IEnumerable<PlanEdit> Single(object plan) =>
         Within(plan, string.Empty, static (record, property, name) => Shorter(record, property, name, lengthMax: 1))
             .Concat(Within(plan, string.Empty, Plainer));
@@ -57,7 +55,7 @@ internal static class PlanEdits
             object? value = property.GetValue(record);
             string name = $"{path}{property.Name}";
 
-            // What is at its default is not written, and nothing is easier to read.
+            // A default value is omitted from the output, so it cannot be made simpler.
             bool isUsual = plain is not null && Equals(property.GetValue(plain), value);
             if (!isUsual || PlanRecords.IsList(property) || property.GetCustomAttribute<ShrinksToLeastAttribute>() is not null)
             {
@@ -79,7 +77,7 @@ internal static class PlanEdits
     }
 
     /// <summary>
-    /// Lists without some of their items: all, the halves, the quarters, down to each alone. Then the same with the lists in each item.
+    /// Removes list items: all, then halves, quarters, and so on down to single items. Then recurses into the lists within each item.
     /// </summary>
     private static IEnumerable<PlanEdit> Shorter(object record, PropertyInfo property, string name) =>
         Shorter(record, property, name, int.MaxValue);
@@ -109,7 +107,7 @@ internal static class PlanEdits
         }
     }
 
-    /// <summary>All times of a script, and those that are better the smaller they are, divided by the same number.</summary>
+    /// <summary>Divides all times in a script, and all times marked as shrinkable, by the same number.</summary>
     private static IEnumerable<PlanEdit> Sooner(object plan)
     {
         foreach (int divisor in (int[])[16, 4, 2])
@@ -156,13 +154,13 @@ internal static class PlanEdits
     private static TimeSpan Divided(TimeSpan time, int divisor, long least) =>
         TimeSpan.FromMilliseconds(Math.Max(Math.Min(least, (long)time.TotalMilliseconds), (long)time.TotalMilliseconds / divisor));
 
-    /// <summary>Numbers that are better the smaller they are: those that say so, and those that have no default.</summary>
+    /// <summary>Reduces numbers that are marked as shrinkable or have no default.</summary>
     private static IEnumerable<PlanEdit> Less(object record, PropertyInfo property, string name) =>
         property.GetCustomAttribute<ShrinksToLeastAttribute>() is { } marked ? Reduced(record, property, name, marked.Least)
         : PlanRecords.DefaultOf(record.GetType()) is null ? Reduced(record, property, name, least: 0)
         : [];
 
-    /// <summary>What is not at its default, at its default.</summary>
+    /// <summary>Resets a property to its default.</summary>
     private static IEnumerable<PlanEdit> Plainer(object record, PropertyInfo property, string name)
     {
         if (PlanRecords.DefaultOf(record.GetType()) is { } plain && !PlanRecords.IsList(property)
@@ -181,7 +179,7 @@ internal static class PlanEdits
         }
     }
 
-    /// <summary>The items of lists, and records that have no default, with smaller numbers.</summary>
+    /// <summary>Reduces the numbers in list items and in records that have no default.</summary>
     private static IEnumerable<PlanEdit> Simpler(object record, PropertyInfo property, string name)
     {
         if (PlanRecords.DefaultOf(record.GetType()) is null)
@@ -198,7 +196,7 @@ internal static class PlanEdits
         }
     }
 
-    /// <summary>Times that are easier to read.</summary>
+    /// <summary>Rounds times for readability.</summary>
     private static IEnumerable<PlanEdit> Rounder(object record, PropertyInfo property, string name)
     {
         if (property.GetValue(record) is TimeSpan time)
@@ -221,7 +219,7 @@ internal static class PlanEdits
     }
 
     /// <summary>
-    /// As <see cref="InItems"/>, for items that are plans of their own: that have lists or records in them. A line of a script has none.
+    /// Like <see cref="InItems"/>, but only for items that contain lists or records themselves, unlike the lines of a script.
     /// </summary>
     private static IEnumerable<PlanEdit> InParts(
         object record, PropertyInfo property, string name, Func<object, PropertyInfo, string, IEnumerable<PlanEdit>> pass) =>
@@ -286,7 +284,7 @@ internal static class PlanEdits
         }
     }
 
-    /// <summary>Numbers nearer to the least one: that one, then by halves of the way, then the neighbour.</summary>
+    /// <summary>Yields numbers closer to the minimum: the minimum first, then halving the distance down to the adjacent number.</summary>
     private static IEnumerable<long> Below(long number, long least)
     {
         for (long away = number - least; away > 0; away /= 2)
@@ -294,14 +292,14 @@ internal static class PlanEdits
             yield return number - away;
         }
 
-        // A negative number has its least at the other side.
+        // A negative number approaches the minimum from below.
         for (long away = least - number; away > 0; away /= 2)
         {
             yield return number + away;
         }
     }
 
-    /// <summary>Without the items of its lists.</summary>
+    /// <summary>Returns the plan with all its lists empty.</summary>
     private static object Emptied(object plan)
     {
         object emptied = plan;

@@ -4,7 +4,7 @@ using System.Reflection;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>The lists that plans have: arrays and generic collections that have an order and are written as <c>[a, b]</c>.</summary>
+/// <summary>Handles the lists in plans: arrays and ordered generic collections that can be written as <c>[a, b]</c>.</summary>
 internal static class PlanLists
 {
     private static readonly MethodInfo MakeOfItem =
@@ -17,16 +17,14 @@ internal static class PlanLists
         typeof(IImmutableList<>),
     ];
 
-    /// <summary>Whether a property of this type is a list whose items may be left out.</summary>
+    /// <summary>Whether a property of this type is a list from which items may be removed.</summary>
     public static bool IsList(Type type) => type.IsSZArray || (type.IsGenericType && Generic.Contains(type.GetGenericTypeDefinition()));
 
-    /// <summary>The items of a value; null when it is no list. An immutable array that nobody has set has none.</summary>
+    /// <summary>Returns the items of a value, or null if it is not a list. A default immutable array counts as empty.</summary>
     public static IList? ItemsOf(object? value) => value is IList list ? IsUnset(list) ? Array.Empty<object>() : list : null;
 
-    /// <summary>What the items of such a list are.</summary>
     public static Type ItemOf(Type type) => type.GetElementType() ?? type.GetGenericArguments()[0];
 
-    /// <summary>A list of this type.</summary>
     public static object Of(Type type, IReadOnlyList<object?> items)
     {
         Type item = ItemOf(type);
@@ -45,7 +43,7 @@ internal static class PlanLists
         : type == typeof(List<T>) || type == typeof(IList<T>) || type == typeof(ICollection<T>) ? new List<T>(items)
         : items;
 
-    // Its members throw, but for this one.
+    // IsDefault is safe on a default ImmutableArray, whose other members throw.
     private static bool IsUnset(IList list) =>
         list.GetType() is { IsGenericType: true } type && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>)
         && (bool)type.GetProperty(nameof(ImmutableArray<>.IsDefault))!.GetValue(list)!;

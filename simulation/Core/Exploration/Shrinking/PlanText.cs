@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>Plans as JSON, for artifacts.</summary>
+/// <summary>Serializes plans as JSON, for artifacts.</summary>
 public static class PlanText
 {
     private static readonly JsonSerializerOptions Options = new()
@@ -20,7 +20,7 @@ public static class PlanText
     }
 
     /// <summary>Reads a plan.</summary>
-    /// <exception cref="FormatException">It is not one of this type.</exception>
+    /// <exception cref="FormatException">The text is not a plan of this type.</exception>
     public static object Read(string text, Type type)
     {
         try

@@ -1,5 +1,5 @@
-// A failure as a test that a person can read, step through and keep: the plan written out, the seed, and the sites of choices that do not
-// matter. It needs a project that refers to xunit and to the assembly of the scenario.
+// Turns a failure into a test that can be read, debugged and kept: the plan as code, the seed, and the choice sites that do not matter. The
+// test needs a project that references xunit and the scenario's assembly.
 
 using System.Globalization;
 using System.Text;
@@ -8,14 +8,14 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>Writes the C# source of an xunit test that fails as a case does, and passes once nothing is violated.</summary>
+/// <summary>Writes the C# source of an xunit test that reproduces a failing case, and passes once the violation is fixed.</summary>
 public static class RegressionTest
 {
-    /// <summary>The source.</summary>
-    /// <param name="scenario">What the case is a run of; its class must be public and made of nothing.</param>
-    /// <param name="failing">The case.</param>
-    /// <param name="violation">How it fails.</param>
-    /// <param name="name">Of the class: a C# identifier.</param>
+    /// <summary>Returns the source of the test.</summary>
+    /// <param name="scenario">The scenario of the case. Its class must be public and have a parameterless constructor.</param>
+    /// <param name="failing">The failing case.</param>
+    /// <param name="violation">The violation that the case produces.</param>
+    /// <param name="name">The name of the test class; a C# identifier.</param>
     public static string Write(IPlannedScenario scenario, FailingCase failing, Violation violation, string name)
     {
         ArgumentNullException.ThrowIfNull(scenario);
@@ -53,7 +53,7 @@ public static class RegressionTest
         return text.ToString();
     }
 
-    /// <summary>A plan as the C# expression that makes it; what is at its default is left out.</summary>
+    /// <summary>Returns a plan as the C# expression that creates it, omitting default values.</summary>
     public static string PlanOf(FailingCase failing)
     {
         ArgumentNullException.ThrowIfNull(failing);

@@ -1,15 +1,15 @@
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>How long, and on how many threads, a failure is shrunk.</summary>
+/// <summary>The time limit and thread count for shrinking a failure.</summary>
 public sealed record ShrinkOptions
 {
-    /// <summary>The search ends when this is over, with what it has by then.</summary>
+    /// <summary>The time limit. When it expires, the search returns the smallest case so far.</summary>
     public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Candidates that are run at a time, each on a thread of its own.</summary>
+    /// <summary>The number of candidates that run concurrently, each on its own thread.</summary>
     public int Jobs { get; init; } = Environment.ProcessorCount;
 
-    /// <exception cref="ArgumentOutOfRangeException">They make no sense.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">A value is out of range.</exception>
     public void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(Time, TimeSpan.Zero, nameof(Time));

@@ -1,13 +1,13 @@
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>What a shrink came to.</summary>
+/// <summary>The result of shrinking a failure.</summary>
 /// <param name="Smallest">The smallest case that still fails in the same way.</param>
-/// <param name="First">How the case failed that it began with.</param>
-/// <param name="Last">How the smallest fails.</param>
-/// <param name="Candidates">Cases that were tried.</param>
-/// <param name="Accepted">Those that became the next.</param>
-/// <param name="Elapsed">Real time that it took.</param>
-/// <param name="IsFinished">Whether nothing smaller was left to try; false when the time was up or somebody interrupted.</param>
+/// <param name="First">The outcome of the original case.</param>
+/// <param name="Last">The outcome of the smallest case.</param>
+/// <param name="Candidates">The number of candidates tried.</param>
+/// <param name="Accepted">The number of candidates that replaced the current case.</param>
+/// <param name="Elapsed">Real time that the search took.</param>
+/// <param name="IsFinished">Whether the search ran out of smaller candidates; false if it timed out or was cancelled.</param>
 public sealed record ShrinkReport(
     FailingCase Smallest, ScenarioOutcome First, ScenarioOutcome Last, long Candidates, long Accepted, TimeSpan Elapsed, bool IsFinished);
