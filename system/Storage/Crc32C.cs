@@ -1,7 +1,7 @@
-// CRC-32C (Castagnoli) by the processor's own instruction where there is one. The instruction takes three cycles to answer and a new one
-// can start each cycle, so a long input is read as three lanes side by side, and their checksums are joined afterwards: moving a checksum
-// over n zero bytes is linear in its bits, so a table for each of its four bytes does it. (The method is Gopal et al., "Fast CRC
-// Computation for iSCSI Polynomial Using CRC32 Instruction", Intel 2011, section 3.)
+// CRC-32C (Castagnoli), using the processor's instruction where available. The instruction has a latency of three cycles and a throughput
+// of one per cycle, so a long input is processed as three interleaved lanes whose checksums are combined afterwards. Shifting a checksum
+// over n zero bytes is linear in its bits, so one lookup table for each of its four bytes suffices. (The method is from Gopal et al., "Fast
+// CRC Computation for iSCSI Polynomial Using CRC32 Instruction", Intel 2011, section 3.)
 
 using System.Buffers.Binary;
 using System.Numerics;
@@ -9,7 +9,6 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.Storage;
 
-/// <summary>CRC-32C (Castagnoli) of bytes.</summary>
 internal static class Crc32C
 {
     private const int LongLaneBytes = 2048;
@@ -18,7 +17,8 @@ internal static class Crc32C
     private static readonly uint[] OverShortLane = ShiftTable(ShortLaneBytes);
 
     /// <summary>
-    /// The checksum of <paramref name="bytes"/>; <paramref name="seed"/> is the checksum of what goes before them, 0 for nothing.
+    /// Returns the checksum of <paramref name="bytes"/>. <paramref name="seed"/> is the checksum of the preceding bytes, or 0 if there are
+    /// none.
     /// </summary>
     public static uint Compute(ReadOnlySpan<byte> bytes, uint seed = 0)
     {
@@ -73,7 +73,7 @@ internal static class Crc32C
     private static uint Shift(uint crc, uint[] table) =>
         table[(byte)crc] ^ table[256 + (byte)(crc >> 8)] ^ table[512 + (byte)(crc >> 16)] ^ table[768 + (crc >> 24)];
 
-    // Entry (k, b): what becomes of byte b at place k of a checksum when zeros follow.
+    // Entry (k, b): the contribution of value b in byte k of a checksum after shifting it over the zero bytes.
     private static uint[] ShiftTable(int zeroBytes)
     {
         uint[] table = new uint[4 * 256];

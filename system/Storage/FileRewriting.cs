@@ -2,16 +2,16 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage;
 
-/// <summary>Takes what a file holds, all of it or an error, to write it again.</summary>
+/// <summary>Reads file contents in full, or fails, so that they can be written again.</summary>
 internal static class FileRewriting
 {
     private const int CopyBytes = 256 << 10;
 
     /// <summary>
-    /// Rewrites a range byte for byte. What was read may stand in the page cache only, and after a flush that failed a later one proves
-    /// nothing: only bytes that are written anew are covered by the next flush.
+    /// Rewrites a range byte for byte. The data read may exist only in the page cache, and after a failed flush a later one proves nothing:
+    /// the next flush covers only bytes that are written again.
     /// </summary>
-    /// <exception cref="DiskException">The disk failed, or the file became shorter meanwhile.</exception>
+    /// <exception cref="DiskException">The disk failed, or the file shrank during the call.</exception>
     public static async Task WriteAgainAsync(IFile file, long from, long to, CancellationToken cancellationToken)
     {
         byte[] copy = new byte[Math.Min(CopyBytes, to - from)];
@@ -26,7 +26,7 @@ internal static class FileRewriting
     }
 
     /// <summary>Reads the first bytes of a file.</summary>
-    /// <exception cref="DiskException">The disk failed, or the file became shorter meanwhile.</exception>
+    /// <exception cref="DiskException">The disk failed, or the file shrank during the call.</exception>
     public static async Task<byte[]> ReadHeadAsync(IFile file, long bytes, CancellationToken cancellationToken)
     {
         byte[] head = new byte[bytes];

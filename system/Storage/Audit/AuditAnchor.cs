@@ -3,10 +3,12 @@ using System.Text.Json;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Where the kept chain begins: number of its first line, and the hash of the line before, which is gone.</summary>
+/// <summary>
+/// The start of the retained chain: the sequence number of its first line, and the hash of the preceding line, which has been removed.
+/// </summary>
 internal sealed record AuditAnchor(ulong Sequence, string Previous)
 {
-    /// <summary>Nothing was removed.</summary>
+    /// <summary>The anchor of a log from which nothing has been removed.</summary>
     public static AuditAnchor Genesis { get; } = new(1, AuditFormat.Genesis);
 
     public byte[] Encode(DateTimeOffset time)
@@ -29,13 +31,13 @@ internal sealed record AuditAnchor(ulong Sequence, string Previous)
         return line;
     }
 
-    /// <summary>Reads a whole file. Null if it is good, else what is wrong with it.</summary>
+    /// <summary>Parses an entire anchor file. Returns null if it is valid, otherwise the reason why it is not.</summary>
     public static string? TryParse(ReadOnlySpan<byte> file, out AuditAnchor anchor)
     {
         anchor = Genesis;
         if (file.IsEmpty || file[^1] != (byte)'\n')
         {
-            return "it does not end";
+            return "it has no final newline";
         }
 
         if (AuditFormat.CheckHash(file[..^1], out string hash) is { } reason)
@@ -60,9 +62,9 @@ internal sealed record AuditAnchor(ulong Sequence, string Previous)
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
-            return "its hash holds, but it is not JSON";
+            return "its hash matches, but it is not JSON";
         }
 
-        return "its hash holds, but its members are not those of an anchor";
+        return "its hash matches, but its members are not those of an anchor";
     }
 }

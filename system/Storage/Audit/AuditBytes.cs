@@ -2,15 +2,14 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>The plain bytes of one file of the log, block by block. Owns the handle. One caller.</summary>
+/// <summary>Reads the uncompressed bytes of one log file, block by block. Owns the handle. Not thread-safe.</summary>
 internal abstract class AuditBytes(IFile file) : IAsyncDisposable
 {
-    /// <summary>Most bytes that a block has.</summary>
     public const int BlockBytesMax = GzipMember.PlainBytesMax;
 
     public string Path => File.Path;
 
-    /// <summary>Why reading ended before the end of the file; null while all is well.</summary>
+    /// <summary>Why reading stopped before the end of the file; null if no damage was found.</summary>
     public string? Damage { get; protected set; }
 
     protected IFile File { get; } = file;

@@ -1,25 +1,26 @@
 namespace SimGraph.Storage.Audit;
 
-/// <summary>What the next line must look like. One caller.</summary>
+/// <summary>Tracks the sequence number and previous hash that the next line must have. Not thread-safe.</summary>
 internal sealed class AuditChain
 {
     private ulong _batch;
 
-    /// <param name="next">Number of the next line.</param>
-    /// <param name="previous">Hash that it must name; null to believe the first line.</param>
+    /// <param name="next">Sequence number of the next line.</param>
+    /// <param name="previous">The previous hash that the next line must carry; null to trust the first line.</param>
     public AuditChain(ulong next, string? previous)
     {
         Next = next;
         Previous = previous;
     }
 
-    /// <summary>Number of the next line.</summary>
     public ulong Next { get; private set; }
 
-    /// <summary>Hash that the next line must name.</summary>
+    /// <summary>The previous hash that the next line must carry.</summary>
     public string? Previous { get; private set; }
 
-    /// <summary>Why this cannot be the next line; null if it is, and then the chain has gone on.</summary>
+    /// <summary>
+    /// Advances the chain and returns null if the record is a valid next line; otherwise returns the reason why it is not.
+    /// </summary>
     public string? TryAdvance(AuditRecord record, bool isFirstOfFile)
     {
         if (record.Sequence != Next)
@@ -29,12 +30,12 @@ internal sealed class AuditChain
 
         if (Previous is not null && !string.Equals(record.Previous, Previous, StringComparison.Ordinal))
         {
-            return "it is not chained to the line before: its previous hash is another one";
+            return "it is not chained to the line before: its previous hash differs";
         }
 
         if (record.Batch != record.Sequence && (isFirstOfFile || record.Batch != _batch))
         {
-            return $"it claims to be of batch {record.Batch}, which is not the one of the line before";
+            return $"it claims to belong to batch {record.Batch}, which is not the batch of the previous line";
         }
 
         _batch = record.Batch;

@@ -1,6 +1,6 @@
-// Compresses closed files. A compressed file appears under its name only when it is whole, durable, and was read back and found equal; the
-// plain one goes only when that name is durable. A crash at any point leaves the plain file, the compressed one, or both, and then the
-// plain one counts.
+// Compresses closed files. A compressed file gets its final name only when it is complete, durable, and verified by reading it back. The
+// plain file is deleted only when that name is durable. A crash at any point leaves the plain file, the compressed file, or both; if both
+// exist, the plain file is authoritative.
 
 using System.IO.Hashing;
 using SimGraph.Runtime;
@@ -9,18 +9,16 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Turns a plain file into a compressed one, in bounded memory. One caller.</summary>
+/// <summary>Compresses a plain file in bounded memory. Not thread-safe.</summary>
 internal sealed class AuditCompressor(AuditFolder folder)
 {
     private readonly List<string> _replaced = [];
 
-    /// <summary>Plain files that are still there although their compressed form is durable.</summary>
+    /// <summary>Number of plain files that still exist although their compressed form is durable.</summary>
     public int Replaced => _replaced.Count;
 
-    /// <summary>
-    /// Compresses a file that is not written any more. Cancelled or failed, it leaves the file as it was. Returns the new length.
-    /// </summary>
-    /// <exception cref="DiskException">The disk failed; it can be tried again.</exception>
+    /// <summary>Compresses a closed file and returns the new length. On cancellation or failure the file is left unchanged.</summary>
+    /// <exception cref="DiskException">The disk failed; the call can be retried.</exception>
     public async Task<long> CompressAsync(AuditFile file, CancellationToken cancellationToken)
     {
         Invariant.Check(!file.Compressed, "a file is compressed once");
@@ -29,7 +27,7 @@ internal sealed class AuditCompressor(AuditFolder folder)
         long bytes;
         try
         {
-            // One that failed before may have left it behind.
+            // An earlier failed attempt may have left the temporary file.
             await folder.Disk.DeleteAsync(temporary, cancellationToken);
             bytes = await WriteAsync(file, temporary, cancellationToken);
         }
@@ -43,8 +41,8 @@ internal sealed class AuditCompressor(AuditFolder folder)
         return bytes;
     }
 
-    /// <summary>Deletes the plain forms of what was compressed.</summary>
-    /// <exception cref="DiskException">The disk failed; it can be tried again.</exception>
+    /// <summary>Deletes the plain forms of the files that have been compressed.</summary>
+    /// <exception cref="DiskException">The disk failed; the call can be retried.</exception>
     public async Task RemoveReplacedAsync()
     {
         using AsyncLock.Holder holder = await folder.Names.EnterAsync(CancellationToken.None);
@@ -86,7 +84,7 @@ internal sealed class AuditCompressor(AuditFolder folder)
 
         if (await ReadBackAsync(temporary, cancellationToken) != written.GetCurrentHashAsUInt128())
         {
-            throw new DiskException(DiskError.InputOutput, temporary, "what was read back is not what was written");
+            throw new DiskException(DiskError.InputOutput, temporary, "the data read back differs from the data written");
         }
 
         return bytes;
@@ -106,7 +104,7 @@ internal sealed class AuditCompressor(AuditFolder folder)
             : read.GetCurrentHashAsUInt128();
     }
 
-    // Not to be cancelled in the middle: it takes a few small disk calls.
+    // Not cancellable: it takes only a few small disk calls.
     private async Task PublishAsync(AuditFile compressed, string temporary, string path)
     {
         using AsyncLock.Holder holder = await folder.Names.EnterAsync(CancellationToken.None);
@@ -124,7 +122,7 @@ internal sealed class AuditCompressor(AuditFolder folder)
         }
         catch (DiskException)
         {
-            // The next try, or the next open, removes it.
+            // The next attempt, or the next open, removes the file.
         }
     }
 }

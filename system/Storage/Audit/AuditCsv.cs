@@ -7,7 +7,6 @@ using System.Text.Json;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Renders events as rows.</summary>
 internal static class AuditCsv
 {
     private static readonly JsonWriterOptions Compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };

@@ -1,23 +1,21 @@
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Something that happened and must not be forgotten. The log adds number, time and chain.</summary>
+/// <summary>An event to record in the audit log. The log adds the sequence number, the time and the hash chain.</summary>
 public sealed record AuditEvent
 {
-    /// <summary>How much it matters.</summary>
     public AuditSeverity Severity { get; init; }
 
-    /// <summary>Who did it; not empty.</summary>
+    /// <summary>The principal that performed the action; not empty.</summary>
     public required string Actor { get; init; }
 
-    /// <summary>What was done, such as <c>node.delete</c>; not empty.</summary>
+    /// <summary>The action, such as <c>node.delete</c>; not empty.</summary>
     public required string Action { get; init; }
 
-    /// <summary>What it was done to; may be empty.</summary>
+    /// <summary>The target of the action; may be empty.</summary>
     public string Resource { get; init; } = string.Empty;
 
-    /// <summary>How it ended.</summary>
     public AuditOutcome Outcome { get; init; }
 
-    /// <summary>Anything else, by name. Names are told apart by their characters, case included.</summary>
+    /// <summary>Additional data, by name. Names are compared ordinally and are case-sensitive.</summary>
     public IReadOnlyDictionary<string, string> Details { get; init; } = new Dictionary<string, string>();
 }

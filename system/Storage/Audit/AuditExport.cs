@@ -3,14 +3,13 @@ using System.Text;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Writes events to a sink in one of the formats, in pieces of bounded size. One caller.</summary>
+/// <summary>Writes events to a sink in one of the export formats, in chunks of bounded size. Not thread-safe.</summary>
 internal sealed class AuditExport(AuditExportFormat format, Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask> write)
 {
-    private const int PieceBytes = 64 << 10;
-    private readonly ArrayBufferWriter<byte> _piece = new();
+    private const int ChunkBytes = 64 << 10;
+    private readonly ArrayBufferWriter<byte> _chunk = new();
     private readonly StringBuilder _text = new();
 
-    /// <summary>Events so far.</summary>
     public long Count { get; private set; }
 
     public async ValueTask BeginAsync(CancellationToken cancellationToken)
@@ -18,7 +17,7 @@ internal sealed class AuditExport(AuditExportFormat format, Func<ReadOnlyMemory<
         switch (format)
         {
             case AuditExportFormat.Json:
-                _piece.Write("["u8);
+                _chunk.Write("["u8);
                 break;
             case AuditExportFormat.Csv:
                 AuditCsv.AppendHeader(_text);
@@ -28,7 +27,7 @@ internal sealed class AuditExport(AuditExportFormat format, Func<ReadOnlyMemory<
                 break;
         }
 
-        await SendAsync(PieceBytes, cancellationToken);
+        await SendAsync(ChunkBytes, cancellationToken);
     }
 
     public async ValueTask AddAsync(AuditRecord record, ReadOnlyMemory<byte> line, CancellationToken cancellationToken)
@@ -36,12 +35,12 @@ internal sealed class AuditExport(AuditExportFormat format, Func<ReadOnlyMemory<
         switch (format)
         {
             case AuditExportFormat.Json:
-                _piece.Write(Count == 0 ? "\n"u8 : ",\n"u8);
-                _piece.Write(line.Span);
+                _chunk.Write(Count == 0 ? "\n"u8 : ",\n"u8);
+                _chunk.Write(line.Span);
                 break;
             case AuditExportFormat.JsonLines:
-                _piece.Write(line.Span);
-                _piece.Write("\n"u8);
+                _chunk.Write(line.Span);
+                _chunk.Write("\n"u8);
                 break;
             case AuditExportFormat.Csv:
                 AuditCsv.Append(_text, record);
@@ -54,14 +53,14 @@ internal sealed class AuditExport(AuditExportFormat format, Func<ReadOnlyMemory<
         }
 
         Count++;
-        await SendAsync(PieceBytes, cancellationToken);
+        await SendAsync(ChunkBytes, cancellationToken);
     }
 
     public async ValueTask EndAsync(CancellationToken cancellationToken)
     {
         if (format == AuditExportFormat.Json)
         {
-            _piece.Write("\n]\n"u8);
+            _chunk.Write("\n]\n"u8);
         }
 
         await SendAsync(1, cancellationToken);
@@ -69,18 +68,18 @@ internal sealed class AuditExport(AuditExportFormat format, Func<ReadOnlyMemory<
 
     private void AddText()
     {
-        _piece.Write(Encoding.UTF8.GetBytes(_text.ToString()));
+        _chunk.Write(Encoding.UTF8.GetBytes(_text.ToString()));
         _text.Clear();
     }
 
     private async ValueTask SendAsync(int bytesMin, CancellationToken cancellationToken)
     {
-        if (_piece.WrittenCount < bytesMin)
+        if (_chunk.WrittenCount < bytesMin)
         {
             return;
         }
 
-        await write(_piece.WrittenMemory, cancellationToken);
-        _piece.ResetWrittenCount();
+        await write(_chunk.WrittenMemory, cancellationToken);
+        _chunk.ResetWrittenCount();
     }
 }

@@ -1,19 +1,16 @@
 namespace SimGraph.Storage.Audit;
 
-/// <summary>What an export looks like.</summary>
 public enum AuditExportFormat
 {
-    /// <summary>The lines of the log as they are: hashes can be checked.</summary>
+    /// <summary>The lines of the log, unchanged, so that their hashes can be verified.</summary>
     JsonLines = 0,
 
     /// <summary>One JSON array of the same objects.</summary>
     Json = 1,
 
-    /// <summary>
-    /// RFC 4180, with a header. A field that a spreadsheet would take for a formula gets an apostrophe in front.
-    /// </summary>
+    /// <summary>RFC 4180, with a header. A field that a spreadsheet would treat as a formula is prefixed with an apostrophe.</summary>
     Csv = 2,
 
-    /// <summary>RFC 5424, one message a line, facility 13 (log audit).</summary>
+    /// <summary>RFC 5424, one message per line, facility 13 (log audit).</summary>
     Syslog = 3,
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>File names of the log: <c>audit-00000000000000000001.jsonl</c>, with <c>.gz</c> behind it when compressed.</summary>
+/// <summary>File names of the log: <c>audit-00000000000000000001.jsonl</c>, with <c>.gz</c> appended when compressed.</summary>
 internal static class AuditFileName
 {
     private const string Prefix = "audit-";

@@ -1,29 +1,29 @@
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Reads one file of the log line by line and checks the chain on the way. Owns the handle. One caller.</summary>
+/// <summary>Reads one log file line by line and verifies the chain as it reads. Owns the handle. Not thread-safe.</summary>
 internal sealed class AuditFileReader(AuditLineReader lines, AuditChain chain) : IAsyncDisposable
 {
     private AuditRecord? _record;
 
-    /// <summary>The last good line; there is one when <see cref="Lines"/> is not zero.</summary>
+    /// <summary>The last valid line; available only when <see cref="Lines"/> is not zero.</summary>
     public AuditRecord Record => _record!;
 
-    /// <summary>Its bytes without the end; valid until the next move.</summary>
+    /// <summary>The bytes of the current line, without the newline; valid until the next move.</summary>
     public ReadOnlyMemory<byte> Line => lines.Line;
 
-    /// <summary>Where it begins.</summary>
+    /// <summary>Offset of the current line.</summary>
     public long Offset => lines.Offset;
 
     /// <summary>Where the next line begins; at a defect, where the bad line begins.</summary>
     public long GoodBytes { get; private set; }
 
-    /// <summary>Good lines so far.</summary>
+    /// <summary>Number of valid lines read so far.</summary>
     public long Lines { get; private set; }
 
-    /// <summary>The bad line at which reading ended; null while all is well.</summary>
+    /// <summary>The bad line at which reading stopped; null if none was found.</summary>
     public AuditDefect? Defect { get; private set; }
 
-    /// <summary>Goes to the next good line. False at the end of the file or at a <see cref="Defect"/>.</summary>
+    /// <summary>Moves to the next valid line. Returns false at the end of the file or at a <see cref="Defect"/>.</summary>
     public async ValueTask<bool> MoveNextAsync(CancellationToken cancellationToken)
     {
         if (Defect is not null || !await lines.MoveNextAsync(cancellationToken))

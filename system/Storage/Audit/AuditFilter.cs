@@ -1,34 +1,30 @@
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Which events a query wants; what is null or default does not restrict.</summary>
+/// <summary>Selects the events of a query. A property that is null or has its default value does not restrict the result.</summary>
 public sealed record AuditFilter
 {
-    /// <summary>Everything.</summary>
     public static AuditFilter All { get; } = new();
 
-    /// <summary>Events with a greater number: where an earlier query ended.</summary>
+    /// <summary>Matches only events with a greater sequence number; used to resume an earlier query.</summary>
     public ulong After { get; init; }
 
-    /// <summary>Not before this time.</summary>
+    /// <summary>Inclusive lower bound of the event time.</summary>
     public DateTimeOffset? From { get; init; }
 
-    /// <summary>Before this time.</summary>
+    /// <summary>Exclusive upper bound of the event time.</summary>
     public DateTimeOffset? Until { get; init; }
 
-    /// <summary>This severity or a higher one.</summary>
     public AuditSeverity SeverityMin { get; init; }
 
-    /// <summary>Exactly this actor.</summary>
+    /// <summary>Matches the actor exactly.</summary>
     public string? Actor { get; init; }
 
-    /// <summary>Exactly this action; or, with a trailing <c>*</c>, every action that begins so.</summary>
+    /// <summary>Matches the action exactly or, with a trailing <c>*</c>, by prefix.</summary>
     public string? Action { get; init; }
 
-    /// <summary>At most this many; at least 1.</summary>
+    /// <summary>Maximum number of events to return; at least 1.</summary>
     public long CountMax { get; init; } = long.MaxValue;
 
-    /// <summary>Throws if a value is out of range.</summary>
-    /// <exception cref="ArgumentException">Names the value and its range.</exception>
     public void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(CountMax, 1);

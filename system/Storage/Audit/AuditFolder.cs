@@ -1,9 +1,10 @@
-// What is in the folder: files with their forms, the durable end, the anchor. The writer, the maintenance task and readers meet here.
+// The state of the folder: the files and their forms, the durable end, and the anchor. Shared by the writer, the maintenance task and
+// readers.
 //
-// Concurrency model: one lock over the lists. Names on disk change only under the async lock Names, from the change to the flush of the
-// folder: a flush that fails may undo changes of names, and must never undo those of somebody else, who would not hear of it. Readers hold
-// it while they open a file, so that it does not change its form between the look and the open; a handle stays good after its name is
-// gone. Retention waits while somebody reads, so that no reader finds a hole.
+// Concurrency model: one lock protects the lists. Names on disk change only under the async lock Names, which is held from the change until
+// the folder is flushed: a failed flush may undo name changes, and must never undo those of another task, which would not see the failure.
+// Readers hold Names while they open a file, so that the file does not change its form between the lookup and the open; a handle stays
+// valid after its name is removed. Retention waits while a scan is in progress, so that no reader finds a gap.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
@@ -38,7 +39,7 @@ internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
         }
     }
 
-    /// <summary>Number of the last durable line; the greatest possible if nobody writes.</summary>
+    /// <summary>Sequence number of the last durable line; the maximum value if the log has no writer.</summary>
     public ulong LastSequence
     {
         get
@@ -62,7 +63,7 @@ internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
         }
     }
 
-    /// <summary>Names of files before the anchor that are still there. Retention's only, once the log is open.</summary>
+    /// <summary>Names of files before the anchor that still exist. Once the log is open, only retention uses this.</summary>
     public IReadOnlyList<string> LeftBeforeAnchor { get; set; } = [];
 
     public string PathOf(ulong first, bool compressed) => DiskPath.Join(Directory, AuditFileName.Of(first, compressed));
@@ -80,7 +81,7 @@ internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
         }
     }
 
-    /// <summary>Enters a file, or replaces what is known of it.</summary>
+    /// <summary>Adds a file, or replaces its entry.</summary>
     public void Put(AuditFile file)
     {
         lock (_gate)
@@ -89,7 +90,7 @@ internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
         }
     }
 
-    /// <summary>Enters a file if it is still listed.</summary>
+    /// <summary>Replaces the entry of a file if it is still listed.</summary>
     public void Replace(AuditFile file)
     {
         lock (_gate)
@@ -110,8 +111,8 @@ internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
     }
 
     /// <summary>
-    /// Lines up to <paramref name="last"/> are durable, and end at <paramref name="bytes"/> of the file that begins with
-    /// <paramref name="first"/>.
+    /// Records that the lines up to <paramref name="last"/> are durable and end at offset <paramref name="bytes"/> of the file that begins
+    /// with <paramref name="first"/>.
     /// </summary>
     public void Advance(ulong first, long bytes, ulong last, DateTimeOffset lastTime)
     {
@@ -123,7 +124,7 @@ internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
         }
     }
 
-    /// <summary>What was found on open.</summary>
+    /// <summary>Records the last line that recovery found.</summary>
     public void Recovered(ulong last, DateTimeOffset lastTime)
     {
         lock (_gate)
@@ -134,8 +135,8 @@ internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
     }
 
     /// <summary>
-    /// From now on the chain begins at the anchor, and what lies before it is no longer listed: <see cref="LeftBeforeAnchor"/> has it.
-    /// False, and nothing done, while somebody reads.
+    /// Moves the start of the chain to the anchor, and moves the files before it from the list to <see cref="LeftBeforeAnchor"/>. Returns
+    /// false and changes nothing while a scan is in progress.
     /// </summary>
     public bool TryBeginAt(AuditAnchor anchor)
     {
@@ -158,7 +159,7 @@ internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
         }
     }
 
-    /// <summary>Keeps the beginning of the chain where it is until <see cref="EndScan"/>.</summary>
+    /// <summary>Pins the start of the chain until <see cref="EndScan"/>.</summary>
     public void BeginScan()
     {
         lock (_gate)
@@ -193,7 +194,7 @@ internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
                 }
             }
 
-            // The newest file of a live log may hold lines that are not durable yet; they are not there for anyone.
+            // The newest file of a live log may hold lines that are not durable yet; readers must not see them.
             bytesMax = isLive && file is not null && file.First == _files.Keys[^1] ? file.Bytes : long.MaxValue;
         }
 

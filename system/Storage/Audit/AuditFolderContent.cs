@@ -2,19 +2,18 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>The names of a folder, sorted out. Reading it changes nothing.</summary>
+/// <summary>The files of a folder, classified by role. Reading them changes nothing on disk.</summary>
 internal sealed record AuditFolderContent
 {
     /// <summary>The files of the chain, oldest first, none empty, each in one form.</summary>
     public required IReadOnlyList<AuditFile> Files { get; init; }
 
-    /// <summary>Where the chain begins.</summary>
     public required AuditAnchor Anchor { get; init; }
 
-    /// <summary>Names of files that lie before the anchor: an interrupted removal left them.</summary>
+    /// <summary>Names of files before the anchor, left by an interrupted removal.</summary>
     public required IReadOnlyList<string> BeforeAnchor { get; init; }
 
-    /// <summary>Names of files that say nothing: temporary ones, empty ones, second forms.</summary>
+    /// <summary>Names of files that carry no information: temporary files, empty files, and compressed duplicates.</summary>
     public required IReadOnlyList<string> Useless { get; init; }
 
     /// <exception cref="AuditCorruptException">The anchor is damaged.</exception>
@@ -38,7 +37,8 @@ internal sealed record AuditFolderContent
             {
                 long bytes = await LengthOfAsync(disk, DiskPath.Join(directory, name), cancellationToken);
 
-                // Ordinal order brings the plain form first; it counts, because a crash came before its deletion was durable.
+                // In ordinal order the plain form comes first. If both forms exist, the plain one is authoritative: a crash occurred before
+                // its deletion was durable.
                 if (bytes == 0 || !files.TryAdd(first, new AuditFile(first, compressed, bytes)))
                 {
                     useless.Add(name);

@@ -1,4 +1,4 @@
-// What docs/formats.md says about the audit log, as constants and small functions.
+// Implements the audit log format that docs/formats.md specifies.
 
 using System.Buffers;
 using System.Globalization;
@@ -17,14 +17,14 @@ internal static class AuditFormat
     public const string AnchorName = "audit-anchor.json";
     public const string TemporarySuffix = ".tmp";
 
-    /// <summary>Bytes behind those that the hash covers: <c>,"hash":"…"}</c>.</summary>
+    /// <summary>Number of bytes after those that the hash covers: <c>,"hash":"…"}</c>.</summary>
     public const int SuffixBytes = HashDigits + 11;
 
     private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdef");
 
     private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss.fffffff'Z'";
 
-    /// <summary>What line 1 names as the hash before it.</summary>
+    /// <summary>The previous hash of line 1.</summary>
     public static readonly string Genesis = new('0', HashDigits);
 
     public static ReadOnlySpan<byte> LineStart => "{\"seq\":"u8;
@@ -40,7 +40,7 @@ internal static class AuditFormat
         return Convert.ToHexStringLower(hash);
     }
 
-    /// <summary>Writes the suffix for what was covered. Returns the hash.</summary>
+    /// <summary>Writes the hash suffix for the covered bytes. Returns the hash.</summary>
     public static string WriteSuffix(ReadOnlySpan<byte> covered, Span<byte> suffix)
     {
         string hash = HashOf(covered);
@@ -50,7 +50,7 @@ internal static class AuditFormat
         return hash;
     }
 
-    /// <summary>Splits a line, without its end, and checks its hash. Null if it holds, else the reason.</summary>
+    /// <summary>Verifies the hash of a line, given without its newline. Returns null if the hash matches, otherwise the reason.</summary>
     public static string? CheckHash(ReadOnlySpan<byte> line, out string hash)
     {
         hash = string.Empty;
@@ -68,7 +68,7 @@ internal static class AuditFormat
         hash = HashOf(line[..^SuffixBytes]);
         Span<byte> expected = stackalloc byte[HashDigits];
         Encoding.ASCII.GetBytes(hash, expected);
-        return suffix.Slice(HashOpening.Length, HashDigits).SequenceEqual(expected) ? null : "its hash is not that of its bytes";
+        return suffix.Slice(HashOpening.Length, HashDigits).SequenceEqual(expected) ? null : "its hash does not match its bytes";
     }
 
     public static bool IsHash(string text) => text.Length == HashDigits && !text.AsSpan().ContainsAnyExcept(HexDigits);

@@ -1,5 +1,5 @@
-// A line is put together in two steps: the callers' tasks encode (and judge) their events, the writer adds what only it knows, number and
-// chain.
+// A line is built in two steps: each caller validates and encodes its own event, then the writer adds the sequence number and the hash
+// chain, which only it knows.
 
 using System.Buffers;
 using System.Buffers.Text;
@@ -10,10 +10,9 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Writes lines of the log.</summary>
 internal static class AuditLineEncoder
 {
-    /// <summary>Most bytes that <see cref="Append"/> adds to a body.</summary>
+    /// <summary>Maximum number of bytes that <see cref="Append"/> adds to a body.</summary>
     public const int OverheadBytes = AuditFormat.SuffixBytes + AuditFormat.HashDigits + 80;
 
     private static readonly JsonWriterOptions Compact = new()
@@ -57,7 +56,7 @@ internal static class AuditLineEncoder
                     + "(AuditOptions.EventBytesMax)");
     }
 
-    /// <summary>Appends the whole line, with its end. Returns its hash.</summary>
+    /// <summary>Appends the complete line, including the newline. Returns its hash.</summary>
     public static string Append(ArrayBufferWriter<byte> target, ulong sequence, ulong batch, ReadOnlySpan<byte> body, string previous)
     {
         Span<byte> line = target.GetSpan(body.Length + OverheadBytes);
@@ -108,7 +107,7 @@ internal static class AuditLineEncoder
         if (bytes > lineBytesMax)
         {
             throw new ArgumentException(
-                $"the event's texts have {bytes} bytes, more than the limit of {lineBytesMax} (AuditOptions.EventBytesMax)");
+                $"the event's strings total {bytes} bytes, more than the limit of {lineBytesMax} (AuditOptions.EventBytesMax)");
         }
     }
 
@@ -120,7 +119,7 @@ internal static class AuditLineEncoder
         }
         catch (EncoderFallbackException exception)
         {
-            throw new ArgumentException("a text of the event is not valid Unicode: it holds half of a surrogate pair", exception);
+            throw new ArgumentException("a string in the event is not valid Unicode: it contains an unpaired surrogate", exception);
         }
     }
 }

@@ -2,12 +2,10 @@ using System.Text.Json;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>
-/// Reads lines of the log, strictly: members, their order and their values are as docs/formats.md says, or there is a reason why not.
-/// </summary>
+/// <summary>Parses log lines strictly: the members, their order and their values must match docs/formats.md.</summary>
 internal static class AuditLineParser
 {
-    /// <summary>Reads a line without its end. Null if it is good, else what is wrong with it.</summary>
+    /// <summary>Parses a line, given without its newline. Returns null if it is valid, otherwise the reason why it is not.</summary>
     public static string? TryParse(ReadOnlySpan<byte> line, out AuditRecord record)
     {
         record = null!;
@@ -19,11 +17,11 @@ internal static class AuditLineParser
         try
         {
             var json = new Utf8JsonReader(line, new JsonReaderOptions { MaxDepth = 2 });
-            return TryRead(ref json, hash, out record) ? null : "its hash holds, but its members are not those of an audit event";
+            return TryRead(ref json, hash, out record) ? null : "its hash matches, but its members are not those of an audit event";
         }
         catch (Exception exception) when (exception is JsonException or InvalidOperationException)
         {
-            return "its hash holds, but it is not JSON";
+            return "its hash matches, but it is not JSON";
         }
     }
 

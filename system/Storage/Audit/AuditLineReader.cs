@@ -2,7 +2,7 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Cuts the bytes of a file into lines. Owns the bytes. One caller; ends for good at damage.</summary>
+/// <summary>Splits the bytes of a file into lines. Owns the byte source. Stops permanently at damage. Not thread-safe.</summary>
 internal sealed class AuditLineReader(AuditBytes bytes) : IAsyncDisposable
 {
     private byte[] _buffer = new byte[4 << 10];
@@ -12,7 +12,7 @@ internal sealed class AuditLineReader(AuditBytes bytes) : IAsyncDisposable
 
     public string Path => bytes.Path;
 
-    /// <summary>The line without its end; valid until the next move.</summary>
+    /// <summary>The current line without its newline; valid until the next move.</summary>
     public ReadOnlyMemory<byte> Line { get; private set; }
 
     /// <summary>Number of the line in the file, from 1.</summary>
@@ -21,13 +21,12 @@ internal sealed class AuditLineReader(AuditBytes bytes) : IAsyncDisposable
     /// <summary>Where the line begins in the plain bytes.</summary>
     public long Offset { get; private set; }
 
-    /// <summary>Where the next line begins.</summary>
     public long NextOffset { get; private set; }
 
-    /// <summary>Why the line cannot be read; null if it is whole.</summary>
+    /// <summary>Why the line cannot be read; null if it is intact.</summary>
     public string? Damage { get; private set; }
 
-    /// <summary>Goes to the next line. False at the end of the file.</summary>
+    /// <summary>Moves to the next line. Returns false at the end of the file.</summary>
     public async ValueTask<bool> MoveNextAsync(CancellationToken cancellationToken)
     {
         if (Damage is not null)
@@ -57,7 +56,7 @@ internal sealed class AuditLineReader(AuditBytes bytes) : IAsyncDisposable
 
             if (_drained)
             {
-                return searched > 0 && Fail("it does not end");
+                return searched > 0 && Fail("it has no final newline");
             }
 
             ReadOnlyMemory<byte> block = await bytes.ReadAsync(cancellationToken);

@@ -1,13 +1,13 @@
-// The audit log: what happened, in order, chained by hashes, durable before anyone is answered; readable with everyday tools when
-// everything else is broken.
+// The audit log records events in order, chained by hashes, and makes each durable before acknowledging it. It stays readable with ordinary
+// tools when everything else is broken.
 //
 // Structure: AuditQueue (callers' side) -> AuditWriter (one task, group commit) -> ActiveAuditFile. AuditMaintenance (one task) compresses
-// and removes closed files. Recovery is AuditRecoverer; queries, exports and the integrity check are AuditScanner. The format stands in
-// docs/formats.md. The chain is the linked time-stamping of Haber and Stornetta (1991): it shows changes of what lies before a hash that
-// is kept elsewhere.
+// and removes closed files. AuditRecoverer handles recovery; AuditScanner serves queries, exports and the integrity check. The format is
+// specified in docs/formats.md. The chain is the linked timestamping of Haber and Stornetta (1991): a hash that is stored elsewhere reveals
+// any change to the lines before it.
 //
-// Faults: see AuditRecoverer (crash, torn tail, bit rot), AuditWriter (failing or full disk) and AuditFolder (names). Clocks decide when
-// files change and what is old, never the order.
+// Faults: see AuditRecoverer (crash, torn tail, bit rot), AuditWriter (failing or full disk) and AuditFolder (names). Clocks determine when
+// files rotate and expire, never the order of events.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -37,7 +37,7 @@ public sealed class AuditLog
         RecoveredBytesCut = recovered.BytesCut;
     }
 
-    /// <summary>The last event that was there when the log was opened; number 0 for an empty log.</summary>
+    /// <summary>The last event that existed when the log was opened; sequence number 0 for an empty log.</summary>
     public AuditPosition Recovered { get; }
 
     /// <summary>Length of the torn tail that was cut when the log was opened.</summary>
@@ -46,7 +46,7 @@ public sealed class AuditLog
     /// <summary>Number of the last durable event; 0 for an empty log.</summary>
     public ulong LastSequence => _folder.LastSequence;
 
-    /// <summary>Opens the log, or begins an empty one. Its tasks run until <see cref="StopAsync"/>, or until the owner stops.</summary>
+    /// <summary>Opens the log, or creates an empty one. Its tasks run until <see cref="StopAsync"/>, or until the owner stops.</summary>
     /// <exception cref="AuditCorruptException">Durable lines are damaged or missing; nothing was changed.</exception>
     /// <exception cref="AuditException">The disk failed.</exception>
     public static async Task<AuditLog> OpenAsync(
@@ -81,7 +81,7 @@ public sealed class AuditLog
         }
     }
 
-    /// <summary>Checks a log that nobody has open, and changes nothing: also one that <see cref="OpenAsync"/> refuses.</summary>
+    /// <summary>Verifies a log that is not open, without changing it. Also works on a log that <see cref="OpenAsync"/> refuses.</summary>
     /// <exception cref="AuditException">The disk failed.</exception>
     public static async Task<AuditVerification> VerifyFolderAsync(IDisk disk, string directory, CancellationToken cancellationToken)
     {
@@ -96,7 +96,7 @@ public sealed class AuditLog
                 folder.Put(file);
             }
 
-            Invariant.Check(folder.TryBeginAt(content.Anchor), "nobody reads it yet");
+            Invariant.Check(folder.TryBeginAt(content.Anchor), "the folder has no readers yet");
             return await new AuditScanner(folder, visit: null).ScanAsync(after: 0, cancellationToken);
         }
         catch (AuditCorruptException exception)
@@ -117,13 +117,13 @@ public sealed class AuditLog
     }
 
     /// <summary>
-    /// Appends an event; the task ends when it is durable. The order of the calls is the order of the log. Cancellation ends only the wait
-    /// for room in the queue: once accepted, the event will be written, and the task tells the outcome.
+    /// Appends an event; the task completes when the event is durable. Events are logged in call order. Cancellation interrupts only the
+    /// wait for room in the queue: once accepted, the event will be written, and the task reports the outcome.
     /// </summary>
-    /// <exception cref="ArgumentException">The event is incomplete or too large. It was not taken; the log goes on.</exception>
+    /// <exception cref="ArgumentException">The event is incomplete or too large. It was not accepted; the log remains usable.</exception>
     /// <exception cref="AuditException">The disk failed, now or before: whether the event is durable is unknown.</exception>
-    /// <exception cref="AuditClosedException">The log is stopped; the event was not taken.</exception>
-    /// <exception cref="OperationCanceledException">Cancelled before the event was accepted; it was not taken.</exception>
+    /// <exception cref="AuditClosedException">The log is stopped; the event was not accepted.</exception>
+    /// <exception cref="OperationCanceledException">The call was cancelled before the event was accepted.</exception>
     public async Task<AuditPosition> AppendAsync(AuditEvent audited, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(audited);
@@ -132,17 +132,16 @@ public sealed class AuditLog
         return await _queue.PostAsync(new PendingAudit(body, time), cancellationToken);
     }
 
-    /// <summary>Lets the next event begin a new file. Exceptions as for <see cref="AppendAsync"/>.</summary>
+    /// <summary>Makes the next event start a new file. Throws the same exceptions as <see cref="AppendAsync"/>.</summary>
     public async Task RotateAsync(CancellationToken cancellationToken) =>
         await _queue.PostAsync(new PendingAudit(body: null, _clock.GetUtcNow()), cancellationToken);
 
     /// <summary>
-    /// Shows the durable events that match, in order, each chained to the one before; those that become durable meanwhile may be missing.
-    /// Ends when
-    /// <paramref name="visit"/> says false. Retention waits meanwhile. Returns the number of the last event that was shown; 0 if there was
-    /// none.
+    /// Visits the matching durable events in order, verifying the chain; events that become durable during the call may be missed. Stops
+    /// when <paramref name="visit"/> returns false. Retention waits until the call ends. Returns the sequence number of the last event
+    /// visited, or 0 if there was none.
     /// </summary>
-    /// <exception cref="AuditCorruptException">A line on the way is damaged; what was shown before is sound.</exception>
+    /// <exception cref="AuditCorruptException">A line is damaged; the events visited before it are valid.</exception>
     /// <exception cref="AuditException">The disk failed.</exception>
     public async Task<ulong> ReadAsync(AuditFilter filter, Func<AuditRecord, ValueTask<bool>> visit, CancellationToken cancellationToken)
     {
@@ -150,12 +149,14 @@ public sealed class AuditLog
         return await ReadLinesAsync(filter, async (record, _) => await visit(record), cancellationToken);
     }
 
-    /// <summary>Writes the durable events that match to a sink, piece by piece; retention waits meanwhile. Returns how many.</summary>
-    /// <param name="filter">Which.</param>
-    /// <param name="format">How.</param>
-    /// <param name="write">Takes the pieces in order; each is valid during the call.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <exception cref="AuditCorruptException">A line on the way is damaged; what was written is incomplete.</exception>
+    /// <summary>
+    /// Writes the matching durable events to a sink in chunks, and returns their count. Retention waits until the call ends.
+    /// </summary>
+    /// <param name="filter">Selects the events.</param>
+    /// <param name="format">The output format.</param>
+    /// <param name="write">Receives the chunks in order; each is valid only during the call.</param>
+    /// <param name="cancellationToken">Cancels the export.</param>
+    /// <exception cref="AuditCorruptException">A line is damaged; the output is incomplete.</exception>
     /// <exception cref="AuditException">The disk failed.</exception>
     public async Task<long> ExportAsync(
         AuditFilter filter, AuditExportFormat format, Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask> write,
@@ -196,8 +197,8 @@ public sealed class AuditLog
     }
 
     /// <summary>
-    /// Refuses new events, writes what was accepted, ends writing, compression and retention, and closes the files. Idempotent. Reading
-    /// goes on to work.
+    /// Refuses new events, writes those already accepted, stops the writer, compression and retention, and closes the files. Idempotent.
+    /// Reads still work afterwards.
     /// </summary>
     /// <exception cref="StopTimeoutException">The disk did not answer within <see cref="TaskScope.DefaultStopLimit"/>.</exception>
     public async Task StopAsync()

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>What the log tells an operator. Event ids 2101 to 2119.</summary>
+/// <summary>Log messages of the audit log. Event ids 2101 to 2119.</summary>
 internal static partial class AuditLogEvents
 {
     [LoggerMessage(EventId = 2101, Level = LogLevel.Information,
@@ -38,6 +38,6 @@ internal static partial class AuditLogEvents
     public static partial void LogRetentionWaits(ILogger logger, AuditDefect defect);
 
     [LoggerMessage(EventId = 2110, Level = LogLevel.Warning,
-        Message = "The wall clock moved by {Jump} against the monotonic one; nothing is removed for its age in the next {SettleTime}")]
+        Message = "The wall clock moved by {Jump} relative to the monotonic clock; age-based retention is suspended for {SettleTime}")]
     public static partial void LogClockJumped(ILogger logger, TimeSpan jump, TimeSpan settleTime);
 }

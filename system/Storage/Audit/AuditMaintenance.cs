@@ -1,5 +1,5 @@
-// The background task that compresses closed files and applies retention: when a file was closed, and now and then. What fails is tried
-// again and disturbs nobody: the writer does not wait for it, except while names change.
+// The background task that compresses closed files and applies retention. It runs when a file is closed, and periodically. A failed step is
+// retried and does not affect appends: the writer waits for this task only while file names change.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -8,13 +8,13 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Looks after the files that are not written any more. <see cref="RunAsync"/> is run once, as a task.</summary>
+/// <summary>Maintains the closed files. <see cref="RunAsync"/> is run once, as a task.</summary>
 internal sealed class AuditMaintenance(IPlatform platform, AuditOptions options, AuditFolder folder, AsyncSignal wanted, ILogger logger)
 {
     private readonly AuditCompressor _compressor = new(folder);
     private readonly AuditRetention _retention = new(platform, options, folder, logger);
 
-    /// <summary>Runs until the token is cancelled; it then ends after at most a block of a file.</summary>
+    /// <summary>Runs until the token is cancelled, then ends after processing at most one more block of a file.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         using ITimer timer = platform.Clock.CreateTimer(

@@ -2,20 +2,20 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Where an audit log lives, when its files change, and how long they stay.</summary>
+/// <summary>Location, rotation and retention settings of an audit log.</summary>
 public sealed record AuditOptions
 {
     /// <summary>Folder of the log. Nothing else may use it.</summary>
     public string Directory { get; init; } = "audit";
 
     /// <summary>
-    /// A file that would grow beyond this many bytes is closed and the next begun. A larger line has a file of its own. At least 1.
+    /// A file that would grow beyond this many bytes is closed and a new one is started. A larger line gets its own file. At least 1.
     /// </summary>
     public long FileBytesMax { get; init; } = 100L << 20;
 
     /// <summary>
-    /// A file whose first line is further away than this, by the wall clock in either direction or by the time this process has written to
-    /// it, is closed with the next append. Greater than zero.
+    /// A file is closed at the next append if its age exceeds this. The age is measured both as the wall-clock distance to its first line,
+    /// in either direction, and as the time this process has been writing to it. Greater than zero.
     /// </summary>
     public TimeSpan FileAgeMax { get; init; } = TimeSpan.FromHours(24);
 
@@ -23,36 +23,34 @@ public sealed record AuditOptions
     public bool Compress { get; init; } = true;
 
     /// <summary>
-    /// Files whose last line is older than this are removed, oldest first; never the newest file. Null keeps them for ever. Greater than
+    /// Files whose last line is older than this are removed, oldest first; the newest file never is. Null keeps files forever. Greater than
     /// zero.
     /// </summary>
     public TimeSpan? RetentionAge { get; init; } = TimeSpan.FromDays(365);
 
     /// <summary>
-    /// The oldest files are removed while all files together are larger than this; never the newest file. Null for no limit. At least 1.
+    /// The oldest files are removed while the total size exceeds this; the newest file never is. Null means no limit. At least 1.
     /// </summary>
     public long? RetentionBytesMax { get; init; }
 
-    /// <summary>How often retention looks, and failed compressions are tried again. Greater than zero.</summary>
+    /// <summary>How often retention runs and failed compressions are retried. Greater than zero.</summary>
     public TimeSpan MaintenanceInterval { get; init; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// When the wall clock moves against the monotonic one by more than an hour, nothing is removed for its age until this much time has
-    /// passed. Not negative.
+    /// When the wall clock jumps by more than an hour relative to the monotonic clock, age-based retention is suspended for this long. Not
+    /// negative.
     /// </summary>
     public TimeSpan ClockSettleTime { get; init; } = TimeSpan.FromHours(24);
 
     /// <summary>Largest line in bytes; a larger event is refused. 512 to 1 MiB.</summary>
     public int EventBytesMax { get; init; } = 64 << 10;
 
-    /// <summary>Most bytes of lines that one flush makes durable. <see cref="EventBytesMax"/> to 16 MiB.</summary>
+    /// <summary>Maximum number of bytes that one flush makes durable. <see cref="EventBytesMax"/> to 16 MiB.</summary>
     public int BatchBytesMax { get; init; } = 1 << 20;
 
-    /// <summary>Events that may wait for the disk before <see cref="AuditLog.AppendAsync"/> waits for room. At least 1.</summary>
+    /// <summary>Number of events that may wait for the disk before <see cref="AuditLog.AppendAsync"/> waits for room. At least 1.</summary>
     public int QueueLengthMax { get; init; } = 1024;
 
-    /// <summary>Throws if a value is out of range.</summary>
-    /// <exception cref="ArgumentException">Names the value and its range.</exception>
     public void Validate()
     {
         ArgumentException.ThrowIfNullOrEmpty(Directory);

@@ -1,8 +1,8 @@
 namespace SimGraph.Storage.Audit;
 
 /// <summary>
-/// What an append returns. The hash covers the event and everything before it: kept elsewhere, it proves later that neither was changed or
-/// cut off.
+/// The result of an append. The hash covers the event and all earlier events: if stored elsewhere, it can later prove that none of them was
+/// changed or truncated.
 /// </summary>
 /// <param name="Sequence">Number of the line, from 1.</param>
 /// <param name="Hash">Hash of the line, 64 lower-case hexadecimal digits.</param>

@@ -2,7 +2,7 @@ using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>The bounded queue between the callers and the writer, which knows why it is closed. Thread-safe.</summary>
+/// <summary>The bounded queue between the callers and the writer. Remembers why it was closed. Thread-safe.</summary>
 internal sealed class AuditQueue(AuditOptions options)
 {
     private readonly Mailbox<PendingAudit> _mailbox = new(options.QueueLengthMax);
@@ -14,8 +14,8 @@ internal sealed class AuditQueue(AuditOptions options)
         await _mailbox.PostAsync(pending, cancellationToken) ? await pending.Completion : throw NewClosedException();
 
     /// <summary>
-    /// Waits until something is accepted and moves it into the empty <paramref name="target"/>: events up to so many bytes (at least one),
-    /// or one rotation. False when the queue is closed and empty. The writer's only.
+    /// Waits until a request is accepted, then fills the empty <paramref name="target"/> with either events up to the byte limit (at least
+    /// one) or one rotation. Returns false when the queue is closed and empty. Only the writer calls this.
     /// </summary>
     public async Task<bool> TakeAsync(List<PendingAudit> target, long bytesMax)
     {
@@ -40,10 +40,10 @@ internal sealed class AuditQueue(AuditOptions options)
         return true;
     }
 
-    /// <summary>Refuses what comes; what is accepted can still be taken. Idempotent.</summary>
+    /// <summary>Refuses new requests; accepted ones can still be taken. Idempotent.</summary>
     public void Close() => _mailbox.Close();
 
-    /// <summary>Fails everything that is accepted, and all that comes. The writer's only.</summary>
+    /// <summary>Fails all accepted and future requests. Only the writer calls this.</summary>
     public void Poison(Exception cause)
     {
         Volatile.Write(ref _cause, cause);
@@ -55,7 +55,7 @@ internal sealed class AuditQueue(AuditOptions options)
         }
     }
 
-    /// <summary>Why nothing is accepted any more: poisoned or stopped.</summary>
+    /// <summary>Creates the exception that explains why requests are refused: the log is poisoned or stopped.</summary>
     public Exception NewClosedException()
     {
         Exception? cause = Volatile.Read(ref _cause);

@@ -3,31 +3,27 @@ namespace SimGraph.Storage.Audit;
 /// <summary>One line of the log, read back.</summary>
 public sealed record AuditRecord
 {
-    /// <summary>Its number; the order of events.</summary>
+    /// <summary>The sequence number, which defines the order of events.</summary>
     public required ulong Sequence { get; init; }
 
-    /// <summary>Number of the first line that became durable together with it.</summary>
+    /// <summary>Sequence number of the first line of the batch in which this line became durable.</summary>
     public required ulong Batch { get; init; }
 
-    /// <summary>Wall clock, UTC, when the event was accepted. Says nothing about order.</summary>
+    /// <summary>Wall-clock time (UTC) at which the event was accepted. It does not determine the order.</summary>
     public required DateTimeOffset Time { get; init; }
 
-    /// <summary>How much it matters.</summary>
     public required AuditSeverity Severity { get; init; }
 
-    /// <summary>Who did it.</summary>
     public required string Actor { get; init; }
 
-    /// <summary>What was done.</summary>
     public required string Action { get; init; }
 
-    /// <summary>What it was done to.</summary>
+    /// <summary>The target of the action.</summary>
     public required string Resource { get; init; }
 
-    /// <summary>How it ended.</summary>
     public required AuditOutcome Outcome { get; init; }
 
-    /// <summary>Anything else, in ascending ordinal order of the names.</summary>
+    /// <summary>Additional data, in ascending ordinal order of the names.</summary>
     public required IReadOnlyList<KeyValuePair<string, string>> Details { get; init; }
 
     /// <summary>Hash of the line before; 64 zeros for line 1.</summary>

@@ -1,14 +1,14 @@
-// Opens what a process left behind, however it ended. Reads the newest file, and the one before it if nothing of the newest survived.
+// Opens the log that a previous process left, however that process ended. Reads the newest file, and also the previous file if no line of
+// the newest survived.
 //
 // Fault model. Exactly one batch is in flight between two flushes, so after a crash only the last batch of the newest file can be torn,
-// zeroed or missing in part. Damage there is a torn tail unless a later batch stands behind it; damage before that is corruption, and
-// nothing is opened.
+// zeroed or partly missing. Damage there is a torn tail unless a later batch follows it. Earlier damage is corruption, and the log is not
+// opened.
 //
-// What was read may stand in the page cache only: the process before may have died between a write and its flush, or because the flush
-// failed, and after a failed flush a later one proves nothing. So the last batch is written again, byte for byte, and the length set
-// again, before the flush that makes them ours. A file's name needs no such care: lines are written only after the name is durable. A file
-// without lines is cut to nothing before it is deleted, because its name may come back when the flush of the folder fails; empty files say
-// nothing.
+// The data read may exist only in the page cache: the previous process may have died between a write and its flush, or because the flush
+// failed, and after a failed flush a later one proves nothing. Recovery therefore rewrites the last batch byte for byte, sets the length
+// again, and then flushes. A file's name needs no such care, because lines are written only after the name is durable. A file without lines
+// is truncated to zero before it is deleted, because its name may reappear if the folder flush fails; empty files are ignored.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -38,7 +38,7 @@ internal sealed class AuditRecoverer(IPlatform platform, AuditOptions options, I
             _folder.Put(file);
         }
 
-        Invariant.Check(_folder.TryBeginAt(content.Anchor), "nobody reads a log that is being opened");
+        Invariant.Check(_folder.TryBeginAt(content.Anchor), "a log that is being opened has no readers");
         _folder.LeftBeforeAnchor = content.BeforeAnchor;
         (AuditFile? newest, AuditFileReader? end, AuditChain chain) = await ReadEndAsync(content, cancellationToken);
         await RemoveUselessAsync(content, cancellationToken);
@@ -63,7 +63,7 @@ internal sealed class AuditRecoverer(IPlatform platform, AuditOptions options, I
         return new RecoveredAudit(_folder, chain.Next, chain.Previous!, active, _bytesCut);
     }
 
-    // The newest file that has a line, and what its last one says.
+    // Finds the newest file that has a valid line, and reads it to its last line.
     private async Task<(AuditFile? File, AuditFileReader? End, AuditChain Chain)> ReadEndAsync(
         AuditFolderContent content, CancellationToken cancellationToken)
     {
@@ -129,7 +129,7 @@ internal sealed class AuditRecoverer(IPlatform platform, AuditOptions options, I
             if (HoldsLaterBatch(rest.AsSpan(0, count), defect.Sequence) is { } later)
             {
                 throw new AuditCorruptException(
-                    defect with { Reason = $"{defect.Reason}, and event {later} behind it shows that it was durable" });
+                    defect with { Reason = $"{defect.Reason}, and event {later} after it shows that it was durable" });
             }
         }
 
@@ -139,8 +139,8 @@ internal sealed class AuditRecoverer(IPlatform platform, AuditOptions options, I
 
     private static ulong? HoldsLaterBatch(ReadOnlySpan<byte> rest, ulong sequence)
     {
-        // Line ends may be damaged too, so a line is looked for at the last place in front of each end that looks like a start: no line
-        // holds such a place in its middle, because quotes in texts are escaped.
+        // Newlines may be damaged too, so each line is assumed to begin at the last start marker before its newline. No line contains that
+        // marker in its middle, because quotes in strings are escaped.
         for (int length; (length = rest.IndexOf((byte)'\n')) >= 0; rest = rest[(length + 1)..])
         {
             int start = rest[..length].LastIndexOf(AuditFormat.LineStart);

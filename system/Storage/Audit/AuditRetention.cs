@@ -1,7 +1,8 @@
-// Removes the oldest files and keeps the rest of the chain checkable: the anchor, durable before the first file goes, says where the chain
-// begins and which hash its first line must name. What is removed is checked before; nothing that is damaged goes, because it is evidence.
+// Removes the oldest files and keeps the rest of the chain verifiable. The anchor, which is durable before the first file is deleted,
+// records where the chain begins and which previous hash its first line must carry. Files are verified before removal; a damaged file is
+// never removed, because it is evidence.
 //
-// A file's age is that of its last line, seen from the wall clock or the newest line's time, whichever is earlier.
+// A file's age is the age of its last line, measured from the wall clock or from the newest line's time, whichever is earlier.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -10,13 +11,13 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Applies <see cref="AuditOptions.RetentionAge"/> and <see cref="AuditOptions.RetentionBytesMax"/>. One caller.</summary>
+/// <summary>Applies <see cref="AuditOptions.RetentionAge"/> and <see cref="AuditOptions.RetentionBytesMax"/>. Not thread-safe.</summary>
 internal sealed class AuditRetention(IPlatform platform, AuditOptions options, AuditFolder folder, ILogger logger)
 {
     private readonly ClockWatch _clock = new(platform.Clock, options.ClockSettleTime, logger);
 
-    /// <summary>Removes what may go now.</summary>
-    /// <exception cref="DiskException">The disk failed; it can be tried again.</exception>
+    /// <summary>Removes the files that are due for removal.</summary>
+    /// <exception cref="DiskException">The disk failed; the call can be retried.</exception>
     public async Task ApplyAsync(CancellationToken cancellationToken)
     {
         DateTimeOffset? now = _clock.Look() is { } wall && folder.LastTime is { } last ? (wall < last ? wall : last) : null;
@@ -72,7 +73,7 @@ internal sealed class AuditRetention(IPlatform platform, AuditOptions options, A
                 return false;
             }
 
-            // Looked up once for as long as the process lives.
+            // Cached, so that the file's age is looked up only once per process.
             file = file with { LastTime = last };
             folder.Replace(file);
         }
@@ -95,7 +96,7 @@ internal sealed class AuditRetention(IPlatform platform, AuditOptions options, A
         return (chain, lastTime, reader.Defect);
     }
 
-    // Not to be cancelled in the middle: it takes a few small disk calls.
+    // Not cancellable once the anchor is being written: the rest takes only a few small disk calls.
     private async Task RemoveBeforeAsync(AuditAnchor anchor, CancellationToken cancellationToken)
     {
         string temporary = folder.AnchorPath + AuditFormat.TemporarySuffix;
@@ -114,7 +115,7 @@ internal sealed class AuditRetention(IPlatform platform, AuditOptions options, A
             return;
         }
 
-        // Also when it says the same as before: whether that was ever durable is unknown.
+        // Replace the anchor even if it is unchanged: the existing one may never have become durable.
         await folder.Disk.RenameAsync(temporary, folder.AnchorPath, CancellationToken.None);
         await folder.Disk.FlushDirectoryAsync(folder.Directory, CancellationToken.None);
         foreach (string name in folder.LeftBeforeAnchor)

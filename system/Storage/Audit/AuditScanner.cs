@@ -1,8 +1,8 @@
-// Reads a log from a line on, across files and forms, and checks every line and the chain between them. Queries, exports and the integrity
-// check are all this one loop, so none of them can take a damaged log for a whole one.
+// Reads a log from a given line onward, across plain and compressed files, and verifies every line and the chain. Queries, exports and the
+// integrity check all use this loop, so none of them can mistake a damaged log for an intact one.
 //
-// A scan of a live log sees what was durable when it began. Files that are rotated or compressed meanwhile do not disturb it, and none is
-// removed: see AuditFolder.
+// A scan of a live log sees the lines that were durable when it began. Concurrent rotation and compression do not affect it, and no file is
+// removed during the scan: see AuditFolder.
 
 namespace SimGraph.Storage.Audit;
 
@@ -16,7 +16,9 @@ internal sealed class AuditScanner(AuditFolder folder, Func<AuditRecord, ReadOnl
     private AuditDefect? _defect;
     private bool _enough;
 
-    /// <summary>Reads everything that is kept, or with <paramref name="after"/> from the file that holds the line behind it.</summary>
+    /// <summary>
+    /// Reads the entire retained log or, if <paramref name="after"/> is nonzero, starts at the file that holds the line after it.
+    /// </summary>
     public async Task<AuditVerification> ScanAsync(ulong after, CancellationToken cancellationToken)
     {
         folder.BeginScan();
@@ -93,7 +95,7 @@ internal sealed class AuditScanner(AuditFolder folder, Func<AuditRecord, ReadOnl
         else if (_files == 0 && _chain.Next > 1)
         {
             _defect = new AuditDefect(
-                folder.AnchorPath, 1, _chain.Next, 0, "the chain goes on behind the anchor, but no file of it is there");
+                folder.AnchorPath, 1, _chain.Next, 0, "the chain continues after the anchor, but none of its files exists");
         }
     }
 

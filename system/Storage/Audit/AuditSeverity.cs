@@ -1,14 +1,14 @@
 namespace SimGraph.Storage.Audit;
 
-/// <summary>How much an event matters. In ascending order.</summary>
+/// <summary>The importance of an event, in ascending order.</summary>
 public enum AuditSeverity
 {
-    /// <summary>Written <c>info</c>.</summary>
+    /// <summary>Written as <c>info</c>.</summary>
     Info = 0,
 
-    /// <summary>Written <c>warning</c>.</summary>
+    /// <summary>Written as <c>warning</c>.</summary>
     Warning = 1,
 
-    /// <summary>Written <c>critical</c>.</summary>
+    /// <summary>Written as <c>critical</c>.</summary>
     Critical = 2,
 }

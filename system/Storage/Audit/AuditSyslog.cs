@@ -1,6 +1,6 @@
-// RFC 5424. Facility 13 (log audit); severities informational, warning, critical. The structured data has the event, so that nothing is
-// lost; each detail is a parameter `detail` of the form name=value, because names of parameters are too narrow for names of details.
-// Control characters are written as # and three octal digits, as syslog daemons do, so that a message is a line.
+// RFC 5424. Facility 13 (log audit); severities informational, warning, critical. The structured data holds the complete event. Each detail
+// is a parameter `detail` of the form name=value, because syslog parameter names are too restricted to hold detail names. Control
+// characters are written as # and three octal digits, as syslog daemons do, so that each message is one line.
 
 using System.Globalization;
 using System.Text;

@@ -1,23 +1,23 @@
 namespace SimGraph.Storage.Audit;
 
-/// <summary>What an integrity check found.</summary>
+/// <summary>The result of an integrity check.</summary>
 public sealed record AuditVerification
 {
-    /// <summary>Number of the first line that is kept; 1 unless retention removed some.</summary>
+    /// <summary>Sequence number of the first retained line; 1 unless retention has removed lines.</summary>
     public required ulong FirstSequence { get; init; }
 
-    /// <summary>Number of the last good line that was read; <see cref="FirstSequence"/> - 1 if there is none.</summary>
+    /// <summary>Sequence number of the last valid line read; <see cref="FirstSequence"/> - 1 if there is none.</summary>
     public required ulong LastSequence { get; init; }
 
-    /// <summary>Hash of that line.</summary>
+    /// <summary>Hash of the last valid line.</summary>
     public required string LastHash { get; init; }
 
-    /// <summary>Files that were read, the bad one included.</summary>
+    /// <summary>Number of files read, including the damaged one.</summary>
     public required int Files { get; init; }
 
-    /// <summary>The first bad line, at which the check ended; null if all is well.</summary>
+    /// <summary>The first bad line, at which the check stopped; null if there is none.</summary>
     public required AuditDefect? FirstBad { get; init; }
 
-    /// <summary>True if every line is whole and chained to the one before.</summary>
+    /// <summary>True if every line is intact and chained to the previous one.</summary>
     public bool IsSound => FirstBad is null;
 }

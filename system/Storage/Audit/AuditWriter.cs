@@ -1,9 +1,9 @@
-// The background task behind a log: takes what is queued, chains it, writes it with one write and one flush, tells the callers. It alone
-// touches the newest file.
+// The log's background writer: takes queued events, chains them, persists them with one write and one flush, and notifies the callers. Only
+// this task modifies the newest file.
 //
-// Fault model: the first disk call that fails poisons the log for good (a full disk is a failing disk); nothing is written behind a line
-// that may be half. A batch is written only after the one before it is durable, and a file is begun only after the one before it is:
-// recovery relies on both. The chain goes on only after the flush, so that a number and a hash are never given twice.
+// Fault model: the first failed disk call poisons the log permanently (a full disk counts as a failure), so nothing is written after a
+// possibly torn line. A batch is written only after the previous batch is durable, and a file is started only after the previous file is
+// durable: recovery relies on both. The chain advances only after the flush, so that a sequence number and hash are never issued twice.
 
 using System.Buffers;
 using Microsoft.Extensions.Logging;
@@ -44,8 +44,8 @@ internal sealed class AuditWriter
     }
 
     /// <summary>
-    /// Runs until the queue is closed and all it accepted is done, or the disk fails. <paramref name="stopping"/> closes the queue: what
-    /// was accepted is written nevertheless. Closes the file.
+    /// Runs until the queue is closed and drained, or the disk fails, and then closes the file. <paramref name="stopping"/> closes the
+    /// queue; events that were already accepted are still written.
     /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -69,7 +69,7 @@ internal sealed class AuditWriter
         }
         catch (Exception exception)
         {
-            // Not a disk's failure but a defect: nobody may wait for ever for it, and the task's host has to hear of it.
+            // A bug, not a disk failure: fail the waiting callers so that none hangs, and rethrow to the task's host.
             Poison(exception);
             throw;
         }
@@ -115,7 +115,7 @@ internal sealed class AuditWriter
 
         await _file!.AppendAsync(_lines.WrittenMemory);
 
-        // Only now is it true.
+        // The chain advances only now that the batch is durable.
         _next += (ulong)_taken.Count;
         _previous = previous;
         _folder.Advance(_file.First, _file.Length, _next - 1, _taken[^1].Time);

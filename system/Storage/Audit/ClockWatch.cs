@@ -1,11 +1,11 @@
-// A wall clock that is set wrong for a moment must not cost years of history. Rotation does not mind: it loses nothing.
+// A briefly wrong wall clock must not make retention delete years of history. Rotation needs no such guard, because it loses nothing.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Notices when the wall clock moves otherwise than the monotonic one. One caller.</summary>
+/// <summary>Detects jumps of the wall clock relative to the monotonic clock. Not thread-safe.</summary>
 internal sealed class ClockWatch(TimeProvider clock, TimeSpan settleTime, ILogger logger)
 {
     private static readonly TimeSpan Tolerance = TimeSpan.FromHours(1);
@@ -13,7 +13,7 @@ internal sealed class ClockWatch(TimeProvider clock, TimeSpan settleTime, ILogge
     private TimeSpan _monotonic = clock.Elapsed();
     private TimeSpan _trustedFrom = TimeSpan.MinValue;
 
-    /// <summary>The wall clock; null while it is not to be trusted.</summary>
+    /// <summary>Returns the wall-clock time, or null while the clock is not trusted.</summary>
     public DateTimeOffset? Look()
     {
         DateTimeOffset wall = clock.GetUtcNow();

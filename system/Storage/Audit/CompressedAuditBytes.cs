@@ -19,7 +19,7 @@ internal sealed class CompressedAuditBytes(IFile file) : AuditBytes(file)
         int count = await File.ReadAsync(_at, _member.AsMemory(0, GzipMember.HeaderBytes), cancellationToken);
         if (!GzipMember.TryReadLength(_member.AsSpan(0, count), out int length))
         {
-            Damage = $"no compressed bytes of this log begin at offset {_at} of the compressed file";
+            Damage = $"no valid gzip member begins at offset {_at} of the compressed file";
             return ReadOnlyMemory<byte>.Empty;
         }
 

@@ -1,6 +1,6 @@
-// Compressed files are sequences of small gzip members (RFC 1952, section 2.2: their contents are concatenated) whose extra field tells
-// their length and checks all of their bytes, after the idea of BGZF. So they are read in bounded memory, damage is found where it is, and
-// zcat reads them too.
+// A compressed file is a sequence of small gzip members (RFC 1952, section 2.2: their contents are concatenated). As in BGZF, each member's
+// extra field holds its length; it also holds a checksum of the member's data. Files can therefore be read in bounded memory, damage can be
+// located, and zcat can still read them.
 
 using System.Buffers;
 using System.Buffers.Binary;
@@ -13,10 +13,9 @@ namespace SimGraph.Storage.Audit;
 /// <summary>Encodes and decodes one gzip member. Pure.</summary>
 internal static class GzipMember
 {
-    /// <summary>Most plain bytes in a member.</summary>
+    /// <summary>Maximum number of uncompressed bytes in a member.</summary>
     public const int PlainBytesMax = 256 << 10;
 
-    /// <summary>Largest member.</summary>
     public const int MemberBytesMax = 320 << 10;
 
     /// <summary>Bytes that <see cref="TryReadLength"/> needs.</summary>
@@ -51,7 +50,7 @@ internal static class GzipMember
         return member;
     }
 
-    /// <summary>The length of the member that begins with this header.</summary>
+    /// <summary>Reads the member's length from its header.</summary>
     public static bool TryReadLength(ReadOnlySpan<byte> header, out int length)
     {
         length = 0;
@@ -64,7 +63,7 @@ internal static class GzipMember
         return length is > HeaderBytes + TrailerBytes and <= MemberBytesMax;
     }
 
-    /// <summary>Decompresses a whole member. Null if it is good, else what is wrong with it.</summary>
+    /// <summary>Decompresses a complete member. Returns null if it is valid, otherwise the reason why it is not.</summary>
     public static string? TryDecode(ReadOnlySpan<byte> member, out byte[] plain)
     {
         plain = [];

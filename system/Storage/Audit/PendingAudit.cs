@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Something that a caller waits for: an event to become durable, or (without a body) a rotation.</summary>
+/// <summary>A request that a caller waits for: an event to make durable or, without a body, a rotation.</summary>
 internal sealed class PendingAudit(byte[]? body, DateTimeOffset time)
 {
     private readonly TaskCompletionSource<AuditPosition> _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -10,10 +10,10 @@ internal sealed class PendingAudit(byte[]? body, DateTimeOffset time)
 
     public DateTimeOffset Time { get; } = time;
 
-    /// <summary>Where its line is, once it is encoded.</summary>
+    /// <summary>Position of the event's line; set when the line is encoded.</summary>
     public AuditPosition Position { get; set; }
 
-    /// <summary>Size of its line at most.</summary>
+    /// <summary>Upper bound on the size of the event's line.</summary>
     public int Bytes => Body is null ? 0 : Body.Length + AuditLineEncoder.OverheadBytes;
 
     public Task<AuditPosition> Completion => _done.Task;

@@ -2,7 +2,7 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>A file that is not compressed, up to a limit: what lies behind it may be in the middle of being written.</summary>
+/// <summary>Reads an uncompressed file up to a limit; the bytes after the limit may still be being written.</summary>
 internal sealed class PlainAuditBytes(IFile file, long bytesMax) : AuditBytes(file)
 {
     private readonly byte[] _block = new byte[(int)Math.Clamp(Math.Min(file.Length, bytesMax), 1, BlockBytesMax)];

@@ -1,6 +1,6 @@
-// Strict reader of what CanonicalWriter writes. Input is untrusted (a log entry of a faulty peer, a snapshot from a bad disk): every
-// length is checked against its limit and against the bytes that are there before anything is allocated, and whatever is not the one
-// canonical encoding is refused with FormatException, so that what was accepted encodes to the same bytes again.
+// Strict reader for the output of CanonicalWriter. The input is untrusted (a log entry from a faulty peer, a snapshot from a bad disk):
+// every length is checked against its limit and against the remaining bytes before anything is allocated. Any non-canonical encoding is
+// refused with FormatException, so accepted input always re-encodes to the same bytes.
 
 using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
@@ -10,10 +10,10 @@ namespace SimGraph.Storage.Graph;
 
 /// <summary>Reads the canonical little-endian form. Pass it by reference, and call <see cref="Finish"/> at the end.</summary>
 /// <param name="source">All bytes of one message.</param>
-/// <param name="names">Names that are already in memory; null makes new strings.</param>
+/// <param name="names">Interned names to reuse; null to allocate new strings.</param>
 public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
 {
-    // A name has at least a length and one byte, a property a name and a kind with one byte.
+    // A name takes at least a length and one byte; a property takes at least a name, a kind and one byte.
     private const int NameBytesMin = sizeof(ushort) + 1;
     private const int PropertyBytesMin = NameBytesMin + 2;
 
@@ -21,32 +21,26 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
     private readonly ReadOnlySpan<byte> _source = source;
     private int _at;
 
-    /// <summary>Bytes not yet read.</summary>
     public readonly int Remaining => _source.Length - _at;
 
-    /// <summary>Reads one byte.</summary>
     public byte ReadByte() => Take(1)[0];
 
-    /// <summary>Reads two bytes.</summary>
     public ushort ReadUInt16() => BinaryPrimitives.ReadUInt16LittleEndian(Take(sizeof(ushort)));
 
-    /// <summary>Reads four bytes.</summary>
     public uint ReadUInt32() => BinaryPrimitives.ReadUInt32LittleEndian(Take(sizeof(uint)));
 
-    /// <summary>Reads eight bytes.</summary>
     public ulong ReadUInt64() => BinaryPrimitives.ReadUInt64LittleEndian(Take(sizeof(ulong)));
 
-    /// <summary>Reads eight bytes.</summary>
     public long ReadInt64() => BinaryPrimitives.ReadInt64LittleEndian(Take(sizeof(long)));
 
-    /// <summary>Reads an id.</summary>
     public ElementId ReadId() => new(ReadUInt64());
 
-    /// <summary>Reads bytes without a length.</summary>
+    /// <summary>Reads bytes that have no length prefix.</summary>
     public ReadOnlySpan<byte> ReadRaw(int bytes) => Take(bytes);
 
     /// <summary>
-    /// Reads a count of things that take at least <paramref name="bytesEach"/> bytes each, so that it is safe to allocate for them.
+    /// Reads a count of items that take at least <paramref name="bytesEach"/> bytes each, and checks it against the remaining bytes so that
+    /// it is safe to allocate for them.
     /// </summary>
     public int ReadCount(int bytesEach)
     {
@@ -59,7 +53,7 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
         return (int)count;
     }
 
-    /// <summary>Refuses bytes behind the end.</summary>
+    /// <summary>Fails if unread bytes remain.</summary>
     public readonly void Finish()
     {
         if (Remaining != 0)
@@ -68,7 +62,7 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
         }
     }
 
-    /// <summary>Throws the <see cref="FormatException"/> of this reader.</summary>
+    /// <summary>Throws a <see cref="FormatException"/> with the current position and the reason.</summary>
     [DoesNotReturn]
     public readonly void Fail(string reason) => throw new FormatException($"Graph encoding, byte {_at} of {_source.Length}: {reason}.");
 
@@ -97,7 +91,6 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
 
     internal PropertyValue ReadValue() => ReadValue(ReadKind());
 
-    /// <summary>Reads a value that may be missing.</summary>
     internal PropertyValue? ReadOptionalValue()
     {
         PropertyKind kind = ReadKind();
@@ -123,7 +116,7 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
             labels[i] = ReadName();
             if (i > 0 && string.CompareOrdinal(labels[i - 1], labels[i]) >= 0)
             {
-                Fail("labels are not in order or come twice");
+                Fail("labels are not in order or are duplicated");
             }
         }
 
@@ -150,7 +143,7 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
             keys[i] = ReadName();
             if (i > 0 && string.CompareOrdinal(keys[i - 1], keys[i]) >= 0)
             {
-                Fail("property keys are not in order or come twice");
+                Fail("property keys are not in order or are duplicated");
             }
 
             values[i] = ReadValue();
@@ -176,12 +169,12 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
                 int ordinal = ReadUInt16();
                 if (ordinal >= GraphLimits.OperationsPerCommandMax)
                 {
-                    Fail("a reference is to an operation that no command has");
+                    Fail("a reference has an operation ordinal that is out of range");
                 }
 
                 return ElementReference.CreatedBy(ordinal);
             default:
-                Fail("a reference is of no known kind");
+                Fail("a reference has an unknown kind");
                 return default;
         }
     }
@@ -195,7 +188,7 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
         byte kind = ReadByte();
         if (kind is not ((byte)ElementKind.Node or (byte)ElementKind.Edge))
         {
-            Fail("it is neither nodes nor edges");
+            Fail("the element kind is neither node nor edge");
         }
 
         return (ElementKind)kind;
@@ -207,7 +200,7 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
         byte value = ReadByte();
         if (value > 1)
         {
-            Fail("a truth value is neither 0 nor 1");
+            Fail("a boolean is neither 0 nor 1");
         }
 
         return value != 0;
@@ -218,7 +211,7 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
         byte kind = ReadByte();
         if (kind > (byte)PropertyKind.BooleanArray)
         {
-            Fail("a property value is of no known kind");
+            Fail("a property value has an unknown kind");
         }
 
         return (PropertyKind)kind;
@@ -269,7 +262,7 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> source, NameTable? names)
         };
         if (!valid)
         {
-            Fail("the bytes of a property value are not of its kind");
+            Fail("the bytes of a property value are not valid for its kind");
         }
 
         return PropertyValue.FromCheckedPayload(kind, bytes.ToArray());

@@ -5,7 +5,8 @@ using SimGraph.Runtime;
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Writes the canonical little-endian form: one value has one encoding. Pass it by reference, and call <see cref="Complete"/> at the end.
+/// Writes the canonical little-endian form, in which each value has exactly one encoding. Pass it by reference, and call <see
+/// cref="Complete"/> at the end.
 /// </summary>
 public ref struct CanonicalWriter(IBufferWriter<byte> target)
 {
@@ -15,28 +16,22 @@ public ref struct CanonicalWriter(IBufferWriter<byte> target)
     private Span<byte> _span;
     private int _used;
 
-    /// <summary>Writes one byte.</summary>
     public void WriteByte(byte value) => Take(1)[0] = value;
 
-    /// <summary>Writes two bytes.</summary>
     public void WriteUInt16(ushort value) => BinaryPrimitives.WriteUInt16LittleEndian(Take(sizeof(ushort)), value);
 
-    /// <summary>Writes four bytes.</summary>
     public void WriteUInt32(uint value) => BinaryPrimitives.WriteUInt32LittleEndian(Take(sizeof(uint)), value);
 
-    /// <summary>Writes eight bytes.</summary>
     public void WriteUInt64(ulong value) => BinaryPrimitives.WriteUInt64LittleEndian(Take(sizeof(ulong)), value);
 
-    /// <summary>Writes eight bytes.</summary>
     public void WriteInt64(long value) => BinaryPrimitives.WriteInt64LittleEndian(Take(sizeof(long)), value);
 
-    /// <summary>Writes an id.</summary>
     public void WriteId(ElementId id) => WriteUInt64(id.Value);
 
-    /// <summary>Writes bytes without a length.</summary>
+    /// <summary>Writes bytes without a length prefix.</summary>
     public void WriteRaw(ReadOnlySpan<byte> bytes) => bytes.CopyTo(Take(bytes.Length));
 
-    /// <summary>Hands everything to the target.</summary>
+    /// <summary>Commits the written bytes to the target.</summary>
     public void Complete()
     {
         if (_used > 0)
@@ -51,7 +46,7 @@ public ref struct CanonicalWriter(IBufferWriter<byte> target)
     /// <summary>Writes a label, edge type or key.</summary>
     internal void WriteName(string name)
     {
-        // The longest name needs three bytes for each UTF-16 unit at most.
+        // Reserve the worst case, three bytes per UTF-16 code unit, and give back the unused part.
         Span<byte> room = Take(sizeof(ushort) + GraphLimits.StrictUtf8.GetMaxByteCount(name.Length));
         int bytes = GraphLimits.StrictUtf8.GetBytes(name, room[sizeof(ushort)..]);
         BinaryPrimitives.WriteUInt16LittleEndian(room, (ushort)bytes);
@@ -77,7 +72,6 @@ public ref struct CanonicalWriter(IBufferWriter<byte> target)
         }
     }
 
-    /// <summary>Writes a value that may be missing.</summary>
     internal void WriteOptionalValue(PropertyValue? value)
     {
         if (value is { } present)

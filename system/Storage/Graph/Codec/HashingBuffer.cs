@@ -3,7 +3,9 @@ using System.IO.Hashing;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Takes bytes and keeps their XxHash3 only, so that a large state is hashed without being held twice.</summary>
+/// <summary>
+/// A buffer writer that keeps only the XxHash3 of its input, so that a large state can be hashed without a second copy in memory.
+/// </summary>
 public sealed class HashingBuffer : IBufferWriter<byte>
 {
     private const int BufferBytes = 16 * 1024;

@@ -3,13 +3,12 @@ using System.IO.Hashing;
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Labels, edge types and keys that are already in memory, found by their UTF-8 bytes: a state holds each name once, and decoding a
-/// command makes no string for a known one. Bounded: when it is full, further names are strings of their own. Decides nothing about
-/// results. Not thread-safe.
+/// Interns labels, edge types and keys, looked up by their UTF-8 bytes, so that a state holds each name once and decoding a command
+/// allocates no string for a known name. Bounded: when the table is full, further names are not interned. Never affects results. Not
+/// thread-safe.
 /// </summary>
 public sealed class NameTable
 {
-    /// <summary>Names it remembers at most.</summary>
     public const int NamesMax = 16 * 1024;
 
     private const int SlotsMin = 64;
@@ -17,7 +16,7 @@ public sealed class NameTable
     private Slot[] _slots = new Slot[SlotsMin];
     private int _count;
 
-    /// <summary>The name with these bytes, or null.</summary>
+    /// <summary>Returns the interned name with these bytes, or null.</summary>
     internal string? Find(ReadOnlySpan<byte> utf8)
     {
         ulong hash = XxHash3.HashToUInt64(utf8);
@@ -32,7 +31,7 @@ public sealed class NameTable
         return null;
     }
 
-    /// <summary>Remembers a name that <see cref="Find"/> did not know and that is well-formed.</summary>
+    /// <summary>Interns a well-formed name that <see cref="Find"/> did not find.</summary>
     internal string Add(ReadOnlySpan<byte> utf8)
     {
         string name = GraphLimits.StrictUtf8.GetString(utf8);

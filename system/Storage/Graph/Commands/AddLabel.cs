@@ -1,13 +1,13 @@
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Gives a node a label. Succeeds when it has it already; fails with <see cref="GraphError.TooLarge"/> when it has too many.
+/// Adds a label to a node. Succeeds if the node already has the label; fails with <see cref="GraphError.TooLarge"/> if the node would have
+/// too many labels.
 /// </summary>
 public sealed record AddLabel(ElementReference Node, string Label) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.AddLabel;
 
-    /// <summary>Which label.</summary>
     public string Label { get; } = GraphLimits.CheckedName(Label, nameof(Label));
 
     internal override int BodyBytes => Node.EncodedBytes + NameBytes(Label);

@@ -1,27 +1,24 @@
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Takes a step towards an index that is too large to be filled by <see cref="DefineIndex"/>: the first one defines it, and each brings
-/// the next elements into it. The result is the element at which it stopped, and none when the index is complete; until then it answers no
-/// queries. It is a command of its own. Fails with <see cref="GraphError.IndexExists"/> when the index is complete already, or with <see
-/// cref="GraphError.TooLarge"/> when there are too many indexes or an element has a value that is too long for one.
+/// Performs one step of building an index that is too large for <see cref="DefineIndex"/>. The first step defines the index, and each step
+/// adds the next elements. The result is the element at which the step stopped, or none when the index is complete; until then the index
+/// serves no queries. Must be the only operation of its command. Fails with <see cref="GraphError.IndexExists"/> if the index is already
+/// complete, or with <see cref="GraphError.TooLarge"/> if there are too many indexes or an element has a value that is too long to index.
 /// </summary>
-/// <param name="Target">Nodes or edges.</param>
-/// <param name="Key">Which property.</param>
+/// <param name="Target">Whether nodes or edges are indexed.</param>
+/// <param name="Key">The property to index.</param>
 /// <param name="Limit">
-/// How many elements it looks at, 1 to <see cref="GraphLimits.OperationsPerCommandMax"/>; fewer when they are large.
+/// Maximum number of elements to scan, 1 to <see cref="GraphLimits.OperationsPerCommandMax"/>; fewer are scanned if they are large.
 /// </param>
 public sealed record BuildIndex(ElementKind Target, string Key, int Limit = GraphLimits.OperationsPerCommandMax) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.BuildIndex;
 
-    /// <summary>Nodes or edges.</summary>
     public ElementKind Target { get; } = GraphLimits.CheckedKind(Target, nameof(Target));
 
-    /// <summary>Which property.</summary>
     public string Key { get; } = GraphLimits.CheckedName(Key, nameof(Key));
 
-    /// <summary>How many elements it looks at.</summary>
     public int Limit { get; } = Limit is >= 1 and <= GraphLimits.OperationsPerCommandMax
         ? Limit
         : throw new ArgumentOutOfRangeException(nameof(Limit), Limit, $"The limit is 1 to {GraphLimits.OperationsPerCommandMax}.");

@@ -1,25 +1,22 @@
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Changes a property of a node when it is what the caller believes, bit by bit; fails with <see cref="GraphError.Conflict"/> when it is
-/// not.
+/// Changes a property of a node if its current value is bitwise equal to the expected value; otherwise fails with <see
+/// cref="GraphError.Conflict"/>.
 /// </summary>
-/// <param name="Node">Which node.</param>
-/// <param name="Key">Which property.</param>
-/// <param name="Expected">The value it must have; null: it must not be there.</param>
-/// <param name="Value">The value it gets; null: it is taken away.</param>
+/// <param name="Node">The node to change.</param>
+/// <param name="Key">The property to change.</param>
+/// <param name="Expected">The expected value; null if the property must be absent.</param>
+/// <param name="Value">The new value; null to remove the property.</param>
 public sealed record CompareAndSetNodeProperty(
     ElementReference Node, string Key, PropertyValue? Expected, PropertyValue? Value) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.CompareAndSetNodeProperty;
 
-    /// <summary>Which property.</summary>
     public string Key { get; } = GraphLimits.CheckedName(Key, nameof(Key));
 
-    /// <summary>The value it must have; null: it must not be there.</summary>
     public PropertyValue? Expected { get; } = Expected is { } expected ? CheckedValue(expected) : null;
 
-    /// <summary>The value it gets; null: it is taken away.</summary>
     public PropertyValue? Value { get; } = Value is { } value ? CheckedValue(value) : null;
 
     internal override int BodyBytes =>

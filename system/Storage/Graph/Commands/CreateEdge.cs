@@ -5,10 +5,8 @@ public sealed record CreateEdge(ElementReference From, ElementReference To, stri
 {
     public override OperationKind Kind => OperationKind.CreateEdge;
 
-    /// <summary>The type of the edge.</summary>
     public string Type { get; } = GraphLimits.CheckedName(Type, nameof(Type));
 
-    /// <summary>Its properties.</summary>
     public PropertyMap Properties { get; } = Properties ?? throw new ArgumentNullException(nameof(Properties));
 
     internal override int BodyBytes => From.EncodedBytes + To.EncodedBytes + NameBytes(Type) + Properties.EncodedBytes;

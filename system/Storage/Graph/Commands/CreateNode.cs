@@ -5,10 +5,8 @@ public sealed record CreateNode(LabelSet Labels, PropertyMap Properties) : Graph
 {
     public override OperationKind Kind => OperationKind.CreateNode;
 
-    /// <summary>Its labels.</summary>
     public LabelSet Labels { get; } = Labels ?? throw new ArgumentNullException(nameof(Labels));
 
-    /// <summary>Its properties.</summary>
     public PropertyMap Properties { get; } = Properties ?? throw new ArgumentNullException(nameof(Properties));
 
     internal override int BodyBytes => Labels.EncodedBytes + Properties.EncodedBytes;

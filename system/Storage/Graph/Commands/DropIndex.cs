@@ -1,14 +1,12 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Forgets an index, whatever its size. Fails with <see cref="GraphError.NoSuchIndex"/>.</summary>
+/// <summary>Drops an index of any size. Fails with <see cref="GraphError.NoSuchIndex"/> if it does not exist.</summary>
 public sealed record DropIndex(ElementKind Target, string Key) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.DropIndex;
 
-    /// <summary>Nodes or edges.</summary>
     public ElementKind Target { get; } = GraphLimits.CheckedKind(Target, nameof(Target));
 
-    /// <summary>Which property.</summary>
     public string Key { get; } = GraphLimits.CheckedName(Key, nameof(Key));
 
     internal override int BodyBytes => 1 + NameBytes(Key);

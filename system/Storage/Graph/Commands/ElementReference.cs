@@ -1,8 +1,8 @@
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// The node or edge that an operation means: one that exists, by its id, or one that an earlier operation of the same command creates,
-/// by the ordinal of that operation (its id is not known before the command is in the log).
+/// Identifies the node or edge that an operation applies to: an existing element by its id, or an element that an earlier operation of the
+/// same command creates by that operation's ordinal (the id is not known until the command is in the log).
 /// </summary>
 public readonly record struct ElementReference
 {
@@ -16,21 +16,19 @@ public readonly record struct ElementReference
         _created = created;
     }
 
-    /// <summary>Ordinal of the creating operation, or null when it is a reference by id.</summary>
+    /// <summary>Ordinal of the creating operation, or null for a reference by id.</summary>
     public int? CreatedByOperation => _created ? (int)_value : null;
 
-    /// <summary>The id of a reference by id.</summary>
+    /// <summary>Valid only for a reference by id.</summary>
     internal ElementId Id => new(_value);
 
     internal int EncodedBytes => _created ? 3 : 9;
 
-    /// <summary>A reference by id.</summary>
     public static implicit operator ElementReference(ElementId id) => new(id.Value, created: false);
 
-    /// <summary>A reference by id.</summary>
     public static ElementReference FromElementId(ElementId id) => id;
 
-    /// <summary>A reference to what operation <paramref name="ordinal"/> (from 0) of the same command creates.</summary>
+    /// <summary>Refers to the element that operation <paramref name="ordinal"/> (from 0) of the same command creates.</summary>
     public static ElementReference CreatedBy(int ordinal)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(ordinal);
@@ -38,10 +36,10 @@ public readonly record struct ElementReference
         return new((ulong)ordinal, created: true);
     }
 
-    /// <summary>The id, once the index of the command's log entry is known. Not for references to an upsert.</summary>
+    /// <summary>Returns the id, given the index of the command's log entry. Not valid for references to an upsert.</summary>
     public ElementId Resolve(ulong logIndex) => _created ? ElementId.Of(logIndex, (int)_value) : Id;
 
-    /// <summary>The id, once the results of the earlier operations are known.</summary>
+    /// <summary>Returns the id, given the results of the earlier operations.</summary>
     public ElementId Resolve(ReadOnlySpan<OperationResult> results) => _created ? results[(int)_value].Element : Id;
 
     public override string ToString() => _created ? $"#{_value}" : Id.ToString();

@@ -1,6 +1,6 @@
-// The unit of change: 1..4096 operations that happen all or not at all, as one log entry. Encoded as: version u8, count u16, then kind u8
-// and body of each operation. What does not depend on the state (sizes, references between operations) is checked when a command is built
-// and when it is decoded, so that applying it only has to look at the graph.
+// The unit of change: 1..4096 operations that are applied atomically, as one log entry. Encoded as: version u8, count u16, then kind u8 and
+// body of each operation. Rules that do not depend on the state (sizes, references between operations) are checked when a command is built
+// and when it is decoded, so that applying it needs to check only the graph.
 
 using System.Buffers;
 using System.Collections.Immutable;
@@ -19,9 +19,10 @@ public sealed class GraphCommand
 
     private readonly GraphOperation[] _operations;
 
-    /// <summary>Makes a command.</summary>
+    /// <summary>Creates a command and validates its operations.</summary>
     /// <exception cref="ArgumentException">
-    /// No operations, too many, too many bytes, or a reference to an operation that is not an earlier one that creates such an element.
+    /// There are no operations, too many operations or too many bytes, or a reference does not point to an earlier operation that creates
+    /// an element of the required kind.
     /// </exception>
     public GraphCommand(params ReadOnlySpan<GraphOperation> operations)
     {
@@ -40,13 +41,13 @@ public sealed class GraphCommand
             bytes += 1 + _operations[i].BodyBytes;
             if (IsNotAlone(_operations[i], _operations.Length))
             {
-                throw new ArgumentException($"Operation {i} builds an index: that is a command of its own.", nameof(operations));
+                throw new ArgumentException($"Operation {i} builds an index, so it must be alone in its command.", nameof(operations));
             }
 
             if (!ReferencesAreValid(_operations, i))
             {
                 throw new ArgumentException(
-                    $"Operation {i} refers to an operation that is not an earlier one that creates such an element.", nameof(operations));
+                    $"Operation {i} must refer to an earlier operation that creates an element of the required kind.", nameof(operations));
             }
 
             if (DeletesUpserted(_operations, i))
@@ -64,13 +65,12 @@ public sealed class GraphCommand
 
     private GraphCommand(GraphOperation[] decoded) => _operations = decoded;
 
-    /// <summary>The operations in order.</summary>
     public ImmutableArray<GraphOperation> Operations => ImmutableCollectionsMarshal.AsImmutableArray(_operations);
 
     /// <summary>Reads a command.</summary>
-    /// <param name="source">Exactly its bytes.</param>
-    /// <param name="names">Names that are already in memory, see <see cref="GraphStore.Names"/>.</param>
-    /// <exception cref="FormatException">They are not the canonical encoding of a valid command.</exception>
+    /// <param name="source">Exactly the bytes of one command.</param>
+    /// <param name="names">Interned names to reuse; see <see cref="GraphStore.Names"/>.</param>
+    /// <exception cref="FormatException">The bytes are not the canonical encoding of a valid command.</exception>
     public static GraphCommand Decode(ReadOnlySpan<byte> source, NameTable? names = null)
     {
         CanonicalReader reader = new(source, names);
@@ -96,12 +96,12 @@ public sealed class GraphCommand
             operations[i] = ReadOperation(ref reader);
             if (IsNotAlone(operations[i], count))
             {
-                reader.Fail("an operation that is a command of its own has others beside it");
+                reader.Fail("an operation that must be alone in its command is combined with others");
             }
 
             if (!ReferencesAreValid(operations, i) || DeletesUpserted(operations, i))
             {
-                reader.Fail("an operation refers to one that is not an earlier one that creates such an element");
+                reader.Fail("a reference is not to an earlier operation that creates an element of the required kind");
             }
         }
 
@@ -109,7 +109,6 @@ public sealed class GraphCommand
         return new GraphCommand(operations);
     }
 
-    /// <summary>Writes the command.</summary>
     public void Encode(IBufferWriter<byte> target)
     {
         CanonicalWriter writer = new(target);
@@ -166,7 +165,7 @@ public sealed class GraphCommand
             case OperationKind.UpsertNode:
                 return UpsertNode.ReadBody(ref reader);
             default:
-                reader.Fail("an operation is of no known kind");
+                reader.Fail("an operation has an unknown kind");
                 return null!;
         }
     }
@@ -175,7 +174,8 @@ public sealed class GraphCommand
         operations > 1 && operation.Kind == OperationKind.BuildIndex;
 
     /// <summary>
-    /// True when each reference of operation <paramref name="at"/> is by id or to an earlier operation that creates such an element.
+    /// True if each reference of operation <paramref name="at"/> is by id, or to an earlier operation that creates an element of the
+    /// required kind.
     /// </summary>
     private static bool ReferencesAreValid(ReadOnlySpan<GraphOperation> operations, int at)
     {

@@ -1,25 +1,23 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>One step of a <see cref="GraphCommand"/>; immutable. Constructors refuse what no codec would accept.</summary>
+/// <summary>One step of a <see cref="GraphCommand"/>; immutable. Constructors refuse arguments that the decoder would reject.</summary>
 public abstract record GraphOperation
 {
     private protected GraphOperation()
     {
     }
 
-    /// <summary>What it does.</summary>
     public abstract OperationKind Kind { get; }
 
-    /// <summary>Bytes of its canonical encoding without the kind.</summary>
+    /// <summary>Size of the canonical encoding, excluding the kind.</summary>
     internal abstract int BodyBytes { get; }
 
-    /// <summary>The node it refers to, if any; for an edge that is created, the first end.</summary>
+    /// <summary>The node that the operation refers to, if any; for a new edge, its source.</summary>
     internal virtual ElementReference? NodeReference => null;
 
-    /// <summary>The other end of an edge that is created.</summary>
+    /// <summary>The target node of a new edge.</summary>
     internal virtual ElementReference? SecondNodeReference => null;
 
-    /// <summary>The edge it refers to, if any.</summary>
     internal virtual ElementReference? EdgeReference => null;
 
     internal abstract void WriteBody(ref CanonicalWriter writer);
@@ -28,5 +26,5 @@ public abstract record GraphOperation
 
     private protected static PropertyValue CheckedValue(PropertyValue value) => value.Kind != PropertyKind.None
         ? value
-        : throw new ArgumentException("The property has no value; to take it away, remove it.", nameof(value));
+        : throw new ArgumentException("The property has no value; to delete a property, use a remove operation.", nameof(value));
 }

@@ -5,7 +5,7 @@ using System.Runtime.InteropServices;
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// What became of a command: a result for each operation, or the error of the operation for which the whole was refused.
+/// The outcome of a command: a result for each operation, or the error of the operation that caused the command to be refused.
 /// </summary>
 public sealed class GraphOutcome : IEquatable<GraphOutcome>
 {
@@ -18,19 +18,19 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
         FailedOperation = failedOperation;
     }
 
-    /// <summary>True when every operation happened; false when none did.</summary>
+    /// <summary>True if every operation was applied; false if none was.</summary>
     public bool IsApplied => Error == GraphError.None;
 
-    /// <summary>Why it was refused.</summary>
+    /// <summary>Why the command was refused.</summary>
     public GraphError Error { get; }
 
     /// <summary>Ordinal of the operation that was refused; 0 when none was.</summary>
     public int FailedOperation { get; }
 
-    /// <summary>The results in the order of the operations; empty when it was refused.</summary>
+    /// <summary>The results in operation order; empty if the command was refused.</summary>
     public ImmutableArray<OperationResult> Results => ImmutableCollectionsMarshal.AsImmutableArray(_results);
 
-    /// <summary>It was refused.</summary>
+    /// <summary>Creates the outcome of a refused command.</summary>
     public static GraphOutcome Failed(GraphError error, int operation)
     {
         ArgumentOutOfRangeException.ThrowIfEqual((byte)error, (byte)GraphError.None, nameof(error));
@@ -40,7 +40,7 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
     }
 
     /// <summary>Reads an outcome.</summary>
-    /// <exception cref="FormatException">The bytes are not the encoding of one.</exception>
+    /// <exception cref="FormatException">The bytes are not a valid encoding of an outcome.</exception>
     public static GraphOutcome Decode(ReadOnlySpan<byte> source)
     {
         CanonicalReader reader = new(source, names: null);
@@ -48,7 +48,7 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
         int number = reader.ReadUInt16();
         if (error > GraphError.NotUnique)
         {
-            reader.Fail("the error is of no known kind");
+            reader.Fail("the error has an unknown kind");
         }
 
         GraphOutcome outcome;
@@ -56,7 +56,7 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
         {
             if (number >= GraphLimits.OperationsPerCommandMax)
             {
-                reader.Fail("the failed operation is one that no command has");
+                reader.Fail("the ordinal of the failed operation is out of range");
             }
 
             outcome = new GraphOutcome([], error, number);
@@ -81,7 +81,6 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
         return outcome;
     }
 
-    /// <summary>Writes the outcome.</summary>
     public void Encode(IBufferWriter<byte> target)
     {
         CanonicalWriter writer = new(target);
@@ -105,6 +104,6 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
     public override string ToString() =>
         IsApplied ? $"applied [{string.Join(", ", _results)}]" : $"{Error} at operation {FailedOperation}";
 
-    /// <summary>Every operation happened; the array is owned by the outcome from here on.</summary>
+    /// <summary>Creates the outcome of an applied command. Takes ownership of the array.</summary>
     internal static GraphOutcome Applied(OperationResult[] results) => new(results, GraphError.None, 0);
 }

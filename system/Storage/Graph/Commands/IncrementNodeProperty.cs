@@ -1,14 +1,13 @@
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Adds to an integer property of a node; one that is missing counts as 0. Its result is the new value. Fails with
-/// <see cref="GraphError.WrongType"/> or <see cref="GraphError.Overflow"/>.
+/// Adds to an integer property of a node; a missing property counts as 0. The result is the new value. Fails with <see
+/// cref="GraphError.WrongType"/> or <see cref="GraphError.Overflow"/>.
 /// </summary>
 public sealed record IncrementNodeProperty(ElementReference Node, string Key, long Delta) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.IncrementNodeProperty;
 
-    /// <summary>Which property.</summary>
     public string Key { get; } = GraphLimits.CheckedName(Key, nameof(Key));
 
     internal override int BodyBytes => Node.EncodedBytes + NameBytes(Key) + sizeof(long);

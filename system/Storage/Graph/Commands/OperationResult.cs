@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>What one operation of a command that was applied answers.</summary>
+/// <summary>The result of one operation of an applied command.</summary>
 public readonly record struct OperationResult
 {
     private readonly ulong _bits;
@@ -13,7 +13,7 @@ public readonly record struct OperationResult
         _bits = bits;
     }
 
-    /// <summary>Which of the properties below counts.</summary>
+    /// <summary>Determines which of the properties below is valid.</summary>
     public OperationResultKind Kind { get; }
 
     /// <summary>The id of the created node or edge, or of the updated node.</summary>
@@ -22,16 +22,16 @@ public readonly record struct OperationResult
     /// <summary>The new value of an incremented property.</summary>
     public long Value => Kind == OperationResultKind.Value ? (long)_bits : throw Wrong();
 
-    /// <summary>It happened, and answers nothing.</summary>
+    /// <summary>The result of an operation that returns no value.</summary>
     public static OperationResult None => default;
 
-    /// <summary>It created this.</summary>
+    /// <summary>The result of an operation that created an element.</summary>
     public static OperationResult OfElement(ElementId id) => new(OperationResultKind.Element, id.Value);
 
-    /// <summary>It updated this existing node.</summary>
+    /// <summary>The result of an upsert that updated an existing node.</summary>
     public static OperationResult OfUpdated(ElementId id) => new(OperationResultKind.Updated, id.Value);
 
-    /// <summary>It made the property this.</summary>
+    /// <summary>The result of an increment: the property's new value.</summary>
     public static OperationResult OfValue(long value) => new(OperationResultKind.Value, (ulong)value);
 
     public override string ToString() => Kind switch
@@ -56,11 +56,11 @@ public readonly record struct OperationResult
         OperationResultKind kind = (OperationResultKind)reader.ReadByte();
         if (kind > OperationResultKind.Updated)
         {
-            reader.Fail("an operation's result is of no known kind");
+            reader.Fail("an operation's result has an unknown kind");
         }
 
         return kind == OperationResultKind.None ? None : new OperationResult(kind, reader.ReadUInt64());
     }
 
-    private InvalidOperationException Wrong() => new($"The operation's result is {Kind}: look at Kind first.");
+    private InvalidOperationException Wrong() => new($"The operation's result is {Kind}: check Kind first.");
 }

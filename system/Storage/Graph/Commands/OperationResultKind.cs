@@ -1,12 +1,12 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>What an operation answers. Values are part of the snapshot and wire formats.</summary>
+/// <summary>The kind of an operation's result. Values are part of the snapshot and wire formats.</summary>
 public enum OperationResultKind : byte
 {
-    /// <summary>Nothing but that it happened.</summary>
+    /// <summary>The operation returns no value.</summary>
     None = 0,
 
-    /// <summary>The id of what it created.</summary>
+    /// <summary>The id of the created element.</summary>
     Element = 1,
 
     /// <summary>An integer.</summary>

@@ -1,11 +1,10 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Takes a property of an edge away. Succeeds when it has none of that key.</summary>
+/// <summary>Removes a property from an edge. Succeeds even if the edge has no such property.</summary>
 public sealed record RemoveEdgeProperty(ElementReference Edge, string Key) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.RemoveEdgeProperty;
 
-    /// <summary>Which property.</summary>
     public string Key { get; } = GraphLimits.CheckedName(Key, nameof(Key));
 
     internal override int BodyBytes => Edge.EncodedBytes + NameBytes(Key);

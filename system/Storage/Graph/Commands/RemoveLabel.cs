@@ -1,11 +1,10 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Takes a label of a node away. Succeeds when it does not have it.</summary>
+/// <summary>Removes a label from a node. Succeeds even if the node does not have the label.</summary>
 public sealed record RemoveLabel(ElementReference Node, string Label) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.RemoveLabel;
 
-    /// <summary>Which label.</summary>
     public string Label { get; } = GraphLimits.CheckedName(Label, nameof(Label));
 
     internal override int BodyBytes => Node.EncodedBytes + NameBytes(Label);

@@ -1,11 +1,10 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Takes a property of a node away. Succeeds when it has none of that key.</summary>
+/// <summary>Removes a property from a node. Succeeds even if the node has no such property.</summary>
 public sealed record RemoveNodeProperty(ElementReference Node, string Key) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.RemoveNodeProperty;
 
-    /// <summary>Which property.</summary>
     public string Key { get; } = GraphLimits.CheckedName(Key, nameof(Key));
 
     internal override int BodyBytes => Node.EncodedBytes + NameBytes(Key);

@@ -1,14 +1,12 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Sets a property of an edge, whether it was there or not.</summary>
+/// <summary>Adds or replaces a property of an edge.</summary>
 public sealed record SetEdgeProperty(ElementReference Edge, string Key, PropertyValue Value) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.SetEdgeProperty;
 
-    /// <summary>Which property.</summary>
     public string Key { get; } = GraphLimits.CheckedName(Key, nameof(Key));
 
-    /// <summary>Its new value.</summary>
     public PropertyValue Value { get; } = CheckedValue(Value);
 
     internal override int BodyBytes => Edge.EncodedBytes + NameBytes(Key) + Value.EncodedBytes;

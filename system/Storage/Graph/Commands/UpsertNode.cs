@@ -1,15 +1,15 @@
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Sets properties of the node that has a key value, or creates that node. Its result is the id. Fails with
-/// <see cref="GraphError.NoSuchIndex"/> without a complete index on the key, and with <see cref="GraphError.NotUnique"/> if several nodes
-/// match. Each node with the value counts towards <see cref="GraphLimits.SideEffectsPerCommandMax"/>, whatever its labels.
+/// Sets properties on the node that has the given key value, or creates that node. The result is the node's id. Fails with <see
+/// cref="GraphError.NoSuchIndex"/> without a complete index on the key, and with <see cref="GraphError.NotUnique"/> if several nodes match.
+/// Each node with the value counts towards <see cref="GraphLimits.SideEffectsPerCommandMax"/>, regardless of its labels.
 /// </summary>
 public sealed record UpsertNode(string? Label, string Key, PropertyValue Value, PropertyMap Properties) : GraphOperation
 {
     public override OperationKind Kind => OperationKind.UpsertNode;
 
-    /// <summary>Only nodes with this label match, and a new node gets it; null: any node matches.</summary>
+    /// <summary>Only nodes with this label match, and a new node gets the label. If null, any node matches.</summary>
     public string? Label { get; } = Label is null ? null : GraphLimits.CheckedName(Label, nameof(Label));
 
     /// <summary>The property that identifies the node.</summary>
@@ -18,7 +18,7 @@ public sealed record UpsertNode(string? Label, string Key, PropertyValue Value, 
     /// <summary>The value of the key. Numbers are compared by value.</summary>
     public PropertyValue Value { get; } = CheckedValue(Value);
 
-    /// <summary>The properties to set. The node keeps its other ones.</summary>
+    /// <summary>The properties to set. The node keeps its other properties.</summary>
     public PropertyMap Properties { get; } = KeepsKey(Properties ?? throw new ArgumentNullException(nameof(Properties)), Key, Value)
         ? Properties
         : throw new ArgumentException($"The properties have a different value for the key '{Key}'.", nameof(Properties));
@@ -26,7 +26,7 @@ public sealed record UpsertNode(string? Label, string Key, PropertyValue Value, 
     internal override int BodyBytes =>
         1 + (Label is null ? 0 : NameBytes(Label)) + NameBytes(Key) + Value.EncodedBytes + Properties.EncodedBytes;
 
-    /// <summary>What it does if no node matches.</summary>
+    /// <summary>Returns the operation that is applied if no node matches.</summary>
     public CreateNode ToCreateNode() => new(Label is null ? LabelSet.Empty : LabelSet.Of(Label), Properties.With(Key, Value));
 
     internal static UpsertNode ReadBody(ref CanonicalReader reader)

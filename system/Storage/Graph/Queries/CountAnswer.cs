@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>A number.</summary>
+/// <summary>The answer to a <see cref="CountNodes"/> query.</summary>
 public sealed record CountAnswer(long Count) : GraphAnswer
 {
     public override AnswerKind Kind => AnswerKind.Count;

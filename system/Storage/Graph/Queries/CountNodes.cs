@@ -1,11 +1,11 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Asks how many nodes there are, with this label or at all. Answered by <see cref="CountAnswer"/>.</summary>
+/// <summary>Counts all nodes, or the nodes with a label. Answered by <see cref="CountAnswer"/>.</summary>
 public sealed record CountNodes(string? Label = null) : GraphQuery
 {
     public override QueryKind Kind => QueryKind.CountNodes;
 
-    /// <summary>Nodes with this label only; null: all.</summary>
+    /// <summary>Counts only nodes with this label; null counts all nodes.</summary>
     public string? Label { get; } = Label is null ? null : GraphLimits.CheckedName(Label, nameof(Label));
 
     internal override void WriteBody(ref CanonicalWriter writer)

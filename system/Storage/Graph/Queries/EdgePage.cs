@@ -2,5 +2,5 @@ using System.Collections.Immutable;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Edges in ascending order of their ids, and whether there are more behind the last in the range that was asked for.</summary>
+/// <summary>Edges in ascending id order, and whether more follow in the requested range.</summary>
 public readonly record struct EdgePage(ImmutableArray<GraphEdge> Edges, bool More);

@@ -3,10 +3,10 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Ids of nodes or edges in the order of the query, and whether there are more behind the last.</summary>
-/// <param name="Elements">The ids.</param>
-/// <param name="More">True when there are more.</param>
-/// <param name="Next">For a <see cref="FindByProperty"/> with more: where to go on. Null otherwise.</param>
+/// <summary>Ids of nodes or edges in the order of the query, and whether more follow.</summary>
+/// <param name="Elements">The ids on this page.</param>
+/// <param name="More">True if more elements follow.</param>
+/// <param name="Next">The position at which to continue a <see cref="FindByProperty"/> that has more results; otherwise null.</param>
 public sealed record ElementsAnswer(ImmutableArray<ElementId> Elements, bool More, PropertyPosition? Next = null) : GraphAnswer
 {
     public override AnswerKind Kind => AnswerKind.Elements;

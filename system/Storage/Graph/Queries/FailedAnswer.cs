@@ -10,7 +10,7 @@ public sealed record FailedAnswer(GraphError Error) : GraphAnswer
         GraphError error = (GraphError)reader.ReadByte();
         if (error is GraphError.None or > GraphError.NotUnique)
         {
-            reader.Fail("the error is of no known kind");
+            reader.Fail("the error has an unknown kind");
         }
 
         return new FailedAnswer(error);

@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Asks for an edge. Answered by <see cref="EdgeAnswer"/>.</summary>
+/// <summary>Gets an edge by id. Answered by <see cref="EdgeAnswer"/>.</summary>
 public sealed record GetEdge(ElementId Edge) : GraphQuery
 {
     public override QueryKind Kind => QueryKind.GetEdge;

@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Asks for a node. Answered by <see cref="NodeAnswer"/>.</summary>
+/// <summary>Gets a node by id. Answered by <see cref="NodeAnswer"/>.</summary>
 public sealed record GetNode(ElementId Node) : GraphQuery
 {
     public override QueryKind Kind => QueryKind.GetNode;

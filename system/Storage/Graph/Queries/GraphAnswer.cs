@@ -11,11 +11,10 @@ public abstract record GraphAnswer
     {
     }
 
-    /// <summary>Which answer it is.</summary>
     public abstract AnswerKind Kind { get; }
 
     /// <summary>Reads an answer.</summary>
-    /// <exception cref="FormatException">The bytes are not the canonical encoding of one.</exception>
+    /// <exception cref="FormatException">The bytes are not the canonical encoding of an answer.</exception>
     public static GraphAnswer Decode(ReadOnlySpan<byte> source)
     {
         CanonicalReader reader = new(source, names: null);
@@ -46,7 +45,7 @@ public abstract record GraphAnswer
                 answer = FailedAnswer.ReadBody(ref reader);
                 break;
             default:
-                reader.Fail("the answer is of no known kind");
+                reader.Fail("the answer has an unknown kind");
                 return null!;
         }
 
@@ -54,7 +53,6 @@ public abstract record GraphAnswer
         return answer;
     }
 
-    /// <summary>Writes the answer.</summary>
     public void Encode(IBufferWriter<byte> target)
     {
         CanonicalWriter writer = new(target);

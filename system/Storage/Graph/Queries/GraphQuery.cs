@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>A question to a graph; immutable. Encoded as: version u8, kind u8, body.</summary>
+/// <summary>A read-only query on a graph; immutable. Encoded as: version u8, kind u8, body.</summary>
 public abstract record GraphQuery
 {
     private const byte Version = 1;
@@ -11,11 +11,10 @@ public abstract record GraphQuery
     {
     }
 
-    /// <summary>What it asks.</summary>
     public abstract QueryKind Kind { get; }
 
     /// <summary>Reads a query.</summary>
-    /// <exception cref="FormatException">The bytes are not the canonical encoding of one.</exception>
+    /// <exception cref="FormatException">The bytes are not the canonical encoding of a query.</exception>
     public static GraphQuery Decode(ReadOnlySpan<byte> source, NameTable? names = null)
     {
         CanonicalReader reader = new(source, names);
@@ -52,7 +51,7 @@ public abstract record GraphQuery
                 query = ListElements.ReadBody(ref reader);
                 break;
             default:
-                reader.Fail("the query is of no known kind");
+                reader.Fail("the query has an unknown kind");
                 return null!;
         }
 
@@ -60,7 +59,6 @@ public abstract record GraphQuery
         return query;
     }
 
-    /// <summary>Writes the query.</summary>
     public void Encode(IBufferWriter<byte> target)
     {
         CanonicalWriter writer = new(target);

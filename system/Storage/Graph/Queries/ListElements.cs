@@ -1,17 +1,15 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Asks for all nodes or all edges, in ascending order of their ids. Answered by <see cref="ElementsAnswer"/>.</summary>
-/// <param name="Target">Nodes or edges.</param>
-/// <param name="After">Greater ids than this only: the last one of the answer before, to go on.</param>
-/// <param name="Limit">How many at most, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>.</param>
+/// <summary>Lists all nodes or all edges, in ascending id order. Answered by <see cref="ElementsAnswer"/>.</summary>
+/// <param name="Target">Whether to list nodes or edges.</param>
+/// <param name="After">Only greater ids are returned; pass the last id of the previous answer to continue.</param>
+/// <param name="Limit">Maximum number of results, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>.</param>
 public sealed record ListElements(ElementKind Target, ElementId After = default, int Limit = GraphLimits.ElementsPerAnswerMax) : GraphQuery
 {
     public override QueryKind Kind => QueryKind.ListElements;
 
-    /// <summary>Nodes or edges.</summary>
     public ElementKind Target { get; } = GraphLimits.CheckedKind(Target, nameof(Target));
 
-    /// <summary>How many at most.</summary>
     public int Limit { get; } = CheckedLimit(Limit);
 
     internal static ListElements ReadBody(ref CanonicalReader reader) =>

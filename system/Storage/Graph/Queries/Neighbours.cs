@@ -1,14 +1,14 @@
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Asks for the edges of a node and what is at their other ends, in ascending order of the edges' ids. Answered by
-/// <see cref="NeighboursAnswer"/>, or by <see cref="FailedAnswer"/> when there is no such node.
+/// Finds the edges of a node and the nodes at their other ends, in ascending order of edge id. Answered by <see cref="NeighboursAnswer"/>,
+/// or by <see cref="FailedAnswer"/> if there is no such node.
 /// </summary>
-/// <param name="Node">Whose.</param>
-/// <param name="Direction">Which of its edges.</param>
-/// <param name="Type">Edges of this type only; null: all.</param>
-/// <param name="After">Edges with a greater id than this only: the last one of the answer before, to go on.</param>
-/// <param name="Limit">How many at most, 1 to <see cref="GraphLimits.NeighboursPerAnswerMax"/>.</param>
+/// <param name="Node">The node whose edges are returned.</param>
+/// <param name="Direction">The direction of the edges to return.</param>
+/// <param name="Type">Only edges of this type are returned; null for all types.</param>
+/// <param name="After">Only edges with a greater id are returned; pass the last edge id of the previous answer to continue.</param>
+/// <param name="Limit">Maximum number of results, 1 to <see cref="GraphLimits.NeighboursPerAnswerMax"/>.</param>
 public sealed record Neighbours(
     ElementId Node,
     EdgeDirection Direction = EdgeDirection.Both,
@@ -18,15 +18,12 @@ public sealed record Neighbours(
 {
     public override QueryKind Kind => QueryKind.Neighbours;
 
-    /// <summary>Which of its edges.</summary>
     public EdgeDirection Direction { get; } = Direction is >= EdgeDirection.Outgoing and <= EdgeDirection.Both
         ? Direction
         : throw new ArgumentOutOfRangeException(nameof(Direction), Direction, "The direction is Outgoing, Incoming or Both.");
 
-    /// <summary>Edges of this type only; null: all.</summary>
     public string? Type { get; } = Type is null ? null : GraphLimits.CheckedName(Type, nameof(Type));
 
-    /// <summary>How many at most.</summary>
     public int Limit { get; } = Limit is >= 1 and <= GraphLimits.NeighboursPerAnswerMax
         ? Limit
         : throw new ArgumentOutOfRangeException(nameof(Limit), Limit, $"The limit is 1 to {GraphLimits.NeighboursPerAnswerMax}.");

@@ -3,10 +3,10 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Neighbours in ascending order of the edges' ids, and whether there are more behind the last.</summary>
+/// <summary>Neighbours in ascending order of edge id, and whether more follow.</summary>
 public sealed record NeighboursAnswer(ImmutableArray<Neighbour> Neighbours, bool More) : GraphAnswer
 {
-    // Two ids and the smallest type.
+    // Two ids and the shortest type name.
     private const int NeighbourBytesMin = 19;
 
     public override AnswerKind Kind => AnswerKind.Neighbours;

@@ -1,9 +1,9 @@
-// A condition is on values of one kind, or on numbers: integers and floating point numbers are compared by value. The order within a kind
-// is that of PropertyOrder, which an index has in its keys.
+// A condition applies to values of one kind, or to numbers: integers and floating-point numbers are compared by value. Values of one kind
+// are ordered by PropertyOrder, which is also the order of an index's keys.
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>What the value of a property must be; immutable.</summary>
+/// <summary>A condition on the value of a property; immutable.</summary>
 public sealed record PropertyCondition
 {
     private PropertyCondition(PropertyConditionKind kind, PropertyValue? from, PropertyValue? to, bool includesFrom, bool includesTo)
@@ -15,7 +15,6 @@ public sealed record PropertyCondition
         IncludesTo = includesTo;
     }
 
-    /// <summary>What is compared.</summary>
     public PropertyConditionKind Kind { get; }
 
     /// <summary>The value, the prefix, or the lower bound of a range; null when a range has none.</summary>
@@ -30,31 +29,34 @@ public sealed record PropertyCondition
     /// <summary>True when the upper bound itself is in the range.</summary>
     public bool IncludesTo { get; }
 
-    /// <summary>The kind of its value, or of its first bound. Values of this kind can meet it, and all numbers if it is one.</summary>
+    /// <summary>
+    /// The kind of the condition's value or first bound. Only values of this kind can match; if the kind is numeric, any number can.
+    /// </summary>
     public PropertyKind ValueKind => (From ?? To)!.Value.Kind;
 
-    /// <summary>True when a bound is no number although it is of their kind: nothing is between NaN and anything.</summary>
+    /// <summary>True if a bound is NaN, in which case the range is empty.</summary>
     internal bool HasNaN => (From is { } from && NumberOrder.IsNaN(from)) || (To is { } to && NumberOrder.IsNaN(to));
 
-    /// <summary>The value is this one: the same number, or the same bits of anything else, NaN included.</summary>
-    /// <exception cref="ArgumentException">There is no value.</exception>
+    /// <summary>Matches an equal value: numbers are compared by value, and everything else, including NaN, by its bits.</summary>
+    /// <exception cref="ArgumentException">The value is missing.</exception>
     public static PropertyCondition Exactly(PropertyValue value) => new(PropertyConditionKind.Exact, Checked(value), null, true, false);
 
-    /// <summary>The value begins with this.</summary>
-    /// <exception cref="ArgumentException">It is neither a text nor bytes.</exception>
+    /// <summary>Matches values that begin with the prefix.</summary>
+    /// <exception cref="ArgumentException">The prefix is neither text nor bytes.</exception>
     public static PropertyCondition StartsWith(PropertyValue prefix) => prefix.Kind is PropertyKind.Text or PropertyKind.Bytes
         ? new PropertyCondition(PropertyConditionKind.Prefix, prefix, null, true, false)
         : throw new ArgumentException($"A prefix is a text or bytes, not {prefix.Kind}.", nameof(prefix));
 
     /// <summary>
-    /// The value is between these, of which one may be missing. By default the lower one is in the range, and the upper one is not.
+    /// Matches values between the bounds, one of which may be missing. By default the lower bound is inclusive and the upper bound is
+    /// exclusive.
     /// </summary>
-    /// <exception cref="ArgumentException">Both are missing, or they are of different kinds and not numbers.</exception>
+    /// <exception cref="ArgumentException">Both bounds are missing, or they are of different kinds and not both numbers.</exception>
     public static PropertyCondition Between(PropertyValue? from, PropertyValue? to, bool includesFrom = true, bool includesTo = false)
     {
         if (from is null && to is null)
         {
-            throw new ArgumentException("A range has a lower or an upper bound.", nameof(from));
+            throw new ArgumentException("A range needs a lower or an upper bound.", nameof(from));
         }
 
         if (!AreComparable(Checked(from ?? to!.Value).Kind, Checked(to ?? from!.Value).Kind))
@@ -62,11 +64,10 @@ public sealed record PropertyCondition
             throw new ArgumentException("The bounds of a range are of different kinds.", nameof(to));
         }
 
-        // One range has one encoding.
+        // Normalize the flags of missing bounds, so that each range has exactly one encoding.
         return new PropertyCondition(PropertyConditionKind.Range, from, to, includesFrom || from is null, includesTo && to is not null);
     }
 
-    /// <summary>True when the value meets the condition.</summary>
     public bool IsMetBy(PropertyValue value)
     {
         if (!Compares(value.Kind))
@@ -107,7 +108,7 @@ public sealed record PropertyCondition
 
         if (kind != PropertyConditionKind.Range)
         {
-            reader.Fail("a condition is of no known kind");
+            reader.Fail("a condition has an unknown kind");
         }
 
         PropertyValue? from = reader.ReadOptionalValue();
@@ -117,7 +118,7 @@ public sealed record PropertyCondition
         if ((from ?? to) is not { } bound || !AreComparable((to ?? bound).Kind, bound.Kind)
             || (from is null && !includesFrom) || (to is null && includesTo))
         {
-            reader.Fail("a range has no bounds, bounds of different kinds, or says something about a bound that it does not have");
+            reader.Fail("a range has no bounds, bounds of different kinds, or a non-default flag for a missing bound");
         }
 
         return Between(from, to, includesFrom, includesTo);

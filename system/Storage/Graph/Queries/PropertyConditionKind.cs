@@ -1,17 +1,17 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>What a <see cref="PropertyCondition"/> compares. Values are part of the wire format.</summary>
+/// <summary>The kind of comparison in a <see cref="PropertyCondition"/>. Values are part of the wire format.</summary>
 public enum PropertyConditionKind : byte
 {
-    /// <summary>Nothing; never valid.</summary>
+    /// <summary>Never valid.</summary>
     None = 0,
 
-    /// <summary>The value is this one: numbers by value, others bit by bit.</summary>
+    /// <summary>Equality: numbers are compared by value, other kinds bit by bit.</summary>
     Exact = 1,
 
-    /// <summary>The value is between the bounds, and of their kind unless they are numbers.</summary>
+    /// <summary>The value lies between the bounds and, unless they are numbers, is of their kind.</summary>
     Range = 2,
 
-    /// <summary>The value, a text or bytes, begins with this.</summary>
+    /// <summary>The value, text or bytes, begins with the prefix.</summary>
     Prefix = 3,
 }

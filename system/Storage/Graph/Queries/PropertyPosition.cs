@@ -1,11 +1,10 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>A place in an index: a value, and an element that has it.</summary>
-/// <param name="Value">The value.</param>
-/// <param name="Element">The element.</param>
+/// <summary>A position in an index: a value, and an element that has that value.</summary>
+/// <param name="Value">The indexed value.</param>
+/// <param name="Element">The id of the element.</param>
 public readonly record struct PropertyPosition(PropertyValue Value, ElementId Element)
 {
-    /// <summary>The value.</summary>
     public PropertyValue Value { get; } = Value.Kind != PropertyKind.None
         ? Value
         : throw new ArgumentException("The position has no value.", nameof(Value));

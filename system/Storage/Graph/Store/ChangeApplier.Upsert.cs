@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Upserts. They see what earlier operations of their command did.</summary>
+/// <summary>Applies upserts, which see the effects of earlier operations of their command.</summary>
 internal sealed partial class ChangeApplier
 {
     // Null until the first upsert of a command.

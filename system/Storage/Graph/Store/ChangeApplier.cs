@@ -1,5 +1,5 @@
-// Applies the operations of a command to what was loaded for it: no I/O, and nothing that outlives a refusal. The rules are those of
-// CommandApplier, which is the model that the tests hold this against.
+// Applies the operations of a command to the elements loaded for it. Does no I/O, and a refused command leaves no effects. The rules match
+// those of CommandApplier, the model against which the tests compare this class.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;
@@ -81,7 +81,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
                 return Drop(new IndexDefinition(drop.Target, drop.Key));
             default:
                 throw new InvariantViolationException(
-                    $"An operation of kind {operation.Kind} is not applied anywhere: ChangeApplier misses it.");
+                    $"An operation of kind {operation.Kind} is not handled by ChangeApplier.");
         }
     }
 
@@ -166,7 +166,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
         return actual == operation.Expected ? Replace(node, operation.Key, operation.Value) : GraphError.Conflict;
     }
 
-    /// <summary>Sets a property, or takes it away when there is no value.</summary>
+    /// <summary>Sets a property, or removes it if the value is null.</summary>
     private GraphError Replace(PendingNode? pending, string key, PropertyValue? value)
     {
         if (pending is null)
@@ -190,7 +190,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
         return GraphError.None;
     }
 
-    /// <summary>Sets a property, or takes it away when there is no value.</summary>
+    /// <summary>Sets a property, or removes it if the value is null.</summary>
     private GraphError Replace(PendingEdge? pending, string key, PropertyValue? value)
     {
         if (pending is null)
@@ -246,7 +246,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
             return GraphError.NoSuchNode;
         }
 
-        // An edge from the node to itself is listed twice, and goes with the first.
+        // A self-loop is listed twice, and is deleted at its first occurrence.
         long before = _sideEffects;
         if (!TryDeleteAll(node.StoredEdges) || !TryDeleteAll(node.CreatedEdges)
             || !TryRewrite(node.IsStored && !node.IsChanged ? node.Current(names).Properties.EncodedBytes : 0))
@@ -328,7 +328,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
         return GraphError.None;
     }
 
-    /// <summary>Sums up the encoded bytes of what would be in the index. False when a value is too long for one.</summary>
+    /// <summary>Sums the encoded sizes of the values that the index would hold. Returns false if a value is too long to index.</summary>
     private bool TrySumValues(IndexDefinition index, out long bytes)
     {
         bytes = 0;

@@ -1,11 +1,11 @@
-// Reads from the tree what a command may look at, and no more, before anything of it is applied. So applying is a core without I/O, and a
-// read that fails leaves nothing half done.
+// Reads from the tree exactly the elements that a command may access, before any operation is applied. Applying therefore needs no I/O, and
+// a failed read leaves nothing half done.
 //
-// Bound: beyond what operations name, a command loads the edges of nodes that it deletes and the elements that new indexes are on, each
-// element once. Each of those counts as a side effect when it is applied, unless an operation of its own deletes it first. So when more
-// are loaded than the limit of side effects and one for each operation, the command is refused at this operation or before it: loading
-// stops, and applying arrives at the same refusal as if everything had been loaded.
-// The same holds for the nodes that have the key value of an upsert.
+// Bound: beyond the elements that its operations name, a command loads the edges of the nodes that it deletes and the elements that new
+// indexes cover, each once. Each of them counts as a side effect when the command is applied, unless an explicit operation deletes it
+// first. So if more are loaded than the side-effect limit plus one per operation, the command is refused at or before this operation:
+// loading stops, and applying reaches the same refusal as if everything had been loaded. The same holds for the nodes that have the key
+// value of an upsert.
 
 using SimGraph.Storage.Lsm;
 
@@ -16,21 +16,24 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
 {
     private readonly PairBuffer _key = new();
     private readonly HashSet<(string Key, PropertyValue Value)> _upsertKeys = [];
-    private int _takenAlong;
-    private int _takenAlongMax;
+    private int _sideEffects;
+    private int _sideEffectsMax;
     private bool _hasAllNodes;
     private bool _hasAllEdges;
 
-    /// <summary>Loads what the operations need, and says for how many of them. The one behind those is never arrived at.</summary>
+    /// <summary>
+    /// Loads the elements that the operations need, and returns the number of operations covered. Applying never reaches an operation after
+    /// those.
+    /// </summary>
     public async ValueTask<int> LoadAsync(GraphCommand command, ulong logIndex, GraphCounters counters, CancellationToken cancellation)
     {
-        _takenAlong = 0;
-        _takenAlongMax = GraphLimits.SideEffectsPerCommandMax + command.Operations.Length;
+        _sideEffects = 0;
+        _sideEffectsMax = GraphLimits.SideEffectsPerCommandMax + command.Operations.Length;
         _hasAllNodes = false;
         _hasAllEdges = false;
         _upsertKeys.Clear();
         int loaded = 0;
-        while (loaded < command.Operations.Length && _takenAlong <= _takenAlongMax)
+        while (loaded < command.Operations.Length && _sideEffects <= _sideEffectsMax)
         {
             GraphOperation operation = command.Operations[loaded++];
             if (IsById(operation.NodeReference, logIndex, out ElementId node))
@@ -66,7 +69,7 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
         return loaded;
     }
 
-    /// <summary>True when the reference is to something that can be in the tree.</summary>
+    /// <summary>True if the reference is to an element that can already be in the tree.</summary>
     private static bool IsById(ElementReference? reference, ulong logIndex, out ElementId id)
     {
         id = reference is { CreatedByOperation: null } present ? present.Id : default;
@@ -107,13 +110,13 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
 
             foreach (ElementId id in page.Elements)
             {
-                _takenAlong += changes.TryGetNode(id, out _) ? 0 : 1;
+                _sideEffects += changes.TryGetNode(id, out _) ? 0 : 1;
                 await LoadNodeAsync(id, cancellation);
             }
 
             after = page.Next;
         }
-        while (after is not null && _takenAlong <= _takenAlongMax);
+        while (after is not null && _sideEffects <= _sideEffectsMax);
     }
 
     private async ValueTask LoadEdgeAsync(ElementId id, CancellationToken cancellation)
@@ -147,7 +150,7 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
         LsmRange range = Prefix(_key.Begin(space).Id(node.Id));
         await using LsmCursor cursor = tree.OpenCursor(range, at: null);
         await cursor.MoveToFirstAsync(cancellation);
-        while (cursor.IsValid && _takenAlong <= _takenAlongMax)
+        while (cursor.IsValid && _sideEffects <= _sideEffectsMax)
         {
             ElementId id = ElementRecord.ReadKeyId(cursor.Key.Span);
             await LoadEdgeAsync(id, cancellation);
@@ -157,7 +160,7 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
             }
 
             edges.Add(edge);
-            TakeAlong(edge);
+            CountSideEffect(edge);
             if (!cursor.TryMoveNext())
             {
                 await cursor.MoveNextAsync(cancellation);
@@ -173,9 +176,9 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
         }
 
         long elements = kind == ElementKind.Node ? counters.Nodes : counters.Edges;
-        if (elements > _takenAlongMax)
+        if (elements > _sideEffectsMax)
         {
-            _takenAlong = _takenAlongMax + 1;
+            _sideEffects = _sideEffectsMax + 1;
             return;
         }
 
@@ -184,12 +187,12 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
         LsmRange range = Prefix(_key.Begin(kind == ElementKind.Node ? KeySpace.Node : KeySpace.Edge));
         await using LsmCursor cursor = tree.OpenCursor(range, at: null);
         await cursor.MoveToFirstAsync(cancellation);
-        while (cursor.IsValid && _takenAlong <= _takenAlongMax)
+        while (cursor.IsValid && _sideEffects <= _sideEffectsMax)
         {
             ElementId id = ElementRecord.ReadKeyId(cursor.Key.Span);
             if (kind == ElementKind.Node)
             {
-                _takenAlong++;
+                _sideEffects++;
                 if (!changes.TryGetNode(id, out _))
                 {
                     changes.Add(PendingNode.Stored(id, cursor.Value.ToArray()));
@@ -203,7 +206,7 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
                     changes.Add(edge);
                 }
 
-                TakeAlong(edge);
+                CountSideEffect(edge);
             }
 
             if (!cursor.TryMoveNext())
@@ -213,9 +216,9 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
         }
     }
 
-    private void TakeAlong(PendingEdge edge)
+    private void CountSideEffect(PendingEdge edge)
     {
-        _takenAlong += edge.IsTakenAlong ? 0 : 1;
+        _sideEffects += edge.IsTakenAlong ? 0 : 1;
         edge.IsTakenAlong = true;
     }
 

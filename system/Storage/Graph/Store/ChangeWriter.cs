@@ -1,6 +1,6 @@
-// Turns what a command has changed into pairs of a batch. Indexes, adjacency and counters are always derived from an element as it was and
-// as it is, by the code below and nowhere else: there is no way to change an element without them. The order of writing decides nothing: a
-// batch is ordered by key, and the digest is a sum.
+// Turns the changes of a command into the key-value pairs of a batch. Only this class derives indexes, adjacency and counters from an
+// element's old and new state, so an element cannot change without them being updated. The write order does not matter: a batch is ordered
+// by key, and the digest is a sum.
 
 using SimGraph.Runtime;
 using SimGraph.Storage.Lsm;
@@ -16,7 +16,7 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
     private IndexDelta[] _deltas = [];
     private UInt128 _digest;
 
-    /// <summary>Writes everything, and says what the graph is then. A read that fails leaves the batch as it was.</summary>
+    /// <summary>Writes all changes, and returns the new counters and indexes. A failed read leaves the batch unchanged.</summary>
     public async ValueTask<(GraphCounters Counters, IndexSet Indexes)> WriteAsync(
         WriteBatch batch, GraphCounters before, IndexSet indexesBefore, CancellationToken cancellation)
     {
@@ -53,7 +53,7 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
 
     private static bool Lacks(LabelSet? labels, string label) => labels is null || !labels.Contains(label);
 
-    /// <summary>Sums up how the numbers of nodes with a label change. False when none does.</summary>
+    /// <summary>Sums the change in node count for each label. Returns false if no node's labels change.</summary>
     private bool CountLabels()
     {
         _labels.Clear();
@@ -106,7 +106,7 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
                 long before = found.Found ? (long)ElementRecord.ReadNumber(_pair.Key, found.Value.Span) : 0;
                 if (before + delta < 0)
                 {
-                    throw new GraphStoreCorruptException(_pair.Key, $"{-delta} nodes lose a label that it counts on {before}");
+                    throw new GraphStoreCorruptException(_pair.Key, $"{-delta} nodes lose a label whose count is only {before}");
                 }
 
                 _counters.Add((label, before, before + delta));
@@ -228,7 +228,7 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
         PutOrDelete(batch, exists);
     }
 
-    /// <summary>Moves an element from where its properties were to where they are, in each index that it belongs in.</summary>
+    /// <summary>Moves an element's entries from its old property values to its new ones, in each index that covers it.</summary>
     private void WriteEntries(WriteBatch batch, ElementKind target, ElementId id, PropertyMap? before, PropertyMap? after)
     {
         for (int i = 0; i < changes.Indexes.Count; i++)
@@ -322,7 +322,7 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
         return changed is null ? indexes : new IndexSet(changed);
     }
 
-    /// <summary>Takes the pair out of the digest, and out of the tree unless its key is put again.</summary>
+    /// <summary>Removes the pair from the digest, and from the tree unless its key is about to be overwritten.</summary>
     private void TakeOut(WriteBatch batch, bool isReplaced)
     {
         if (!isReplaced)

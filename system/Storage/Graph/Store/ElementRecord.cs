@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>The values of nodes, edges and counters in the tree, see docs/formats.md. Reading is strict.</summary>
+/// <summary>Encodes and strictly decodes the stored values of nodes, edges and counters; see docs/formats.md.</summary>
 internal static class ElementRecord
 {
     public const int HashBytes = 16;
@@ -55,7 +55,7 @@ internal static class ElementRecord
         }
     }
 
-    /// <summary>The id in the last bytes of a key.</summary>
+    /// <summary>Reads the id from the last bytes of a key.</summary>
     public static ElementId ReadKeyId(ReadOnlySpan<byte> key) => key.Length > sizeof(ulong)
         ? new ElementId(BinaryPrimitives.ReadUInt64BigEndian(key[^sizeof(ulong)..]))
         : throw new GraphStoreCorruptException(key, "it is too short to end with an id");
@@ -66,7 +66,7 @@ internal static class ElementRecord
         ? BinaryPrimitives.ReadUInt64LittleEndian(value)
         : throw new GraphStoreCorruptException(key, $"its value has {value.Length} bytes, not {sizeof(ulong)}");
 
-    /// <summary>Takes the name that begins at an offset of a key apart.</summary>
+    /// <summary>Extracts the name that begins at an offset of a key.</summary>
     public static ReadOnlySpan<byte> ReadKeyName(ReadOnlySpan<byte> key, int at)
     {
         if (key.Length < at + sizeof(ushort))
@@ -80,7 +80,7 @@ internal static class ElementRecord
             : throw new GraphStoreCorruptException(key, "its name is empty, too long, or longer than the key");
     }
 
-    /// <summary>A name in a key as text.</summary>
+    /// <summary>Decodes a name from a key as a string.</summary>
     public static string ReadText(ReadOnlySpan<byte> key, ReadOnlySpan<byte> utf8)
     {
         try

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>The meta pair: how much there is, and the hash of it.</summary>
+/// <summary>The contents of the meta pair: the node and edge counts, and the digest of the graph.</summary>
 internal readonly record struct GraphCounters(long Nodes, long Edges, UInt128 Digest)
 {
     private const ushort Version = 1;
