@@ -1,9 +1,9 @@
 // Elections (dissertation 3.4, 3.6.1), pre-vote (9.6), leader stickiness (4.2.3) and the leader's check of its quorum (6.2).
 //
-// The election timeout is drawn from [n, 2n). Split votes widen the part that is drawn, doubling up to a bound: that is the back-off
-// against an election that splits for ever. Priorities divide it: while somebody outranks a node it draws from the later half, while it
-// outranks somebody from the earlier one. So among equals the higher priority campaigns first, and a node that is outranked by the dead
-// alone loses no more than half a timeout.
+// The election timeout is drawn from [n, 2n). Each split vote doubles the random part, up to a bound, so that elections do not split
+// forever. Priorities divide the range: a node that another voter outranks draws from the later half, and a node that only outranks others
+// draws from the earlier half. So with equal logs the higher priority campaigns first, and a node that is outranked only by dead nodes
+// loses at most half a timeout.
 
 using SimGraph.Runtime;
 using SimGraph.Storage.Log;
@@ -19,18 +19,18 @@ public sealed partial class ConsensusCore
     private ulong _stickyUntilTick;
 
     /// <summary>
-    /// True while a leader was heard within the shortest election timeout, or this node leads. A newer term that is heard of meanwhile
-    /// ends nothing: leases of the leader that was heard rest on this.
+    /// True if this node leads, or had contact with a leader within the minimum election timeout. Seeing a newer term in the meantime does
+    /// not reset this, because that leader's leases depend on it.
     /// </summary>
     private bool HearsLiveLeader => Role == ConsensusRole.Leader || _now < _stickyUntilTick;
 
-    /// <summary>How many of the next ticks change nothing but the time, if no message comes before them.</summary>
+    /// <summary>The number of upcoming ticks that only advance the time, unless a message arrives first.</summary>
     public int QuietTicks =>
         Role == ConsensusRole.Leader || (_voterCount == 1 && IsVoter) ? 0
         : !MayCampaign ? _options.ElectionTimeoutTicks
         : Math.Max(0, _electionTimeoutTicks - _electionElapsedTicks - 1);
 
-    /// <summary>So many ticks have passed, none of them beyond <see cref="QuietTicks"/>.</summary>
+    /// <summary>Advances the time by at most <see cref="QuietTicks"/> ticks.</summary>
     public void PassQuietTicks(int ticks)
     {
         if (ticks == 0)
@@ -38,7 +38,7 @@ public sealed partial class ConsensusCore
             return;
         }
 
-        Invariant.Check(ticks <= QuietTicks, "a tick in which something happens is not passed over");
+        Invariant.Check(ticks <= QuietTicks, "only quiet ticks are skipped");
         _now += (ulong)ticks;
         _electionElapsedTicks += MayCampaign ? ticks : 0;
     }
@@ -50,7 +50,7 @@ public sealed partial class ConsensusCore
             return;
         }
 
-        // Alone, there is nobody to wait for but a leader that removes itself, and nothing to repeat while the own vote is being written.
+        // A sole voter waits only for a leader that is removing itself, and does not campaign again while its own vote is being written.
         if (_voterCount == 1 && IsVoter)
         {
             if (Role != ConsensusRole.Candidate && !HearsLiveLeader)
@@ -95,28 +95,28 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// A leader that a quorum may have replaced must not go on as one (6.2): it counts the voters that answered within an election
-    /// timeout, itself included.
+    /// A leader that a quorum may have replaced must step down (6.2). Counts the voters that responded within an election timeout,
+    /// including this node.
     /// </summary>
     private bool HeardFromQuorum()
     {
-        int heard = 0;
+        int responsive = 0;
         for (int i = 0; i < _progress.Length; i++)
         {
             if (_progress[i].IsVoter && (i == _self || WasHeard(_progress[i])))
             {
-                heard++;
+                responsive++;
             }
         }
 
-        return heard >= Quorum.Size(_voterCount);
+        return responsive >= Quorum.Size(_voterCount);
     }
 
     private void BackOff() => _splitVotes = Math.Min(_splitVotes + 1, _options.ElectionBackoffDoublingsMax);
 
     private bool WasHeard(FollowerProgress follower) => _now - follower.HeardAtTick < (ulong)_options.ElectionTimeoutTicks;
 
-    /// <summary>Draws a new timeout from [n, 2n), so that nodes that once timed out together do not do so for ever (3.4).</summary>
+    /// <summary>Draws a new timeout from [n, 2n), so that nodes that once timed out together do not keep doing so (3.4).</summary>
     private void RestartElectionTimer()
     {
         _electionElapsedTicks = 0;
@@ -151,7 +151,7 @@ public sealed partial class ConsensusCore
         SendVoteRequests(MessageKind.VoteRequest, Term, transfer);
     }
 
-    /// <summary>The own vote counts like any other: once it is durable (3.8).</summary>
+    /// <summary>A node's own vote counts like any other: only once it is durable (3.8).</summary>
     private void CountOwnVote(HardState durable)
     {
         if (Role == ConsensusRole.Candidate && durable.Term == Term && durable.Vote == _options.Self && IsVoter)
@@ -198,7 +198,8 @@ public sealed partial class ConsensusCore
             return;
         }
 
-        // A refusal of a pre-vote carries the voter's own term: equal to this node's here, as a newer one has ended the ballot.
+        // A pre-vote rejection carries the voter's term. Here that equals this node's term, because a newer one would have ended the
+        // ballot.
         ulong ballot = preVote && message.Rejected ? Term + 1 : message.Term;
         _votes.Record(ballot, preVote, sender, !message.Rejected);
         ConcludeBallot();
@@ -248,8 +249,8 @@ public sealed partial class ConsensusCore
             _uncommittedBytes += ConsensusLog.CostOf(_log[i]);
         }
 
-        // An entry of the own term is what a leader needs to commit anything (3.6.2) and to know what is committed (6.4). Where the log
-        // does not say yet who belongs to the cluster, it is that: who joins later knows nothing but the log.
+        // A leader needs an entry of its own term to commit anything (3.6.2) and to know what is committed (6.4). If the log has no
+        // membership yet, that entry is the membership, because a node that joins later has only the log to learn it from.
         _termStartIndex = _log.Last.Index + 1;
         if (MembershipIndex == 0)
         {

@@ -16,8 +16,8 @@ public sealed partial class ConsensusCore
                 continue;
             }
 
-            // A follower may hold a divergent suffix after Match, which must not be committed. What is known of a member whose folder is
-            // not recorded may be that of the folder before.
+            // A follower may hold a divergent suffix after Match, which must not be committed. If a member's data folder is not recorded,
+            // its progress may describe its previous folder.
             FollowerProgress follower = _progress[i];
             Send(new ConsensusMessage
             {
@@ -47,8 +47,8 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// A heartbeat's answer is also how lost appends are found: an unanswered probe is repeated, and behind unacknowledged appends goes an
-    /// empty one, which the follower refuses if they were lost and acknowledges if only their answers were.
+    /// Heartbeat responses also detect lost appends. An unanswered probe is repeated. Unacknowledged appends are followed by an empty one,
+    /// which the follower rejects if they were lost and acknowledges if only the responses were lost.
     /// </summary>
     private void OnHeartbeatResponse(ConsensusMessage message, int sender)
     {

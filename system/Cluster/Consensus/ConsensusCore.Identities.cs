@@ -1,8 +1,8 @@
-// A server, for the proof of Raft, is a node id with the data folder that holds its vote and its log. The membership records the folder
-// of each member by its incarnation; a folder that was wiped comes back with another one, and is another server. So its answers do not
-// count, and it neither campaigns nor votes for itself, until the old server was removed and it was added.
+// In Raft's safety proof, a server is a node id together with the data folder that holds its vote and its log. The membership records each
+// member's folder by its incarnation. A wiped folder gets a new incarnation and is a different server: its responses do not count, and it
+// neither campaigns nor votes for itself until the old server has been removed and the new one added.
 //
-// Its requests are taken like those of any stranger (4.1): it may have been added by a membership that this node does not know yet.
+// Its requests are handled like those of any non-member (4.1), because a membership that this node does not know yet may have added it.
 
 using SimGraph.Storage.Log;
 
@@ -10,7 +10,7 @@ namespace SimGraph.Cluster.Consensus;
 
 public sealed partial class ConsensusCore
 {
-    /// <summary>The member that a message comes from; -1 for a stranger, and for a folder that is not the member's.</summary>
+    /// <summary>The sender's slot; -1 for a non-member, or for a member with a different data folder than the recorded one.</summary>
     private int SlotOfSender(NodeId from, ulong incarnation)
     {
         int slot = SlotOf(from);
@@ -35,7 +35,7 @@ public sealed partial class ConsensusCore
         {
             if (sender.MetIncarnation != 0 && Role == ConsensusRole.Leader)
             {
-                // What another folder has acknowledged says nothing about this one.
+                // Acknowledgements from the previous folder do not apply to this one.
                 sender.Reset(Math.Max(1, _log.Last.Index), _now);
             }
 
@@ -46,9 +46,9 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// A message that waited while its receiver lost its disk speaks of entries that the receiver does not have. And founders that all
-    /// start on empty disks, while others go on with the data, are another cluster:
-    /// a node whose cluster is committed takes nothing from one of another UID.
+    /// A message that was delayed while its receiver lost its disk refers to entries that the receiver no longer has. Also, founders that
+    /// all restart on empty disks, while other members keep the data, form a different cluster. So a node whose cluster UID is committed
+    /// ignores messages with another UID.
     /// </summary>
     private bool IsForThisNode(ConsensusMessage message)
     {
@@ -68,8 +68,8 @@ public sealed partial class ConsensusCore
     private ulong FolderOf(NodeId receiver) => SlotOf(receiver) is >= 0 and var slot ? _progress[slot].Incarnation : 0;
 
     /// <summary>
-    /// A leader writes down which folders the members have, and the UID of a cluster that has none, as soon as it knows them and may
-    /// change the membership.
+    /// The leader records the members' data folders, and the cluster UID if there is none, as soon as it knows them and may change the
+    /// membership.
     /// </summary>
     private void RecordIdentities()
     {
@@ -107,15 +107,15 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// The folder to write down for a member. It must hold the membership in force: a late message of the folder that was replaced would
-    /// otherwise pass for one of its successor.
+    /// The incarnation to record for a member. The member must hold the current membership entry; otherwise a late message from a replaced
+    /// folder could be mistaken for one from its successor.
     /// </summary>
     private ulong IncarnationOf(FollowerProgress member) =>
         member.Id == _options.Self ? _options.Incarnation : member.Match >= MembershipIndex ? member.MetIncarnation : 0;
 
     /// <summary>
-    /// Whether all that is known of a member is of the folder that it has, which is so too where folders are not told apart. Only such a
-    /// member gets a vote.
+    /// True if the member's progress is known to describe its current data folder, or if incarnations are not tracked. Only such a member
+    /// can be promoted to voter.
     /// </summary>
     private bool IsIdentified(FollowerProgress member) => member.Incarnation != 0 || _options.Incarnation == 0;
 

@@ -1,7 +1,7 @@
-// Membership, changed one member at a time (dissertation chapter 4). The configuration of the newest entry of the log counts, committed or
-// not; a truncated one brings the former back, so those behind the commit index are remembered. A leader begins a change only when the
-// last one is committed and an entry of its own term is (the correction of 2015 to the single-server changes): then any two quorums that
-// may decide at the same time share a voter.
+// Membership changes, one member at a time (dissertation chapter 4). The newest configuration in the log applies, committed or not.
+// Truncating it restores the previous one, so all configurations after the commit index are kept. A leader begins a change only when the
+// previous change and an entry of its own term are committed (the 2015 correction to single-server changes). Then any two quorums that can
+// decide at the same time share a voter.
 
 using SimGraph.Runtime;
 using SimGraph.Storage.Log;
@@ -10,10 +10,10 @@ namespace SimGraph.Cluster.Consensus;
 
 public sealed partial class ConsensusCore
 {
-    // The first one counts at the commit index; its index is 0 as long as no entry says it. Ascending.
+    // Ascending by index. The first is in force at the commit index; its index is 0 if it does not come from a log entry.
     private readonly List<(ulong Index, Membership Membership)> _memberships = [];
 
-    // By id, of the membership in force; this node among them, unless it is no member.
+    // The current members, sorted by id. Includes this node if it is a member.
     private FollowerProgress[] _progress = [];
     private int _self = -1;
     private int _voterCount;
@@ -21,18 +21,20 @@ public sealed partial class ConsensusCore
     private bool _outranks;
     private ulong[] _voterScratch = [];
 
-    /// <summary>The configuration in force: that of the newest entry which holds one, committed or not.</summary>
+    /// <summary>The configuration in force: the newest one in the log, committed or not.</summary>
     public Membership Membership => _memberships[^1].Membership;
 
-    /// <summary>Index of the entry that holds it, or a later one that is committed; 0 for the one that the cluster began with.</summary>
+    /// <summary>
+    /// Index of the entry that holds <see cref="Membership"/>, or of a later committed entry; 0 for the initial configuration.
+    /// </summary>
     public ulong MembershipIndex => _memberships[^1].Index;
 
     private bool IsVoter => _self >= 0 && _progress[_self].IsVoter;
 
     /// <summary>
-    /// Who does not vote does not campaign, unless its removal is not known to be committed: then its log may be what the others' lack,
-    /// and only it can be elected (4.2.2). It does not count itself. What a node was founded with says nothing once its log names members:
-    /// a member that lost its disk would take itself for a founder.
+    /// A non-voter does not campaign, unless its removal is not known to be committed: it may then hold entries that the others lack and be
+    /// the only electable node (4.2.2). It does not count its own vote. The initial configuration is ignored once the log contains a
+    /// membership; otherwise a member that lost its disk would act as a founder.
     /// </summary>
     private bool MayCampaign
     {
@@ -48,7 +50,7 @@ public sealed partial class ConsensusCore
 
                 if (!IsOwnFolder(self))
                 {
-                    // This one and those before it speak of a folder that this node has lost.
+                    // This membership and all earlier ones refer to a data folder that this node has lost.
                     return false;
                 }
 
@@ -63,9 +65,10 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>Begins a change of the membership, if this node leads and the change can be made now.</summary>
-    /// <param name="change">What to do.</param>
-    /// <param name="position">Where its entry stands, if it was begun; another entry at that index with another term means that the change
-    /// was rolled back.</param>
+    /// <param name="change">The requested change.</param>
+    /// <param name="position">
+    /// The position of the change's entry, if it was begun. An entry with another term at that index means that the change was rolled back.
+    /// </param>
     public MembershipDecision TryChangeMembership(in MembershipChange change, out LogPosition position)
     {
         position = default;
@@ -131,7 +134,7 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// Whether one append may bring a follower to the end of the log, and it answers: a vote for it costs the cluster no availability
+    /// Whether a follower is responsive and within one append of the end of the log, so that making it a voter does not reduce availability
     /// (4.2.1).
     /// </summary>
     private bool IsCaughtUp(FollowerProgress follower) =>
@@ -205,8 +208,8 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// A leader that removed itself leads until that is committed, without counting itself, and not longer (4.2.2). It names the next one,
-    /// so that nobody has to wait for it.
+    /// A leader that removed itself leads, without counting itself, until the removal is committed (4.2.2). It then picks a successor, so
+    /// that the cluster need not wait for an election timeout.
     /// </summary>
     private void ResignIfRemoved()
     {
@@ -234,7 +237,7 @@ public sealed partial class ConsensusCore
         BecomeFollower(Term);
     }
 
-    /// <summary>What follows from the membership in force; who stays a member keeps what is known about it.</summary>
+    /// <summary>Rebuilds the state derived from the current membership. Remaining members keep their progress.</summary>
     private void UseMembership()
     {
         Membership now = Membership;
@@ -251,7 +254,7 @@ public sealed partial class ConsensusCore
             {
                 known = new FollowerProgress(member.Id, _options.InflightAppendsMax);
 
-                // From the newest entry on, so that a new member is spoken to at once.
+                // Start at the newest entry, so that a new member is contacted at once.
                 known.Reset(Math.Max(1, _log.Last.Index), _now);
             }
 

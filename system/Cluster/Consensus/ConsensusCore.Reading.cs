@@ -2,10 +2,10 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Cluster.Consensus;
 
-/// <content>Reading the log, for those who follow it without taking part.</content>
+/// <content>Log access for readers that do not take part in consensus.</content>
 public sealed partial class ConsensusCore
 {
-    /// <summary>Term of a committed entry, if the log holds it or begins behind it.</summary>
+    /// <summary>Term of a committed entry, if the log holds it or starts right after it.</summary>
     public bool TryGetCommittedTerm(ulong index, out ulong term)
     {
         term = 0;
@@ -13,8 +13,7 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// Committed entries from an index on that the log still holds, within all limits; at least one when there is one. Empty when it is
-    /// cut there.
+    /// Committed entries from an index on, within the limits, but at least one if any exists. Empty if that index has been compacted.
     /// </summary>
     public IReadOnlyList<LogEntry> ReadCommitted(ulong from, ulong to, int entriesMax, long bytesMax)
     {

@@ -1,11 +1,11 @@
 // Linearizable reads by read-index (dissertation 6.4; the rounds themselves are kept in ReadRounds) and by lease (6.4.1).
 //
-// A lease is counted on the leader's clock from the sending of a heartbeat that a voter has answered. The voter answered while it followed
-// this leader, and lets nobody else be elected before it has counted an election timeout of its own ticks from there (stickiness), not
-// even after a restart. Its ticks come no faster than its clock, but for two at the ends of the count; its clock runs at most 1 + bound
-// times as fast as the leader's. So before LeaseTicks have passed on the leader's clock since a quorum's heartbeats were sent, no later
-// leader can have been elected. A transfer asks voters to break the promise, at any later time in the term: it ends leases until the next
-// term. The leader's clock, and not the count of its ticks, is what counts: a leader that was paused ticks too late.
+// A lease is measured on the leader's clock from the time it sent a heartbeat that a voter answered. The voter answered while following
+// this leader, and helps elect no other node until it has counted an election timeout of its own ticks from then (stickiness), even across
+// a restart. Its ticks come no faster than its clock, except for two at the ends of the interval, and its clock runs at most 1 + bound
+// times as fast as the leader's. So no later leader can be elected until LeaseTicks have passed on the leader's clock since the heartbeats
+// that a quorum answered were sent. A transfer lets voters break that promise at any later time in the term, so it disables leases until
+// the next term. Leases use the leader's clock and not its tick count, because a paused leader ticks late.
 
 using SimGraph.Runtime.Probes;
 
@@ -20,11 +20,11 @@ public sealed partial class ConsensusCore
     private bool CanBeginReadRound => Role == ConsensusRole.Leader && _reads.CanBegin && CommitIndex >= _termStartIndex;
 
     /// <summary>
-    /// Asks for a linearizable read. The answer comes in <see cref="Ready.Reads"/> or <see cref="Ready.FailedReads"/>, as long as the core
-    /// lives and a leader without quorum gets its ticks.
+    /// Requests a linearizable read. The result appears in <see cref="Ready.Reads"/> or <see cref="Ready.FailedReads"/>, provided that the
+    /// owner keeps ticking the core, so that a leader without a quorum steps down.
     /// </summary>
-    /// <param name="context">Names the read; the core does not look at it.</param>
-    /// <returns>False when this node does not lead, or too many reads wait.</returns>
+    /// <param name="context">Identifies the read; opaque to the core.</param>
+    /// <returns>False when this node does not lead, or too many reads are pending.</returns>
     public bool TryRequestRead(ulong context)
     {
         if (Role != ConsensusRole.Leader || _reads.Count + _confirmedReads.Count + _failedReads.Count >= _options.PendingReadsMax)
@@ -37,18 +37,20 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// What the owner's monotonic clock shows, in lengths of a tick, rounded down, from 1. Without it, or where it stands still, there are
-    /// no leases.
+    /// Reports the owner's monotonic clock, in ticks, rounded down and starting at 1. There are no leases if the clock is never reported or
+    /// stands still.
     /// </summary>
     public void ObserveClock(ulong ticks) => _clock = Math.Max(_clock, ticks);
 
     /// <summary>
-    /// A linearizable read without a round, on the strength of a lease. Call <see cref="ObserveClock"/> first, after the read was asked
-    /// for.
+    /// A linearizable read that relies on a lease instead of a read round. Call <see cref="ObserveClock"/> first, after the read was
+    /// requested.
     /// </summary>
     /// <param name="index">The read may be answered once the state machine has applied this index.</param>
-    /// <returns>False when this node does not lead, leases are off, or this one cannot be shown to hold: <see cref="TryRequestRead"/> is
-    /// the way then.</returns>
+    /// <returns>
+    /// False when this node does not lead, leases are off, or the lease cannot be proven valid. Use <see cref="TryRequestRead"/> in that
+    /// case.
+    /// </returns>
     public bool TryLeaseRead(out ulong index)
     {
         index = CommitIndex;

@@ -12,18 +12,18 @@ public sealed partial class ConsensusCore
     private ulong _termStartIndex;
     private long _uncommittedBytes;
 
-    // The newest slice of the log that was sent: followers in step share it.
+    // The most recently sent slice of the log, shared by followers at the same position.
     private LogEntry[] _slice = [];
     private ulong _sliceFrom;
     private ulong _sliceLogLast;
 
-    /// <summary>Appends an entry to the log if this node leads. That it was appended does not mean that it will commit.</summary>
-    /// <param name="kind">What the payload is; a membership goes through <see cref="TryChangeMembership"/>.</param>
+    /// <summary>Appends an entry to the log if this node leads. An appended entry is not guaranteed to commit.</summary>
+    /// <param name="kind">The kind of payload; membership changes must use <see cref="TryChangeMembership"/>.</param>
     /// <param name="payload">Kept, not copied: must not change afterwards.</param>
-    /// <param name="position">Where the entry stands if it commits; another entry at that index with another term means that it never
-    /// will.</param>
-    /// <returns>False when this node does not lead, hands its leadership over, or holds too many bytes: of uncommitted entries, or of all
-    /// that the log holds.</returns>
+    /// <param name="position">The entry's position. If an entry with another term commits at that index, this one never will.</param>
+    /// <returns>
+    /// False when this node does not lead, is transferring leadership, or has reached the limit on uncommitted bytes or on log bytes.
+    /// </returns>
     public bool TryPropose(LogEntryKind kind, ReadOnlyMemory<byte> payload, out LogPosition position)
     {
         ArgumentOutOfRangeException.ThrowIfEqual((int)kind, (int)LogEntryKind.Membership, nameof(kind));
@@ -33,7 +33,7 @@ public sealed partial class ConsensusCore
             return false;
         }
 
-        // One entry is always admitted, or an entry larger than the limit could never be.
+        // One entry is always admitted; otherwise an entry larger than the limit could never be proposed.
         if (_uncommittedBytes > 0 && _uncommittedBytes + payload.Length + ConsensusLog.EntryOverheadBytes > _options.UncommittedBytesMax)
         {
             _probes.Reachable("raft.proposal-refused-uncommitted-full");
@@ -51,7 +51,7 @@ public sealed partial class ConsensusCore
         return true;
     }
 
-    /// <summary>The owner could not reach a member: appends in flight to it are taken as lost.</summary>
+    /// <summary>Reports that the owner could not reach a member. Appends in flight to it are treated as lost.</summary>
     public void ReportUnreachable(NodeId to)
     {
         if (TryGetFollower(to, out FollowerProgress? follower) && follower.State == FollowerState.Replicate)
@@ -62,13 +62,13 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// Highest index that a member is known to hold durably; null when this node does not lead, or for itself and for strangers.
+    /// Highest index that a member is known to hold durably; null when this node does not lead, for this node itself, and for non-members.
     /// </summary>
     public ulong? MatchOf(NodeId member) => TryGetFollower(member, out FollowerProgress? follower) ? follower.Match : null;
 
     /// <summary>
-    /// Highest index up to which every voter and learner is known to hold the log durably; 0 when this node does not lead, or while a
-    /// change of the membership is not committed: nobody can say yet who they are.
+    /// Highest index up to which every voter and learner is known to hold the log durably; 0 when this node does not lead, or while an
+    /// uncommitted change leaves the set of members undecided.
     /// </summary>
     public ulong HeldByAll
     {
@@ -108,7 +108,7 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// Sends what a follower lacks, as far as its window allows; and an empty append when only the commit index is news.
+    /// Sends the entries that a follower lacks, as far as its window allows, or an empty append if only the commit index has changed.
     /// </summary>
     private void ReplicateTo(FollowerProgress follower)
     {
@@ -166,7 +166,7 @@ public sealed partial class ConsensusCore
     {
         LogPosition previous = message.Previous;
 
-        // What is committed here equals the leader's log (leader completeness, 3.6.3), also where this log has forgotten the terms.
+        // Committed entries match the leader's log (leader completeness, 3.6.3), even where compaction has discarded their terms.
         if (previous.Index >= _log.Start.Index && !_log.Holds(previous))
         {
             Invariant.Check(previous.Index > CommitIndex, "a leader's log holds every committed entry");
@@ -183,9 +183,7 @@ public sealed partial class ConsensusCore
         }
     }
 
-    /// <summary>
-    /// Appends what is new, and says how many of the entries the log now holds: the first ones, as many as it has room for.
-    /// </summary>
+    /// <summary>Appends the new entries as far as there is room, and returns how many of the given entries the log now holds.</summary>
     private int AppendFromLeader(IReadOnlyList<LogEntry> entries, ulong previousIndex)
     {
         for (int i = 0; i < entries.Count; i++)
@@ -199,7 +197,7 @@ public sealed partial class ConsensusCore
 
             if (_log.TryGetTerm(entry.Index, out ulong term))
             {
-                // The entry is here already. Truncating behind it would be wrong: the message may be an old one (3.5).
+                // The log already has this entry. Truncating after it would be wrong, because the message may be stale (3.5).
                 if (term == entry.Term)
                 {
                     continue;
@@ -234,9 +232,9 @@ public sealed partial class ConsensusCore
         });
 
     /// <summary>
-    /// Refuses with a hint: the last entry here that the leader's log could hold as well. Terms only grow along a log, so an entry with a
-    /// term above that of the leader's entry at the refused place cannot be in the leader's log up to there; whole terms are skipped at
-    /// once.
+    /// Rejects with a hint: the last local entry that could also be in the leader's log. Terms never decrease along a log, so an entry with
+    /// a higher term than the leader's entry at the rejected index cannot be in the leader's log up to that index. This skips entire terms
+    /// at once.
     /// </summary>
     private void RejectAppend(ConsensusMessage message)
     {
@@ -302,15 +300,16 @@ public sealed partial class ConsensusCore
             return;
         }
 
-        // The same argument from this side: an entry here with a term above the hint's cannot be in the follower's log up to the hint.
+        // The argument of RejectAppend, mirrored: a local entry with a term above the hint's cannot be in the follower's log up to the
+        // hint.
         ulong candidate = _log.LastIndexWithTermAtMost(message.HintIndex, message.HintTerm);
         follower.BecomeProbe(Math.Min(candidate + 1, refused));
         ReplicateTo(follower);
     }
 
     /// <summary>
-    /// Commits by counting, and only entries of the own term; older ones are committed with them (3.6.2, figure 3.7). This node counts
-    /// with what it has made durable itself.
+    /// Commits by counting replicas, but only entries of the current term; older entries commit with them (3.6.2, figure 3.7). This node
+    /// counts with its durable index.
     /// </summary>
     private void AdvanceCommit()
     {

@@ -1,4 +1,4 @@
-// Log compaction and InstallSnapshot (dissertation chapter 5). Positions only: the bytes of snapshots are the owner's business.
+// Log compaction and InstallSnapshot (dissertation chapter 5). The core tracks only positions; the owner handles the snapshot data.
 
 using SimGraph.Runtime;
 using SimGraph.Storage.Log;
@@ -8,7 +8,7 @@ namespace SimGraph.Cluster.Consensus;
 public sealed partial class ConsensusCore
 {
     /// <summary>
-    /// Forgets the log up to a position that a durable snapshot of the owner covers. A position before the start of the log is ignored.
+    /// Discards the log up to a position that a durable snapshot of the owner covers. A position before the start of the log is ignored.
     /// </summary>
     public void CompactTo(LogPosition position)
     {
@@ -22,7 +22,7 @@ public sealed partial class ConsensusCore
         _lacksRoom = false;
     }
 
-    /// <summary>Tells the fate of a snapshot that was sent: delivered whole, or given up.</summary>
+    /// <summary>Reports whether a snapshot was delivered completely or abandoned.</summary>
     public void ReportSnapshot(NodeId to, bool delivered)
     {
         if (!TryGetFollower(to, out FollowerProgress? follower) || follower.State != FollowerState.Snapshot)
@@ -30,7 +30,7 @@ public sealed partial class ConsensusCore
             return;
         }
 
-        // The follower is still busy with it, or out of reach: its next answer to a heartbeat starts the probe.
+        // The follower is still installing the snapshot, or is unreachable. Its next heartbeat response starts the probe.
         follower.BecomeProbe(delivered ? follower.PendingSnapshot + 1 : follower.Match + 1);
         follower.PauseProbe();
     }
@@ -59,7 +59,7 @@ public sealed partial class ConsensusCore
             return;
         }
 
-        // The log holds what the snapshot covers, and perhaps more behind it, which must be kept (chapter 5, figure 5.3).
+        // The log holds the entries that the snapshot covers, and possibly later ones, which must be kept (chapter 5, figure 5.3).
         if (_log.Holds(snapshot))
         {
             _probes.Reachable("raft.snapshot-already-in-log");

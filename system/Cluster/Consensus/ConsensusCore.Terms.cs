@@ -7,20 +7,19 @@ namespace SimGraph.Cluster.Consensus;
 public sealed partial class ConsensusCore
 {
     /// <summary>
-    /// Raises the term to that of a message from a newer one (dissertation 3.3), where that is due. False when the message is thereby done
-    /// with.
+    /// Adopts the newer term of a message, where the protocol requires it (dissertation 3.3). Returns false if the message must be ignored.
     /// </summary>
     private bool TryEnterTermOf(ConsensusMessage message)
     {
         switch (message.Kind)
         {
-            // A question about a future term, and a promise for one, change no term (9.6).
+            // A pre-vote request and a granted pre-vote refer to a future term and do not change the current one (9.6).
             case MessageKind.PreVoteRequest:
             case MessageKind.PreVoteResponse when !message.Rejected:
                 return true;
 
-            // A live leader is not disturbed (4.2.3): without this, a node that cannot hear the leader, but is heard, ends one term after
-            // the other.
+            // A live leader is not disrupted (4.2.3). Otherwise a node that can send but cannot receive from the leader would end term
+            // after term.
             case MessageKind.VoteRequest when HearsLiveLeader && !message.Transfer:
                 _probes.Reachable("raft.vote-request-ignored");
                 return false;
@@ -32,8 +31,8 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// Tells the sender of a past term about the present one. Leaders must learn of it, or a node that is ahead of its leader could never
-    /// rejoin: it ignores the leader, and the live leader's followers ignore it.
+    /// Reports the current term to a sender with a stale one. Leaders must learn it, or a node whose term is ahead of its leader's could
+    /// never rejoin: the node ignores the leader, and the leader's followers ignore the node.
     /// </summary>
     private void AnswerStaleTerm(ConsensusMessage message)
     {
@@ -83,7 +82,7 @@ public sealed partial class ConsensusCore
 
     private void FollowLeader(NodeId leader)
     {
-        // Election safety (3.4): a second leader in one term means that somebody voted twice.
+        // Election safety (3.4): a second leader in one term means that a node voted twice.
         Invariant.Check(Role != ConsensusRole.Leader, "a term has at most one leader");
         Invariant.Check(Leader is null || Leader == leader, "a term has at most one leader");
         if (Role != ConsensusRole.Follower)
@@ -93,8 +92,8 @@ public sealed partial class ConsensusCore
 
         if (Leader is null)
         {
-            // Drawn anew for each leader. Who draws a short timeout campaigns, leads and is lost; if the others kept theirs, long ones
-            // would gather, and failovers get slower.
+            // Draw a new timeout for each leader. The node with the shortest timeout becomes leader and eventually fails. If the others
+            // kept their timeouts, long ones would accumulate and failovers would get slower.
             RestartElectionTimer();
         }
 

@@ -1,7 +1,7 @@
-// Leadership transfer (dissertation 3.10): nothing is proposed, the target is brought to the end of the log and told to campaign at once.
-// It ends when the target leads, or after an election timeout. Priorities use it: a leader that has led for some time hands over to an
-// up-to-date voter of higher priority, so that among equals the priority decides, whoever won the election. It waits longer after each
-// vain attempt, so that a voter which cannot lead does not stop the writes again and again.
+// Leadership transfer (dissertation 3.10): the leader stops accepting proposals, brings the target to the end of the log, and sends it
+// TimeoutNow. The transfer ends when the target leads, or after an election timeout. Priorities build on this: after leading for some time,
+// a leader hands over to an up-to-date voter of higher priority, so the priority decides regardless of which node won the election. The
+// leader backs off after each failed attempt, so that a voter that cannot lead does not repeatedly block writes.
 
 using SimGraph.Runtime;
 
@@ -16,10 +16,10 @@ public sealed partial class ConsensusCore
     private int _priorityTicks;
     private int _priorityAttempts;
 
-    /// <summary>Who is to lead next while a transfer is under way.</summary>
+    /// <summary>The intended next leader while a transfer is in progress.</summary>
     public NodeId? TransferTarget => _transferTarget;
 
-    /// <summary>Begins to hand the leadership over, if this node leads and the target could lead.</summary>
+    /// <summary>Begins a leadership transfer, if this node leads and the target is able to lead.</summary>
     public TransferDecision TryTransferLeadership(NodeId target)
     {
         if (Role != ConsensusRole.Leader)
@@ -57,7 +57,7 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// Tells the target to campaign once it holds the whole log; again with each of its answers, as the message may get lost.
+    /// Sends TimeoutNow once the target holds the entire log, and again after each of its responses, because the message may be lost.
     /// </summary>
     private void ContinueTransfer(FollowerProgress follower)
     {

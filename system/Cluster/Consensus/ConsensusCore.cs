@@ -5,23 +5,23 @@
 //
 // Obligations of the owner:
 //   - One thread at a time. Take and Advance alternate; Step, Tick, TryPropose, TryRequestRead may come between them.
-//   - The order that Ready states: durable first, then promise. A crash is the loss of the core; restart from what was durable.
-//   - Messages may be lost, late, repeated and reordered. They must come from the member that they name, and unharmed.
-//   - InstallSnapshot is stepped only when its bytes are held whole. Ready.Snapshot then says whether they are to be installed: with no
+//   - Follow the order that Ready defines: persist first, then promise. A crash loses the core; restart from the durable state.
+//   - Messages may be lost, delayed, duplicated and reordered, but must be intact and come from the member that they name.
+//   - Step InstallSnapshot only once all its bytes have arrived. Ready.Snapshot then indicates whether to install them: with no
 //     Ready.Snapshot for that position the snapshot was not needed. When several were stepped, Ready.Snapshot names the newest that
-//     counts.
+//     is needed.
 //   - On an outgoing InstallSnapshot the owner sends its newest snapshot (not older than the message's position), sets Snapshot to that
-//     position and SnapshotMembership to the membership as of it, and reports the fate with ReportSnapshot; until then the follower gets
+//     position and SnapshotMembership to the membership as of it, and reports the result with ReportSnapshot; until then the follower gets
 //     heartbeats only.
 //   - The membership of the newest applied Membership entry is kept with the state and comes back in ConsensusState.Membership.
-//   - For leases: ObserveClock says what the owner's monotonic clock shows, at least before each Tick and right before TryLeaseRead.
-//   - CompactTo should leave a tail of entries behind the newest snapshot, or a slow follower needs one snapshot after the other.
+//   - For leases: report the owner's monotonic clock with ObserveClock, at least before each Tick and right before TryLeaseRead.
+//   - CompactTo should leave a tail of entries before the newest snapshot, or a slow follower needs one snapshot after another.
 //
-// Durability (dissertation 3.8): whatever Ready.Messages promises is in Hard, Entries and Snapshot of the same or an earlier Ready,
+// Durability (dissertation 3.8): everything that Ready.Messages promises is in Hard, Entries and Snapshot of the same or an earlier Ready,
 // because each Ready takes all of them at once. The node's own vote and its own entries count only after the Advance that confirms them.
 //
-// InvariantViolationException out of any member means that this node or a peer broke the protocol (a disk that lost acknowledged writes,
-// two machines with one id): stop the process.
+// An InvariantViolationException from any method means that this node or a peer broke the protocol (a disk that lost acknowledged writes,
+// two machines with one id). The owner must stop the process.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;
@@ -32,7 +32,8 @@ namespace SimGraph.Cluster.Consensus;
 /// <summary>One member of a Raft group, without its disk, network and clock. Not thread-safe.</summary>
 public sealed partial class ConsensusCore
 {
-    // Messages beyond this are dropped, as a network may: only an owner that steps on without taking what is ready gets here.
+    // Messages beyond this limit are dropped, as a network might drop them. Only an owner that keeps calling Step without TakeReady reaches
+    // it.
     private const int OutboxMax = 8192;
     private const int CommittedPerReadyMax = 1024;
 
@@ -54,13 +55,13 @@ public sealed partial class ConsensusCore
     private bool _readyIsOut;
     private ulong _now;
 
-    // An answer goes to the folder that asked: the membership that this node knows may still name the one before.
-    private ulong _askingFolder;
+    // A response is addressed to the requester's data folder, because this node's membership may still name the previous one.
+    private ulong _requesterFolder;
 
-    /// <param name="options">Shape and limits; validated here.</param>
-    /// <param name="restored">What the owner recovered from its disk.</param>
+    /// <param name="options">Configuration and limits; validated here.</param>
+    /// <param name="restored">The state that the owner recovered from disk.</param>
     /// <param name="electionJitter">Draws the election timeouts.</param>
-    /// <param name="probes">Told of interesting facts.</param>
+    /// <param name="probes">Receives coverage probes.</param>
     public ConsensusCore(ConsensusOptions options, ConsensusState restored, Random electionJitter, IProbes probes)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -79,8 +80,8 @@ public sealed partial class ConsensusCore
         _hard = restored.Hard;
         _hardHandedOut = restored.Hard;
 
-        // A crash between the installation of a snapshot and the write of the term that came with it leaves the term behind the log.
-        // Raising it, with no vote given, is what any message of that term would have done.
+        // A crash between installing a snapshot and writing the term that came with it leaves the term lower than the log's last term.
+        // Raising the term without a vote is what any message of that term would do.
         if (_hard.Term < _log.Last.Term)
         {
             _hard = new HardState(_log.Last.Term, null);
@@ -89,24 +90,22 @@ public sealed partial class ConsensusCore
         RestoreMembership(restored, applied);
         RestartElectionTimer();
 
-        // What this node promised to a leader before it stopped is not on the disk: it keeps the longest promise that it can have made
-        // (6.4.1).
+        // Lease promises made before a restart are not persisted, so the node honours the longest one that it could have made (6.4.1).
         _stickyUntilTick = options.LeaseDriftBound is not null && _hard.Term > 0 ? (ulong)options.ElectionTimeoutTicks : 0;
     }
 
     /// <summary>The leader of this term, as far as this node knows.</summary>
     public NodeId? Leader { get; private set; }
 
-    /// <summary>What this node is.</summary>
     public ConsensusRole Role { get; private set; }
 
     /// <summary>The newest term that this node has seen.</summary>
     public ulong Term => _hard.Term;
 
-    /// <summary>Highest index known to be committed. After a restart it begins at what is applied.</summary>
+    /// <summary>Highest index known to be committed. After a restart it begins at the applied index.</summary>
     public ulong CommitIndex { get; private set; }
 
-    /// <summary>The log holds the entries behind this position.</summary>
+    /// <summary>The log holds the entries after this position.</summary>
     public LogPosition Start => _log.Start;
 
     /// <summary>The last entry of the log, durable or not.</summary>
@@ -124,14 +123,14 @@ public sealed partial class ConsensusCore
             || _snapshotToInstall is not null
             || CanBeginReadRound);
 
-    /// <summary>Hands out everything that is to be done; <see cref="Advance"/> must follow before the next call.</summary>
+    /// <summary>Returns all pending work; <see cref="Advance"/> must follow before the next call.</summary>
     public Ready TakeReady()
     {
         Invariant.Check(!_readyIsOut, "Advance follows each TakeReady");
         _readyIsOut = true;
         if (Role == ConsensusRole.Leader)
         {
-            // Proposals are sent here and not one by one, so that what was proposed since the last Ready travels together.
+            // Proposals are sent here rather than one by one, so that all proposals since the last Ready form one batch.
             ReplicateToAll();
             BeginReadRound();
         }
@@ -155,7 +154,7 @@ public sealed partial class ConsensusCore
         return ready;
     }
 
-    /// <summary>Says that everything in <paramref name="ready"/> was done.</summary>
+    /// <summary>Confirms that all the work in <paramref name="ready"/> is done.</summary>
     public void Advance(Ready ready)
     {
         Invariant.Check(_readyIsOut && ReferenceEquals(ready, _ready), "Advance gets the Ready that was taken");
@@ -174,7 +173,7 @@ public sealed partial class ConsensusCore
         }
     }
 
-    /// <summary>Time passes: elections, heartbeats and the leader's check of its quorum happen here.</summary>
+    /// <summary>Advances the time by one tick, which drives elections, heartbeats and the leader's quorum check.</summary>
     public void Tick()
     {
         _now++;
@@ -189,12 +188,11 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>
-    /// Takes a message in. Those for others are ignored, and answers of strangers; but a stranger may lead or ask for a vote: it may know
-    /// of a membership that this node does not know yet (4.1).
+    /// Processes a message. Messages for other nodes and responses from non-members are ignored. A non-member may still lead or request a
+    /// vote, because it may know a membership that this node does not know yet (4.1).
     /// </summary>
-    /// <param name="message">What came.</param>
-    /// <param name="incarnation">The data folder of its sender, as the connection's handshake said; 0 if folders are not told
-    /// apart.</param>
+    /// <param name="message">The received message.</param>
+    /// <param name="incarnation">The sender's data folder, from the connection's handshake; 0 if incarnations are not tracked.</param>
     public void Step(ConsensusMessage message, ulong incarnation = 0)
     {
         ArgumentNullException.ThrowIfNull(message);
@@ -209,7 +207,7 @@ public sealed partial class ConsensusCore
             return;
         }
 
-        _askingFolder = incarnation;
+        _requesterFolder = incarnation;
         if (message.Term < Term)
         {
             AnswerStaleTerm(message);
@@ -298,10 +296,10 @@ public sealed partial class ConsensusCore
             return;
         }
 
-        // Who asks for votes or leads has all that is committed. Who answers may still hold a first entry that another leader's has
-        // replaced, and another UID with it.
+        // A candidate or leader holds all committed entries. A responder may still hold a first entry that another leader has replaced, and
+        // with it a different UID.
         message.Cluster = IsAnswer(message.Kind) ? 0 : Membership.Cluster.Value;
-        message.Folder = IsAnswer(message.Kind) ? _askingFolder : FolderOf(message.To);
+        message.Folder = IsAnswer(message.Kind) ? _requesterFolder : FolderOf(message.To);
         _outbox.Add(message);
     }
 

@@ -1,6 +1,6 @@
-// The in-memory log behind the newest compaction point (dissertation section 3.5; compaction: chapter 5). Two cursors separate what the
-// owner has been given to write (handed out) from what it has confirmed as durable. A truncation pulls both back, so a confirmation that
-// arrives after the truncation of what it confirms cannot make a replaced entry count as durable.
+// The in-memory log after the newest compaction point (dissertation section 3.5; compaction: chapter 5). Two cursors separate the entries
+// handed to the owner for writing from those that it has confirmed as durable. A truncation moves both back, so a confirmation that arrives
+// after the truncation cannot make a replaced entry count as durable.
 
 using SimGraph.Runtime;
 using SimGraph.Storage.Log;
@@ -9,7 +9,7 @@ namespace SimGraph.Cluster.Consensus;
 
 internal sealed class ConsensusLog
 {
-    /// <summary>What an entry costs besides its payload, so that empty ones are bounded too.</summary>
+    /// <summary>Memory charged per entry in addition to its payload, so that empty entries are bounded too.</summary>
     public const int EntryOverheadBytes = 48;
 
     private readonly List<LogEntry> _entries;
@@ -29,12 +29,12 @@ internal sealed class ConsensusLog
         DurableIndex = Last.Index;
     }
 
-    /// <summary>The log holds what is behind this position.</summary>
+    /// <summary>The log holds the entries after this position.</summary>
     public LogPosition Start { get; private set; }
 
     public LogPosition Last { get; private set; }
 
-    /// <summary>What all entries cost in memory.</summary>
+    /// <summary>Memory used by all entries.</summary>
     public long Bytes { get; private set; }
 
     /// <summary>Everything up to here is durable on this node.</summary>
@@ -70,7 +70,7 @@ internal sealed class ConsensusLog
         Last = new LogPosition(entry.Index, entry.Term);
     }
 
-    /// <summary>Removes the entry at an index and all behind it.</summary>
+    /// <summary>Removes the entry at an index and all later ones.</summary>
     public void TruncateFrom(ulong index)
     {
         Invariant.Check(index > Start.Index && index <= Last.Index, "only entries that the log holds are truncated");
@@ -81,7 +81,7 @@ internal sealed class ConsensusLog
         DurableIndex = Math.Min(DurableIndex, Last.Index);
     }
 
-    /// <summary>Forgets everything; the log begins anew behind a snapshot.</summary>
+    /// <summary>Discards all entries and restarts the log after a snapshot.</summary>
     public void RestartAt(LogPosition position)
     {
         Remove(0, _entries.Count);
@@ -91,7 +91,7 @@ internal sealed class ConsensusLog
         DurableIndex = position.Index;
     }
 
-    /// <summary>Forgets the entries up to and including a position.</summary>
+    /// <summary>Discards the entries up to and including a position.</summary>
     public void CompactTo(LogPosition position)
     {
         Invariant.Check(Holds(position), "the log is compacted at a position that it holds");
@@ -108,10 +108,10 @@ internal sealed class ConsensusLog
         }
     }
 
-    /// <summary>What was handed out, and not truncated since, is durable.</summary>
+    /// <summary>Marks the entries that were handed out, and not truncated since, as durable.</summary>
     public void MarkHandedOutDurable() => DurableIndex = _handedOut;
 
-    /// <summary>Entries from an index on, within both limits; at least one when there is one.</summary>
+    /// <summary>Entries from an index on, within both limits, but at least one if any exists.</summary>
     public LogEntry[] Slice(ulong from, int entriesMax, long bytesMax)
     {
         int first = (int)(from - Start.Index - 1);
@@ -134,8 +134,8 @@ internal sealed class ConsensusLog
     }
 
     /// <summary>
-    /// The highest index, no higher than <paramref name="index"/>, whose term is at most <paramref name="term"/>. Below the compaction
-    /// point terms are unknown: the answer is then just below it.
+    /// The highest index, no higher than <paramref name="index"/>, whose term is at most <paramref name="term"/>. Terms below the
+    /// compaction point are unknown; if the search reaches them, the result is an index below that point.
     /// </summary>
     public ulong LastIndexWithTermAtMost(ulong index, ulong term)
     {

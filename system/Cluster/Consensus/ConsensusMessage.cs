@@ -8,22 +8,20 @@
 //   PreVoteResponse    Rejected; Term = the term asked for when granted, the voter's own term when rejected
 //   VoteRequest        Previous = last position of the sender's log; Transfer = the leader asked for this election
 //   VoteResponse       Rejected
-//   AppendRequest      Previous, Entries (contiguous behind Previous), Commit
+//   AppendRequest      Previous, Entries (contiguous after Previous), Commit
 //   AppendResponse     accepted: Previous.Index = last index known to match the leader's log
 //                      Rejected: Previous.Index = the refused Previous.Index; HintIndex, HintTerm = where the leader should try next
 //   Heartbeat          Commit (no more than the receiver is known to hold), ReadContext = read round, 0 for none; Stamp = the leader's
 //                      clock when it was sent, 0 for unknown
 //   HeartbeatResponse  ReadContext and Stamp, echoed
 //   InstallSnapshot    Snapshot, SnapshotMembership = the membership as of it (null: the one that every member began with)
-//   TimeoutNow         nothing more
+//   TimeoutNow         no other fields
 
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Cluster.Consensus;
 
-/// <summary>
-/// A message of the consensus protocol. It does not change once it is handed out; it may be sent at any later time, twice, or never.
-/// </summary>
+/// <summary>A message of the consensus protocol. Immutable once handed out; it may be delivered late, twice, or never.</summary>
 public sealed class ConsensusMessage
 {
     public required MessageKind Kind { get; init; }
@@ -63,8 +61,8 @@ public sealed class ConsensusMessage
     public ulong Cluster { get; set; }
 
     /// <summary>
-    /// True if it promises something that its sender must not forget: a vote, or entries that it holds. What a leader sends promises
-    /// nothing, because its own log counts for a commit only once it is durable.
+    /// True if the message promises something that its sender must persist first: a vote, or entries that it holds. A leader's messages
+    /// promise nothing, because its own log counts towards a commit only once it is durable.
     /// </summary>
     public bool IsPromise => Kind is MessageKind.VoteRequest or MessageKind.PreVoteResponse or MessageKind.VoteResponse
         or MessageKind.AppendResponse or MessageKind.HeartbeatResponse;

@@ -1,20 +1,19 @@
 namespace SimGraph.Cluster.Consensus;
 
 /// <summary>
-/// The shape of a consensus group and the limits of one member. Quorum follows from the membership in force and is never configured.
+/// The configuration of a consensus group and the limits of one member. The quorum is derived from the membership and never configured.
 /// </summary>
 public sealed record ConsensusOptions
 {
-    /// <summary>This node.</summary>
     public required NodeId Self { get; init; }
 
     /// <summary>
-    /// The configuration of a cluster that never ran, the same on every member; <see cref="Membership.Empty"/> for a node that joins a
-    /// running one. What log or state say counts more.
+    /// The initial configuration of a new cluster, identical on every member; <see cref="Membership.Empty"/> for a node that joins a
+    /// running cluster. A membership in the log or the state takes precedence.
     /// </summary>
     public required Membership Members { get; init; }
 
-    /// <summary>Number of this node's data folder; 0 if folders are not told apart, as in tests of the core alone.</summary>
+    /// <summary>Identifies this node's data folder; 0 if incarnations are not tracked, as in tests of the core alone.</summary>
     public ulong Incarnation { get; init; }
 
     /// <summary>The UID that the cluster gets if this node leads while it has none; 0 for none.</summary>
@@ -28,35 +27,33 @@ public sealed record ConsensusOptions
     /// <summary>Ticks between two heartbeats of a leader.</summary>
     public int HeartbeatTicks { get; init; } = 2;
 
-    /// <summary>Most entries of one append request.</summary>
+    /// <summary>Maximum number of entries in one append request.</summary>
     public int AppendEntriesMax { get; init; } = 256;
 
-    /// <summary>Most payload bytes of one append request; a single larger entry still travels alone.</summary>
+    /// <summary>Maximum payload bytes in one append request; a larger entry is sent on its own.</summary>
     public int AppendBytesMax { get; init; } = 512 * 1024;
 
-    /// <summary>Most unacknowledged append requests with entries to one follower.</summary>
+    /// <summary>Maximum number of unacknowledged, non-empty append requests per follower.</summary>
     public int InflightAppendsMax { get; init; } = 32;
 
-    /// <summary>Bytes of uncommitted entries from which on a leader refuses proposals.</summary>
+    /// <summary>Size of the uncommitted entries above which a leader refuses proposals.</summary>
     public long UncommittedBytesMax { get; init; } = 64L * 1024 * 1024;
 
     /// <summary>
-    /// Bytes of entries that the log holds in memory. Beyond them a leader refuses proposals and a follower takes no entries, until the
-    /// log is compacted.
+    /// Maximum size of the in-memory log. Above it, a leader refuses proposals and a follower accepts no entries until the log is
+    /// compacted.
     /// </summary>
     public long LogBytesMax { get; init; } = 256L * 1024 * 1024;
 
-    /// <summary>Most linearizable reads that wait for their confirmation.</summary>
+    /// <summary>Maximum number of linearizable reads awaiting confirmation.</summary>
     public int PendingReadsMax { get; init; } = 1024;
 
-    /// <summary>
-    /// How often the jitter of the election timeout doubles, at most, while elections end in split votes one after the other.
-    /// </summary>
+    /// <summary>Maximum number of times that consecutive split votes double the election timeout jitter.</summary>
     public int ElectionBackoffDoublingsMax { get; init; } = 2;
 
     /// <summary>
-    /// How much faster one member's clock may run than another's: 0.01 is one percent. Null: no leases. It must be the same on every
-    /// member, as a lease rests on what the others do: with a bound, a node that starts votes for nobody for an election timeout.
+    /// How much faster one member's clock may run than another's: 0.01 is one percent. Null disables leases. It must be the same on every
+    /// member, because a lease depends on the others: with a bound, a node grants no votes for an election timeout after it starts.
     /// </summary>
     public double? LeaseDriftBound { get; init; }
 
@@ -64,12 +61,12 @@ public sealed record ConsensusOptions
     public int PriorityTransferTicks => 4 * ElectionTimeoutTicks;
 
     /// <summary>
-    /// Ticks of a leader's clock for which a heartbeat that a quorum has answered proves that nobody else leads; 0 for no leases.
+    /// Ticks of the leader's clock during which a heartbeat answered by a quorum proves that no other node leads; 0 if leases are off.
     /// </summary>
     public int LeaseTicks => LeaseDriftBound is { } bound ? (int)Math.Floor((ElectionTimeoutTicks - 2) / (1 + bound)) : 0;
 
-    /// <summary>Throws when the options contradict themselves.</summary>
-    /// <exception cref="ArgumentException">What is wrong and what is allowed.</exception>
+    /// <summary>Throws if the options are inconsistent.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option and the allowed values.</exception>
     public void Validate()
     {
         if (Self.Value < 1)
@@ -79,7 +76,7 @@ public sealed record ConsensusOptions
 
         if (Members.Voters.IsEmpty && !Members.Learners.IsEmpty)
         {
-            throw new ArgumentException("Members: name a voter, or nobody for a node that joins a running cluster.");
+            throw new ArgumentException("Members: name at least one voter, or no members for a node that joins a running cluster.");
         }
 
         if (!Members.Voters.IsEmpty && !Members.Contains(Self))

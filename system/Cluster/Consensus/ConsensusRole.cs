@@ -1,15 +1,15 @@
 namespace SimGraph.Cluster.Consensus;
 
-/// <summary>What a node is in its current term.</summary>
+/// <summary>A node's role in its current term.</summary>
 public enum ConsensusRole
 {
-    /// <summary>Takes entries from a leader, or waits for one.</summary>
+    /// <summary>Accepts entries from a leader, or waits for a leader.</summary>
     Follower = 0,
 
-    /// <summary>Asks whether an election could be won, without raising its term.</summary>
+    /// <summary>Checks whether it could win an election, without raising its term.</summary>
     PreCandidate = 1,
 
-    /// <summary>Asks for votes in its own, new term.</summary>
+    /// <summary>Requests votes in a new term.</summary>
     Candidate = 2,
 
     /// <summary>Won the votes of a quorum in this term.</summary>

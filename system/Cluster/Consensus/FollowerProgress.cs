@@ -1,5 +1,5 @@
-// What a leader knows about one follower and how much it may send (dissertation section 3.5 for nextIndex and matchIndex, 10.2.1 for
-// pipelining). Match only grows while a leader leads. Next is a guess in Probe and optimistic in Replicate; Match < Next always.
+// A leader's view of one follower, and how much it may send to it (dissertation section 3.5 for nextIndex and matchIndex, 10.2.1 for
+// pipelining). Match only grows during one leadership. Next is a guess in Probe and optimistic in Replicate; Match < Next always.
 
 using SimGraph.Runtime;
 
@@ -15,7 +15,7 @@ internal sealed class FollowerProgress(NodeId id, int window)
 
     public FollowerState State { get; private set; }
 
-    /// <summary>Highest index known to be durable there and equal to the leader's.</summary>
+    /// <summary>Highest index known to be durable on the follower and to match the leader's log.</summary>
     public ulong Match { get; set; }
 
     /// <summary>Next index to send.</summary>
@@ -24,27 +24,26 @@ internal sealed class FollowerProgress(NodeId id, int window)
     /// <summary>Commit index of the newest append sent.</summary>
     public ulong CommitSent { get; set; }
 
-    /// <summary>Index of the snapshot that is under way.</summary>
+    /// <summary>Index of the snapshot being sent.</summary>
     public ulong PendingSnapshot { get; private set; }
 
-    /// <summary>Whether it votes in the membership in force.</summary>
     public bool IsVoter { get; set; }
 
     public byte Priority { get; set; }
 
-    /// <summary>The data folder that the membership in force records for it; 0 for none.</summary>
+    /// <summary>The data folder that the current membership records for the follower; 0 for none.</summary>
     public ulong Incarnation { get; set; }
 
-    /// <summary>The data folder that the newest message of it came from; 0 before the first.</summary>
+    /// <summary>The data folder that the follower's latest message came from; 0 before the first message.</summary>
     public ulong MetIncarnation { get; set; }
 
     /// <summary>The leader's clock when it sent the newest heartbeat that was answered; 0 before the first.</summary>
     public ulong AnsweredStamp { get; set; }
 
-    /// <summary>Tick at which an answer in this term came last.</summary>
+    /// <summary>Tick of the latest response in this term.</summary>
     public ulong HeardAtTick { get; set; }
 
-    /// <summary>Appends with entries that are not acknowledged.</summary>
+    /// <summary>Number of unacknowledged, non-empty appends.</summary>
     public int InflightCount { get; private set; }
 
     public bool IsPaused => State switch
@@ -102,7 +101,7 @@ internal sealed class FollowerProgress(NodeId id, int window)
         }
     }
 
-    /// <summary>Notes that everything up to <paramref name="index"/> matches; false when that is no news.</summary>
+    /// <summary>Records that everything up to <paramref name="index"/> matches; false if that was already known.</summary>
     public bool TryAdvance(ulong index)
     {
         while (InflightCount > 0 && _inflight[_inflightHead] <= index)
@@ -120,7 +119,7 @@ internal sealed class FollowerProgress(NodeId id, int window)
         Next = Math.Max(Next, index + 1);
         Invariant.Check(
             State != FollowerState.Replicate || InflightCount > 0 || Next == Match + 1,
-            "where nothing is in flight, the next entry to send is the one behind those that match");
+            "with nothing in flight, the next entry to send follows the last matching one");
         return true;
     }
 

@@ -2,9 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Cluster.Consensus;
 
-/// <summary>
-/// What a node must never forget: the newest term it has seen and whom it gave its vote in that term (dissertation, figure 3.1).
-/// </summary>
+/// <summary>The state that a node must persist: the newest term it has seen and its vote in that term (dissertation, figure 3.1).</summary>
 public readonly record struct HardState(ulong Term, NodeId? Vote)
 {
     /// <summary>Length of the encoded form in bytes.</summary>
@@ -22,8 +20,6 @@ public readonly record struct HardState(ulong Term, NodeId? Vote)
         return bytes;
     }
 
-    /// <summary>Reads what <see cref="Encode"/> wrote.</summary>
-    /// <exception cref="FormatException">The bytes are not a hard state of a known version.</exception>
     public static HardState Decode(ReadOnlySpan<byte> bytes)
     {
         if (bytes.Length != EncodedBytes || bytes[0] != FormatVersion)

@@ -1,5 +1,5 @@
-// The configuration of a cluster: who votes, who only listens, and where they are. It is the payload of a log entry, so its encoding is
-// canonical: equal configurations have equal bytes. (Dissertation chapter 4.)
+// The configuration of a cluster: its voters, its learners and their addresses (dissertation chapter 4). It is the payload of a log entry,
+// so its encoding is canonical: equal configurations have equal bytes.
 //
 // Encoding, little-endian: version u8 (2), flags u8 (1: the cluster has had its UID since its first entry), cluster UID u64, voters u16,
 // learners u16, then each voter and each learner, in ascending order of ids: id i32, incarnation u64, priority u8, length of the address
@@ -11,10 +11,10 @@ using System.Text;
 
 namespace SimGraph.Cluster.Consensus;
 
-/// <summary>Who belongs to a cluster. Immutable; equal by content.</summary>
+/// <summary>The members of a cluster. Immutable, with value equality.</summary>
 public sealed class Membership : IEquatable<Membership>
 {
-    /// <summary>Most voters of a group, and most learners.</summary>
+    /// <summary>Maximum number of voters, and also of learners.</summary>
     public const int VotersMax = 255;
 
     /// <summary>Longest address in UTF-8 bytes.</summary>
@@ -29,10 +29,10 @@ public sealed class Membership : IEquatable<Membership>
     private const int IdentifiedMemberBytes = 15;
     private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    /// <param name="voters">Who votes, in any order.</param>
-    /// <param name="learners">Who gets the log without a vote, in any order.</param>
-    /// <param name="cluster">Tells the cluster from others of the same name.</param>
-    /// <exception cref="ArgumentException">Somebody is named twice, or is nobody, or there are too many.</exception>
+    /// <param name="voters">The voting members, in any order.</param>
+    /// <param name="learners">The members that receive the log but do not vote, in any order.</param>
+    /// <param name="cluster">Distinguishes the cluster from others with the same name.</param>
+    /// <exception cref="ArgumentException">A node id is duplicated or invalid, or there are too many members.</exception>
     public Membership(IEnumerable<Member> voters, IEnumerable<Member> learners, ClusterUid cluster = default)
     {
         Cluster = cluster;
@@ -49,16 +49,16 @@ public sealed class Membership : IEquatable<Membership>
         }
     }
 
-    /// <summary>Tells the cluster from others of the same name; the default value until a leader has drawn one.</summary>
+    /// <summary>Distinguishes the cluster from others with the same name; the default value until a leader has generated it.</summary>
     public ClusterUid Cluster { get; }
 
-    /// <summary>Nobody: what a node begins with that is to join a cluster.</summary>
+    /// <summary>The initial membership of a node that joins an existing cluster.</summary>
     public static Membership Empty { get; } = new([], []);
 
-    /// <summary>Who votes, in ascending order of ids.</summary>
+    /// <summary>The voting members, sorted by id.</summary>
     public ImmutableArray<Member> Voters { get; }
 
-    /// <summary>Who gets the log without a vote, in ascending order of ids.</summary>
+    /// <summary>The members that receive the log but do not vote, sorted by id.</summary>
     public ImmutableArray<Member> Learners { get; }
 
     /// <summary>Voters without addresses, all of the same priority.</summary>
@@ -66,7 +66,7 @@ public sealed class Membership : IEquatable<Membership>
         new(voters.Select(static id => new Member(id, string.Empty)), []);
 
     /// <summary>Reads what <see cref="Encode"/> wrote.</summary>
-    /// <exception cref="FormatException">The bytes are not the encoding of a membership of a known version.</exception>
+    /// <exception cref="FormatException">The bytes are not a membership of a known version.</exception>
     public static Membership Decode(ReadOnlySpan<byte> bytes)
     {
         byte version = bytes.IsEmpty ? (byte)0 : bytes[0];
@@ -95,13 +95,12 @@ public sealed class Membership : IEquatable<Membership>
 
         if (isIdentified && !read.IsIdentified)
         {
-            throw new FormatException($"Membership: of version {IdentifiedVersion}, without cluster UID and incarnations.");
+            throw new FormatException($"Membership: version {IdentifiedVersion}, but neither a cluster UID nor incarnations.");
         }
 
         return rest.IsEmpty ? read : throw new FormatException($"Membership: {rest.Length} bytes too many.");
     }
 
-    /// <summary>The stored form.</summary>
     public byte[] Encode()
     {
         bool isIdentified = IsIdentified;
@@ -126,10 +125,9 @@ public sealed class Membership : IEquatable<Membership>
         return bytes;
     }
 
-    /// <summary>Whether a node votes.</summary>
     public bool IsVoter(NodeId id) => IndexOf(Voters, id) >= 0;
 
-    /// <summary>Whether a node votes or listens.</summary>
+    /// <summary>Whether a node is a voter or a learner.</summary>
     public bool Contains(NodeId id) => Find(id) is not null;
 
     /// <summary>The member with an id; null if there is none.</summary>
@@ -145,26 +143,24 @@ public sealed class Membership : IEquatable<Membership>
         return learner >= 0 ? Learners[learner] : null;
     }
 
-    /// <summary>With one more learner.</summary>
     public Membership WithLearner(Member member) => new(Voters, Learners.Add(member), Cluster);
 
-    /// <summary>With a learner turned into a voter.</summary>
+    /// <summary>Returns a copy in which a learner is a voter.</summary>
     public Membership WithPromoted(NodeId id) =>
         new(Voters.Add(Learners[IndexOf(Learners, id)]), Learners.Where(member => member.Id != id), Cluster);
 
-    /// <summary>With another address of a member. Whose votes and answers count stays as it is.</summary>
+    /// <summary>Returns a copy in which a member has a new address. Its vote and its incarnation are unchanged.</summary>
     public Membership WithAddress(NodeId id, string address)
     {
         Member Move(Member member) => member.Id == id ? member with { Address = address } : member;
         return new Membership(Voters.Select(Move), Learners.Select(Move), Cluster);
     }
 
-    /// <summary>Without a member.</summary>
     public Membership Without(NodeId id) =>
         new(Voters.Where(member => member.Id != id), Learners.Where(member => member.Id != id), Cluster);
 
-    /// <summary>With a cluster UID, and with incarnations for members that have none.</summary>
-    /// <param name="cluster">Kept only if there is none yet.</param>
+    /// <summary>Returns a copy with a cluster UID, and with incarnations for the members that have none.</summary>
+    /// <param name="cluster">Used only if the membership has no UID yet.</param>
     /// <param name="incarnationOf">The incarnation of a member, 0 if it is unknown.</param>
     public Membership WithIdentities(ClusterUid cluster, Func<NodeId, ulong> incarnationOf)
     {

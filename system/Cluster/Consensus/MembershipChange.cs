@@ -1,19 +1,19 @@
 namespace SimGraph.Cluster.Consensus;
 
 /// <summary>One change of the membership.</summary>
-/// <param name="Kind">What is done.</param>
-/// <param name="Member">To whom; of one that is a member already only the id counts, and the address if it moves.</param>
+/// <param name="Kind">The kind of change.</param>
+/// <param name="Member">The affected member. For an existing member only the id is used, plus the address for a move.</param>
 public readonly record struct MembershipChange(MembershipChangeKind Kind, Member Member)
 {
-    /// <summary>A new node gets the log.</summary>
+    /// <summary>Adds a node as a learner.</summary>
     public static MembershipChange Add(Member member) => new(MembershipChangeKind.AddLearner, member);
 
-    /// <summary>A learner gets a vote.</summary>
+    /// <summary>Makes a learner a voter.</summary>
     public static MembershipChange Promote(NodeId id) => new(MembershipChangeKind.Promote, new Member(id, string.Empty));
 
-    /// <summary>A member is at another address.</summary>
+    /// <summary>Changes a member's address.</summary>
     public static MembershipChange Move(NodeId id, string address) => new(MembershipChangeKind.Move, new Member(id, address));
 
-    /// <summary>A voter or learner goes.</summary>
+    /// <summary>Removes a voter or learner.</summary>
     public static MembershipChange Remove(NodeId id) => new(MembershipChangeKind.Remove, new Member(id, string.Empty));
 }

@@ -1,37 +1,34 @@
 namespace SimGraph.Cluster.Consensus;
 
-/// <summary>What a <see cref="ConsensusMessage"/> says. Values are part of the wire format.</summary>
+/// <summary>The type of a <see cref="ConsensusMessage"/>. Values are part of the wire format.</summary>
 public enum MessageKind : byte
 {
-    /// <summary>Would you vote for me in this (future) term?</summary>
+    /// <summary>Checks whether the receiver would vote for the sender in a future term.</summary>
     PreVoteRequest = 1,
 
-    /// <summary>Answer to <see cref="PreVoteRequest"/>.</summary>
     PreVoteResponse = 2,
 
-    /// <summary>Vote for me in this term.</summary>
+    /// <summary>Requests a vote in the message's term.</summary>
     VoteRequest = 3,
 
-    /// <summary>Answer to <see cref="VoteRequest"/>.</summary>
     VoteResponse = 4,
 
-    /// <summary>Entries behind a position, possibly none.</summary>
+    /// <summary>Carries zero or more entries that follow a position.</summary>
     AppendRequest = 5,
 
     /// <summary>
-    /// Answer to <see cref="AppendRequest"/> and to <see cref="InstallSnapshot"/>, and to any leader's message of a past term.
+    /// The response to <see cref="AppendRequest"/>, to <see cref="InstallSnapshot"/>, and to any message from a leader with a stale term.
     /// </summary>
     AppendResponse = 6,
 
-    /// <summary>I lead; this much is committed.</summary>
+    /// <summary>Asserts leadership and carries the commit index.</summary>
     Heartbeat = 7,
 
-    /// <summary>Answer to <see cref="Heartbeat"/>.</summary>
     HeartbeatResponse = 8,
 
-    /// <summary>Restart the log behind this snapshot; the bytes travel beside the message.</summary>
+    /// <summary>Restarts the receiver's log after a snapshot. The snapshot data is sent separately.</summary>
     InstallSnapshot = 9,
 
-    /// <summary>Campaign now, without asking first: I lead, your log is whole, and I want you to take over.</summary>
+    /// <summary>Makes an up-to-date voter campaign at once, without a pre-vote, to take over the leadership.</summary>
     TimeoutNow = 10,
 }

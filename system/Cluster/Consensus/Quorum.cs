@@ -1,12 +1,12 @@
-// Majority arithmetic, in one place. Any two quorums of the same voters share a member: that is all the safety of Raft rests on
-// (dissertation section 3.4).
+// Majority arithmetic, in one place. Raft's safety rests on the fact that any two quorums of the same voters share a member (dissertation
+// section 3.4).
 
 namespace SimGraph.Cluster.Consensus;
 
 /// <summary>Pure functions over majorities.</summary>
 public static class Quorum
 {
-    /// <summary>Members that make a quorum of <paramref name="voters"/> members.</summary>
+    /// <summary>The size of a quorum of <paramref name="voters"/> members.</summary>
     public static int Size(int voters)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(voters, 1);
@@ -23,7 +23,7 @@ public static class Quorum
         return matches[matches.Length - quorum];
     }
 
-    /// <summary>What so many votes for and against decide.</summary>
+    /// <summary>The outcome of a ballot with the given numbers of granted and rejected votes.</summary>
     public static VoteOutcome Outcome(int voters, int granted, int rejected)
     {
         int quorum = Size(voters);

@@ -1,8 +1,8 @@
-// Linearizable reads without clocks (dissertation section 6.4, read-index). Reads wait until a round begins; a round is one exchange of
-// heartbeats that started after every read in it was requested, and once a quorum has answered it, this node was still the leader when the
-// round began, so the commit index noted then is no older than anything acknowledged before. One round is open at a time: reads that come
-// meanwhile share the next one. A change of the membership begins an open round anew, so that no round is counted with two configurations.
-// Round numbers are never reused within the life of a core; answers of other terms never arrive here.
+// Linearizable reads without clocks (dissertation section 6.4, read-index). Reads wait for a round: one exchange of heartbeats that starts
+// after every read in it was requested. A quorum of responses proves that this node was still the leader when the round began, so the
+// commit index recorded then covers everything acknowledged earlier. One round is open at a time; reads that arrive meanwhile share the
+// next one. A membership change restarts the open round, so that no round is counted under two configurations. A core never reuses a round
+// number, and responses from other terms never reach this class.
 
 namespace SimGraph.Cluster.Consensus;
 
@@ -16,7 +16,7 @@ internal sealed class ReadRounds
     private ulong _index;
     private int _acknowledgements;
 
-    /// <summary>Reads without an answer.</summary>
+    /// <summary>Number of unconfirmed reads.</summary>
     public int Count => _waiting.Count + _inRound.Count;
 
     /// <summary>Number of the open round, 0 for none.</summary>
@@ -26,9 +26,9 @@ internal sealed class ReadRounds
 
     public void Add(ulong context) => _waiting.Add(context);
 
-    /// <param name="commitIndex">The commit index now.</param>
-    /// <param name="slots">Members, each with a slot for its answer.</param>
-    /// <param name="voters">How many of them vote.</param>
+    /// <param name="commitIndex">The current commit index.</param>
+    /// <param name="slots">Number of members; each has a slot for its response.</param>
+    /// <param name="voters">Number of voters among them.</param>
     public void Begin(ulong commitIndex, int slots, int voters)
     {
         (_waiting, _inRound) = (_inRound, _waiting);
@@ -69,7 +69,7 @@ internal sealed class ReadRounds
         _inRound.Clear();
     }
 
-    /// <summary>Another configuration is in force: the reads of an open round wait for the next one.</summary>
+    /// <summary>Called when the configuration changes: the reads of the open round wait for the next one.</summary>
     public void Reopen()
     {
         _inRound.AddRange(_waiting);
@@ -77,7 +77,7 @@ internal sealed class ReadRounds
         (_waiting, _inRound) = (_inRound, _waiting);
     }
 
-    /// <summary>Gives all reads up.</summary>
+    /// <summary>Fails all reads.</summary>
     public void Drop(List<ulong> failed)
     {
         failed.AddRange(_inRound);

@@ -1,7 +1,7 @@
-// What the core wants done. The owner, in this order: installs Snapshot, makes Hard and Entries durable (one batch), sends Messages, hands
-// Committed to its state machine, calls Advance. It answers Reads once their index is applied. Messages that are promises must not be sent
-// before the durable write: votes and acknowledgements promise what is in Hard, Entries and Snapshot (dissertation section 3.8, persistent
-// state and server restarts). The others may be sent before it (section 10.2.1).
+// The work that the core needs done. The owner, in this order: installs Snapshot, makes Hard and Entries durable (one batch), sends
+// Messages, hands Committed to its state machine, and calls Advance. It answers Reads once their index is applied. Messages that are
+// promises must not be sent before the durable write, because votes and acknowledgements promise the contents of Hard, Entries and Snapshot
+// (dissertation section 3.8, persistent state and server restarts). Other messages may be sent earlier (section 10.2.1).
 //
 // The object and its lists are reused: nothing in it may be touched after Advance. The messages and entries inside may be kept.
 
@@ -20,28 +20,26 @@ public sealed class Ready
     public HardState? Hard { get; internal set; }
 
     /// <summary>
-    /// A snapshot that replaces the state machine and the whole log: the bytes came with an InstallSnapshot that was stepped.
+    /// A snapshot that replaces the state machine and the entire log. Its data arrived with an InstallSnapshot message passed to the core.
     /// </summary>
     public LogPosition? Snapshot { get; internal set; }
 
-    /// <summary>Entries to make durable; contiguous. They overwrite what the log holds at the same and at later indexes.</summary>
+    /// <summary>Contiguous entries to make durable. They replace any entries in the log at the same or later indexes.</summary>
     public IReadOnlyList<LogEntry> Entries => EntryList;
 
     /// <summary>
-    /// To send once the above is durable; those that are no promise (<see cref="ConsensusMessage.IsPromise"/>) may be sent before it.
-    /// Losing one is allowed.
+    /// Messages to send once the state above is durable; those that are not promises (<see cref="ConsensusMessage.IsPromise"/>) may be sent
+    /// earlier. Messages may be lost.
     /// </summary>
     public IReadOnlyList<ConsensusMessage> Messages => MessageList;
 
-    /// <summary>
-    /// To apply, in order, now or later. Each entry is handed out once in the life of a core, and is durable here already.
-    /// </summary>
+    /// <summary>Entries to apply in order, now or later. A core hands each entry out once, after it is durable on this node.</summary>
     public IReadOnlyList<LogEntry> Committed => CommittedList;
 
     /// <summary>Reads that may be answered once their index is applied.</summary>
     public IReadOnlyList<ReadConfirmation> Reads => ReadList;
 
-    /// <summary>Contexts of reads that this node can no longer confirm, because it stopped to lead.</summary>
+    /// <summary>Contexts of reads that this node can no longer confirm, because it is no longer the leader.</summary>
     public IReadOnlyList<ulong> FailedReads => FailedReadList;
 
     internal List<LogEntry> EntryList { get; } = [];

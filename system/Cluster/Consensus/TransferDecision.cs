@@ -1,23 +1,23 @@
 namespace SimGraph.Cluster.Consensus;
 
-/// <summary>What a leader says to the wish that another node leads.</summary>
+/// <summary>A leader's response to a request to transfer its leadership.</summary>
 public enum TransferDecision
 {
-    /// <summary>It is under way: nothing is proposed until the target leads, or an election timeout has passed.</summary>
+    /// <summary>The transfer is in progress: proposals are refused until the target leads or an election timeout has passed.</summary>
     Begun = 0,
 
     /// <summary>This node does not lead.</summary>
     NotLeader,
 
-    /// <summary>The target leads already.</summary>
+    /// <summary>The target is already the leader.</summary>
     NoChange,
 
-    /// <summary>Another transfer is under way.</summary>
+    /// <summary>Another transfer is in progress.</summary>
     NotYet,
 
-    /// <summary>The target is no voter.</summary>
+    /// <summary>The target is not a voter.</summary>
     Unknown,
 
-    /// <summary>The target lacks more of the log than one append may carry, or was silent for too long.</summary>
+    /// <summary>The target lags by more than one append, or has been silent for too long.</summary>
     NotCaughtUp,
 }

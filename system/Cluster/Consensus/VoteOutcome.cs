@@ -3,12 +3,12 @@ namespace SimGraph.Cluster.Consensus;
 /// <summary>State of a ballot.</summary>
 public enum VoteOutcome
 {
-    /// <summary>Neither side can be sure yet.</summary>
+    /// <summary>The ballot is undecided.</summary>
     Pending = 0,
 
-    /// <summary>A quorum granted.</summary>
+    /// <summary>A quorum granted its votes.</summary>
     Won = 1,
 
-    /// <summary>So many refused that a quorum can no longer grant.</summary>
+    /// <summary>Too many voters refused for a quorum to be possible.</summary>
     Lost = 2,
 }

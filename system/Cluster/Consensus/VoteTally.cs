@@ -1,5 +1,5 @@
 // The votes of one ballot. A ballot is bound to its term and kind when it begins; a vote cast for another term or kind is not counted, so
-// votes gathered for term T cannot elect in T + 1. Each voter counts once, whatever the network repeats.
+// votes gathered for term T cannot elect in T + 1. Each voter counts once, even if the network duplicates its vote.
 
 namespace SimGraph.Cluster.Consensus;
 
@@ -21,10 +21,10 @@ internal sealed class VoteTally
 
     public VoteOutcome Outcome => Quorum.Outcome(_voters, _granted, _rejected);
 
-    /// <param name="term">Votes for this term count.</param>
-    /// <param name="preVote">Whether they are pre-votes.</param>
-    /// <param name="slots">Members, each with a slot for its vote.</param>
-    /// <param name="voters">How many of them vote.</param>
+    /// <param name="term">Only votes for this term count.</param>
+    /// <param name="preVote">Whether this ballot counts pre-votes.</param>
+    /// <param name="slots">Number of members; each has a slot for its vote.</param>
+    /// <param name="voters">Number of voters among them.</param>
     public void Begin(ulong term, bool preVote, int slots, int voters)
     {
         _voters = voters;
@@ -35,7 +35,6 @@ internal sealed class VoteTally
         _ballots = new Ballot[slots];
     }
 
-    /// <summary>Counts the vote of a voter.</summary>
     public void Record(ulong term, bool preVote, int slot, bool granted)
     {
         if (term != _term || preVote != _preVote || _ballots[slot] != Ballot.None)

@@ -1,12 +1,12 @@
 namespace SimGraph.Cluster.Discovery;
 
-/// <summary>What an observer thinks of a record. Values are part of the wire format.</summary>
+/// <summary>An observer's decision about a member record. Values are part of the wire format.</summary>
 public enum AdmissionVerdict : byte
 {
-    /// <summary>It is believed.</summary>
+    /// <summary>The record is accepted.</summary>
     Welcome = 0,
 
-    /// <summary>A newer boot of the node is known: this one is stale.</summary>
+    /// <summary>The record is stale: a newer boot of the node is known.</summary>
     Fenced = 1,
 
     /// <summary>The same boot of the node is known at another address: two machines have one identity.</summary>

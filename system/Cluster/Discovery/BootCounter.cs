@@ -1,7 +1,7 @@
-// How often this node has booted, on its own disk: the epoch that tells its boots apart. It is raised, and durable, before the node says a
-// word, so no two processes of one disk ever share a number. A new file is written and renamed over the old one; a crash leaves one of the
-// two, both of which are lower than the next number that is handed out. Damage is refused and never repaired: a number that goes back
-// would fence the living.
+// Counts this node's boots on its own disk; the count is the epoch that distinguishes them. It is incremented durably before the node sends
+// anything, so no two processes on one disk ever share a number. A new file is written and renamed over the old one; a crash leaves one of
+// the two, and either is lower than the next number handed out. A damaged file is refused and never repaired, because an epoch that went
+// backwards would get a live node fenced.
 //
 // Format, little-endian: magic "SGB1", epoch u64, XxHash3 of both u64.
 
@@ -49,7 +49,7 @@ public static class BootCounter
             || BinaryPrimitives.ReadUInt64LittleEndian(content[12..]) != XxHash3.HashToUInt64(content[..12]))
         {
             throw new BootCounterException(
-                $"the boot counter '{path}' is damaged: restore it with a number above every one that this node has had, or give the node "
+                $"the boot counter '{path}' is damaged: restore it with a number above any that this node has used, or give the node "
                     + "a new id and an empty disk");
         }
 

@@ -1,5 +1,5 @@
-// Seeds behind names that the name service resolves, again at each call, since what stands behind a name changes. A name that does not
-// resolve, or not in time, keeps its last answer: a name service that is down must not take a cluster apart that knows its way.
+// Names are resolved again on each call, because their hosts change. A name that fails to resolve, or times out, keeps its last result, so
+// that a DNS outage does not break up a working cluster.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -8,7 +8,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Cluster.Discovery;
 
-/// <summary>Seeds by name.</summary>
+/// <summary>Finds seeds by resolving DNS names.</summary>
 public sealed class DnsSeedSource : ISeedSource
 {
     private readonly object _gate = new();
@@ -18,10 +18,10 @@ public sealed class DnsSeedSource : ISeedSource
     private readonly NetworkAddress[] _names;
     private readonly IReadOnlyList<string>[] _hosts;
 
-    /// <param name="platform">Names and clock.</param>
-    /// <param name="names">Each a name and the port of every host behind it.</param>
-    /// <param name="limit">How long one lookup may take; 3 s when null.</param>
-    /// <exception cref="ArgumentException">No names, or one without a port.</exception>
+    /// <param name="platform">Provides name resolution and the clock.</param>
+    /// <param name="names">The names to resolve, each with the port to use for all its hosts.</param>
+    /// <param name="limit">Timeout of one lookup; 3 s when null.</param>
+    /// <exception cref="ArgumentException">There are too many names, or one lacks a host or port.</exception>
     public DnsSeedSource(IPlatform platform, IEnumerable<NetworkAddress> names, TimeSpan? limit = null)
     {
         ArgumentNullException.ThrowIfNull(platform);

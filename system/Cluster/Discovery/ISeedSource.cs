@@ -2,15 +2,14 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Cluster.Discovery;
 
-/// <summary>Where a node that knows nobody begins to ask. Thread-safe.</summary>
+/// <summary>Provides the first addresses to contact for a node that knows no members. Thread-safe.</summary>
 public interface ISeedSource
 {
-    /// <summary>Most seeds that any source gives.</summary>
+    /// <summary>Maximum number of seeds that a source returns.</summary>
     const int SeedsMax = 64;
 
     /// <summary>
-    /// The discovery addresses to announce to, each once, in a fixed order; possibly none. Does not fail because a service cannot be
-    /// reached.
+    /// The distinct discovery addresses to announce to, in a fixed order; possibly none. An unreachable service does not cause a failure.
     /// </summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     Task<IReadOnlyList<NetworkAddress>> FindAsync(CancellationToken cancellationToken);

@@ -1,7 +1,7 @@
 namespace SimGraph.Cluster.Discovery;
 
-/// <summary>Something changed.</summary>
-/// <param name="Kind">What.</param>
-/// <param name="Record">Of whom; of the refused process when one is fenced; of the rival, if it is known, when this node is.</param>
-/// <param name="Reason">Why it was refused; empty otherwise.</param>
+/// <summary>A change in the member table.</summary>
+/// <param name="Kind">The kind of change.</param>
+/// <param name="Record">The affected member. For a fenced member, the refused process; if this node is fenced, its rival, if known.</param>
+/// <param name="Reason">Why a process was refused; empty for other events.</param>
 public sealed record MemberEvent(MemberEventKind Kind, MemberRecord Record, string Reason = "");

@@ -1,41 +1,41 @@
 namespace SimGraph.Cluster.Discovery;
 
-/// <summary>What an observer of the members is told.</summary>
+/// <summary>The kinds of events that an observer of the members receives.</summary>
 public enum MemberEventKind
 {
-    /// <summary>It was spoken of for the first time.</summary>
+    /// <summary>The member became known.</summary>
     Joined,
 
-    /// <summary>It answers, for the first time or again.</summary>
+    /// <summary>The member responds, for the first time or after a silence.</summary>
     Alive,
 
-    /// <summary>It misses heartbeats.</summary>
+    /// <summary>The member is missing heartbeats.</summary>
     Suspect,
 
-    /// <summary>It has failed.</summary>
+    /// <summary>The member has failed.</summary>
     Dead,
 
-    /// <summary>It was silent for so long that it is forgotten.</summary>
+    /// <summary>The member was removed from the table, usually after a long silence.</summary>
     Removed,
 
-    /// <summary>A newer boot of it is known, at the same addresses. It has to be heard again.</summary>
+    /// <summary>A newer boot of the member is known, at the same addresses. It must respond again to count as alive.</summary>
     Restarted,
 
-    /// <summary>A newer boot of it is known, at other addresses. It has to be heard again.</summary>
+    /// <summary>A newer boot of the member is known, at other addresses. It must respond again to count as alive.</summary>
     AddressChanged,
 
-    /// <summary>Its role, term or priority changed.</summary>
+    /// <summary>The member's role, term or priority changed.</summary>
     Updated,
 
     /// <summary>A process that claims to be this member is refused: an older boot, or another machine with the same identity.</summary>
     Fenced,
 
     /// <summary>
-    /// Another process has this node's own identity, and a newer boot or the same: others refuse this node, and it must not go on. Told
+    /// Another process has this node's identity, with the same or a newer epoch. Other members refuse this node, so it must stop. Reported
     /// once.
     /// </summary>
     SelfFenced,
 
-    /// <summary>The observer was too slow, and missed events: the members are to be looked at as a whole.</summary>
+    /// <summary>The observer was too slow and missed events, so it must reread all members.</summary>
     Overflow,
 }

@@ -4,50 +4,48 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Cluster.Discovery;
 
-/// <summary>What a node says of itself. Only the node makes one; everybody else passes it on unchanged.</summary>
+/// <summary>A node's description of itself. Only that node creates it; other nodes forward it unchanged.</summary>
 public sealed record MemberRecord
 {
     /// <summary>Longest host name in UTF-8 bytes.</summary>
     public const int HostBytesMax = 255;
 
-    /// <summary>Who.</summary>
     public required NodeId Node { get; init; }
 
-    /// <summary>Where peers and clients reach it.</summary>
+    /// <summary>The address for peers and clients.</summary>
     public required NetworkAddress Address { get; init; }
 
-    /// <summary>Where its discovery answers.</summary>
+    /// <summary>The address of the node's discovery service.</summary>
     public required NetworkAddress DiscoveryAddress { get; init; }
 
     /// <summary>
-    /// Which boot of the node this is: 1 for the first, from a counter on its disk. Fixed, with the addresses, for the life of the
-    /// process.
+    /// The node's boot number, starting at 1, from a counter on its disk. Like the addresses, it is fixed for the lifetime of the process.
     /// </summary>
     public required ulong Epoch { get; init; }
 
     /// <summary>
-    /// Counts the changes of role, term and priority within the epoch: of two records of an epoch, the higher one is newer.
+    /// Counts the changes of role, term and priority within the epoch. Of two records of one epoch, the one with the higher revision is
+    /// newer.
     /// </summary>
     public ulong Revision { get; init; }
 
-    /// <summary>What it does.</summary>
     public MemberRole Role { get; init; } = MemberRole.Replica;
 
-    /// <summary>The newest term it knows.</summary>
+    /// <summary>The newest term that the node knows.</summary>
     public ulong Term { get; init; }
 
-    /// <summary>Its priority as a leader.</summary>
+    /// <summary>The node's priority in elections.</summary>
     public int Priority { get; init; } = 1;
 
-    /// <summary>True if both are of one boot at one place.</summary>
+    /// <summary>True if both records have the same node, epoch and addresses.</summary>
     public bool IsSameProcess(MemberRecord other)
     {
         ArgumentNullException.ThrowIfNull(other);
         return Node == other.Node && Epoch == other.Epoch && Address == other.Address && DiscoveryAddress == other.DiscoveryAddress;
     }
 
-    /// <summary>Throws if the record makes no sense.</summary>
-    /// <exception cref="ArgumentException">What is wrong.</exception>
+    /// <summary>Throws if the record is invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid field.</exception>
     public void Validate()
     {
         Require(Node.Value >= 1, "nodes are numbered from 1");

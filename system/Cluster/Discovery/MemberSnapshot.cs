@@ -18,16 +18,16 @@ public sealed class MemberSnapshot
     /// <summary>The observer.</summary>
     public NodeId Self { get; }
 
-    /// <summary>The moment, on the observer's monotonic clock.</summary>
+    /// <summary>The time of the snapshot, on the observer's monotonic clock.</summary>
     public TimeSpan At { get; }
 
-    /// <summary>Everybody, in order of their ids.</summary>
+    /// <summary>All members, sorted by id.</summary>
     public IReadOnlyList<ObservedMember> All => _members;
 
-    /// <summary>The healthy, in order of their ids.</summary>
+    /// <summary>The healthy members, sorted by id.</summary>
     public IReadOnlyList<ObservedMember> Healthy => [.. _members.Where(static member => member.IsHealthy)];
 
-    /// <summary>The healthy member that says it leads, in the newest term; null if none does.</summary>
+    /// <summary>The healthy member that claims to lead in the newest term; null if there is none.</summary>
     public ObservedMember? Primary
     {
         get
@@ -46,7 +46,7 @@ public sealed class MemberSnapshot
         }
     }
 
-    /// <summary>Where peers and clients reach the healthy members, the primary first, then in order of their ids.</summary>
+    /// <summary>The addresses of the healthy members: the primary first, then by id.</summary>
     public IReadOnlyList<NetworkAddress> Addresses
     {
         get
@@ -62,20 +62,19 @@ public sealed class MemberSnapshot
     /// <summary>True if more than half of all known members are healthy.</summary>
     public bool HasQuorum => Healthy.Count >= Quorum.Size(_members.Length);
 
-    /// <summary>A member; null if it is not known.</summary>
+    /// <summary>Null if the member is unknown.</summary>
     public ObservedMember? Find(NodeId node) => Array.Find(_members, member => member.Node == node);
 
-    /// <summary>The members of a role, healthy or not, in order of their ids.</summary>
+    /// <summary>The members with a role, healthy or not, sorted by id.</summary>
     public IReadOnlyList<ObservedMember> ByRole(MemberRole role) => [.. _members.Where(member => member.Record.Role == role)];
 
-    /// <summary>Those heard within a time before this moment, in order of their ids.</summary>
+    /// <summary>The members that responded within the given time before the snapshot, sorted by id.</summary>
     public IReadOnlyList<ObservedMember> HeardWithin(TimeSpan limit) =>
-        [.. _members.Where(member => member.LastHeard is { } heard && At - heard <= limit)];
+        [.. _members.Where(member => member.LastHeard is { } seen && At - seen <= limit)];
 
-    /// <summary>How many members are in a state.</summary>
     public int Count(MemberState state) => _members.Count(member => member.State == state);
 
-    /// <summary>True if a quorum of the given voters is healthy. A voter that nobody has heard of counts as missing.</summary>
+    /// <summary>True if a quorum of the given voters is healthy. An unknown voter counts as missing.</summary>
     public bool HasQuorumOf(IReadOnlyCollection<NodeId> voters)
     {
         ArgumentNullException.ThrowIfNull(voters);

@@ -1,17 +1,17 @@
 namespace SimGraph.Cluster.Discovery;
 
-/// <summary>What an observer knows, from its own hearing alone, of a member's life.</summary>
+/// <summary>A member's liveness, based only on the observer's direct contact with it.</summary>
 public enum MemberState
 {
-    /// <summary>Somebody spoke of it; it has not answered this observer itself.</summary>
+    /// <summary>The member is known, but has not responded to this observer yet.</summary>
     Unheard,
 
-    /// <summary>It answers.</summary>
+    /// <summary>The member responds.</summary>
     Alive,
 
-    /// <summary>Heartbeats are missing, not yet enough to give it up.</summary>
+    /// <summary>The member has missed heartbeats, but not enough to count as failed.</summary>
     Suspect,
 
-    /// <summary>It has missed as many heartbeats as make a failure.</summary>
+    /// <summary>The member has missed enough heartbeats to count as failed.</summary>
     Dead,
 }

@@ -1,6 +1,6 @@
 namespace SimGraph.Cluster.Discovery;
 
-/// <content>What is remembered of each member, and what is answered to records.</content>
+/// <content>The per-member state and the admission results.</content>
 public sealed partial class MemberTable
 {
     private static Admission Welcome(ulong epoch) => new(AdmissionVerdict.Welcome, epoch, string.Empty);

@@ -1,19 +1,18 @@
-// Who is in the cluster and who of them is alive, as one node sees it. A pure core: records and moments in, events out; no I/O, no clock
-// of its own.
+// The members of the cluster and their liveness, as one node sees them. A pure core: records and timestamps in, events out; no I/O and no
+// clock of its own.
 //
-// The rules, and what they are for:
-// - Life is judged by direct evidence alone: the member's own answer to this node's question, dated at the moment when the question was
-//   asked, on this node's monotonic clock. The answer may have travelled for long, so a later date would make the dead look alive. Neither
-//   hearsay nor the member's own announcement (which may have waited in a network for minutes) is evidence. Wall clocks appear nowhere.
-// - A record is believed by (epoch, revision). The epoch is the node's persisted boot counter; nobody guesses the epoch of another. A
-//   lower one is refused (fenced). The same one at another address means two machines with one identity: the one that was heard first
-//   keeps it, the other is refused and reported. A higher one replaces, and has to be heard anew.
-// - Hearsay may add the unheard, and may bring newer epochs. It never brings anybody to life. Only the healthy are told on, so the dead,
-//   once forgotten everywhere, stay forgotten; the epoch of who was forgotten is remembered, so that a stale clone cannot come back in its
-//   place.
-// - This node is alive to itself, always, and counts in its own quorum.
+// The rules and their reasons:
+// - Liveness is based only on direct evidence: the member's own response to this node's probe, dated at the time the probe was sent, on
+// this node's monotonic clock. The response may have been delayed, so a later date could make a dead member look alive. Neither gossip nor
+// the member's own announcement (which may have been delayed for minutes) is evidence. Wall clocks are never used.
+// - Records are ordered by (epoch, revision). The epoch is the node's persisted boot counter; no node guesses another's epoch. A lower
+// epoch is refused (fenced). The same epoch at another address means two machines with one identity: the first to respond keeps it, and the
+// other is refused and reported. A higher epoch replaces the record, and the member must respond again.
+// - Gossip may add members and bring newer epochs, but never marks a member alive. Only healthy members are gossiped, so a dead member that
+// all nodes have removed stays removed. Its epoch is remembered, so that a stale clone cannot take its place.
+// - This node always considers itself alive, and counts towards its own quorum.
 //
-// Failure detection after the heartbeat counters of van Renesse, Minsky and Hayden (A Gossip-Style Failure Detection Service, 1998), with
+// Failure detection follows the heartbeat counters of van Renesse, Minsky and Hayden (A Gossip-Style Failure Detection Service, 1998), with
 // evidence by probes instead of gossiped counters, as in SWIM (Das, Gupta, Motivala, 2002).
 
 using SimGraph.Cluster.Consensus;
@@ -50,16 +49,18 @@ public sealed partial class MemberTable
         _latest = now;
     }
 
-    /// <summary>What this node says of itself.</summary>
+    /// <summary>This node's own record.</summary>
     public MemberRecord Own => _own;
 
-    /// <summary>Why others refuse this node: another process has its identity. Null as long as that is not known.</summary>
+    /// <summary>
+    /// The reason why other members refuse this node: another process has its identity. Null until such a refusal is known.
+    /// </summary>
     public string? FencedBecause { get; private set; }
 
     /// <summary>Members known, this node included.</summary>
     public int Count => _entries.Count + 1;
 
-    /// <summary>Changes what this node says of itself. False if nothing changed.</summary>
+    /// <summary>Updates this node's own record. False if nothing changed.</summary>
     public bool UpdateSelf(MemberRole role, ulong term, int priority)
     {
         if (_own.Role == role && _own.Term == term && _own.Priority == priority)
@@ -73,7 +74,7 @@ public sealed partial class MemberTable
         return true;
     }
 
-    /// <summary>The member itself answered a question that was asked at <paramref name="askedAt"/>.</summary>
+    /// <summary>Handles the member's own response to a probe sent at <paramref name="askedAt"/>.</summary>
     public Admission HearAnswer(MemberRecord record, TimeSpan askedAt, TimeSpan now)
     {
         ArgumentNullException.ThrowIfNull(record);
@@ -91,21 +92,21 @@ public sealed partial class MemberTable
         return admission;
     }
 
-    /// <summary>The member announces itself: it is believed what it says of itself, but it has yet to answer.</summary>
+    /// <summary>Handles a member's announcement. Its record may be accepted, but an announcement does not mark it alive.</summary>
     public Admission HearAnnouncement(MemberRecord record, TimeSpan now)
     {
         ArgumentNullException.ThrowIfNull(record);
         return Believe(record, Source.Announcement, Advance(now));
     }
 
-    /// <summary>Another member speaks of it.</summary>
+    /// <summary>Handles a record forwarded by another member.</summary>
     public Admission HearHearsay(MemberRecord record, TimeSpan now)
     {
         ArgumentNullException.ThrowIfNull(record);
         return Believe(record, Source.Hearsay, Advance(now));
     }
 
-    /// <summary>Another member does not believe this node's own record.</summary>
+    /// <summary>Handles another member's refusal of this node's record.</summary>
     public void HearRefusal(Admission admission)
     {
         if (admission.Verdict is AdmissionVerdict.Fenced or AdmissionVerdict.Conflict && admission.KnownEpoch >= _own.Epoch)
@@ -114,7 +115,7 @@ public sealed partial class MemberTable
         }
     }
 
-    /// <summary>Time goes on: the silent become suspect, dead and forgotten. Call at least once in a heartbeat interval.</summary>
+    /// <summary>Marks silent members suspect or dead, and removes expired ones. Call at least once per heartbeat interval.</summary>
     public void Tick(TimeSpan now)
     {
         now = Advance(now);
@@ -134,7 +135,7 @@ public sealed partial class MemberTable
         }
     }
 
-    /// <summary>Forgets a member that an operator took out. An older boot of it stays refused. False if it is not known.</summary>
+    /// <summary>Forgets a member that an operator removed. Its older boots stay refused. False if the member is unknown.</summary>
     public bool Forget(NodeId node)
     {
         if (!_entries.TryGetValue(node, out Entry? entry))
@@ -146,7 +147,6 @@ public sealed partial class MemberTable
         return true;
     }
 
-    /// <summary>Everybody, as of now.</summary>
     public MemberSnapshot Snapshot(TimeSpan now)
     {
         now = Advance(now);
@@ -162,30 +162,30 @@ public sealed partial class MemberTable
         return new MemberSnapshot(_self, now, members);
     }
 
-    /// <summary>What this node tells another of third ones: the healthy, whom it has heard itself.</summary>
+    /// <summary>The records to gossip to another node: the healthy members, all of which have responded to this node directly.</summary>
     public IReadOnlyList<MemberRecord> ToTell(NodeId? asker, TimeSpan now)
     {
         now = Advance(now);
-        var told = new List<MemberRecord>();
+        var records = new List<MemberRecord>();
         foreach (Entry entry in _entries.Values)
         {
             if (entry.Record.Node != asker && StateOf(entry, now) is MemberState.Alive or MemberState.Suspect)
             {
-                told.Add(entry.Record);
+                records.Add(entry.Record);
             }
         }
 
-        return told;
+        return records;
     }
 
-    /// <summary>Everybody else, for the heartbeats.</summary>
+    /// <summary>All other members, as heartbeat targets.</summary>
     public IReadOnlyList<MemberRecord> ToProbe() => [.. _entries.Values.Select(static entry => entry.Record)];
 
-    /// <summary>What is known of another member; null if nothing is.</summary>
+    /// <summary>The record of another member; null if it is unknown.</summary>
     public MemberRecord? Find(NodeId node) => _entries.TryGetValue(node, out Entry? entry) ? entry.Record : null;
 
     /// <summary>
-    /// Hands out what has happened since the last call, in order. Call after each other call: they wait here without a bound of their own.
+    /// Returns the events since the last call, in order. Call it after every other method, because the event buffer is unbounded.
     /// </summary>
     public IReadOnlyList<MemberEvent> TakeEvents()
     {
@@ -201,7 +201,7 @@ public sealed partial class MemberTable
 
     private TimeSpan Advance(TimeSpan now)
     {
-        // Callers read their clock before they come to the table, so their moments may come in another order.
+        // Callers read the clock before they access the table, so timestamps may arrive out of order.
         _latest = now > _latest ? now : _latest;
         return _latest;
     }
@@ -257,7 +257,7 @@ public sealed partial class MemberTable
                 return Refuse(entry, record, Rival(record, known), source);
             }
 
-            // Nobody has heard the other one: whoever answers first holds the identity.
+            // The known process has never responded, so the identity goes to this one, which responded first.
             Emit(MemberEventKind.Fenced, known, Rival(known, record).Reason);
             Replace(entry, record, now);
         }
@@ -304,7 +304,7 @@ public sealed partial class MemberTable
         {
             return new Admission(
                 AdmissionVerdict.Full, record.Epoch,
-                $"{_options.MembersMax} members are known already: raise MembersMax, or take out who is gone");
+                $"{_options.MembersMax} members are known already: raise MembersMax, or remove members that are gone");
         }
 
         _fences.Remove(record.Node);
@@ -313,7 +313,7 @@ public sealed partial class MemberTable
         return Welcome(record.Epoch);
     }
 
-    /// <summary>A node that announces itself replaces the member that has been silent for longest, if there is one.</summary>
+    /// <summary>Evicts the longest-silent member that is not healthy, if any, for a node that makes direct contact.</summary>
     private bool TryMakeRoom(Source source, TimeSpan now)
     {
         Entry? silent = null;
@@ -331,7 +331,7 @@ public sealed partial class MemberTable
             return false;
         }
 
-        Judge(silent, now); // It may have failed since the last tick, which an observer must learn first.
+        Judge(silent, now); // It may have failed since the last tick; observers must see that first.
         Remove(silent);
         return true;
     }
@@ -351,7 +351,7 @@ public sealed partial class MemberTable
 
     private Admission Refuse(Entry entry, MemberRecord record, Admission refusal, Source source)
     {
-        // Old news about a member is what hearsay mostly is; what matters is a process that claims to be it.
+        // Gossip is often just outdated. Only a process that claims the member's identity is worth reporting.
         bool matters = source != Source.Hearsay || refusal.Verdict == AdmissionVerdict.Conflict;
         if (matters && (entry.ReportedRival is null || !entry.ReportedRival.IsSameProcess(record)))
         {
@@ -371,7 +371,7 @@ public sealed partial class MemberTable
         }
 
         entry.Told = state;
-        Invariant.Check(state != MemberState.Unheard, "who was heard in an epoch stays heard in it");
+        Invariant.Check(state != MemberState.Unheard, "a member that has responded stays confirmed for that epoch");
         Emit(
             state switch
             {
@@ -384,12 +384,12 @@ public sealed partial class MemberTable
 
     private MemberState StateOf(Entry entry, TimeSpan now)
     {
-        if (entry.LastHeard is not { } heard)
+        if (entry.LastHeard is not { } lastSeen)
         {
             return MemberState.Unheard;
         }
 
-        TimeSpan silence = now - heard;
+        TimeSpan silence = now - lastSeen;
         return silence >= _options.FailureAfter ? MemberState.Dead
             : silence >= _options.HeartbeatInterval * _options.SuspectAfterMissed ? MemberState.Suspect
             : MemberState.Alive;

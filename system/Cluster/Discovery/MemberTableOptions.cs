@@ -1,12 +1,12 @@
 namespace SimGraph.Cluster.Discovery;
 
-/// <summary>How long a member may be silent, and how many there may be.</summary>
+/// <summary>Failure detection timeouts and size limits of a member table.</summary>
 public sealed record MemberTableOptions
 {
-    /// <summary>Most members that may be asked for.</summary>
+    /// <summary>Upper bound for <see cref="MembersMax"/>.</summary>
     public const int MembersLimit = 256;
 
-    /// <summary>Pause between two signs of life. Default 1 s.</summary>
+    /// <summary>Time between two heartbeats. Default 1 s.</summary>
     public TimeSpan HeartbeatInterval { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>Heartbeat intervals without direct evidence that make a member suspect. Default 2.</summary>
@@ -16,30 +16,30 @@ public sealed record MemberTableOptions
     public int DeadAfterMissed { get; init; } = 3;
 
     /// <summary>
-    /// Time without direct evidence, or since it was first spoken of, after which a member is forgotten. Default 10 minutes.
+    /// Time since the last direct evidence, or since the member became known, after which it is removed. Default 10 minutes.
     /// </summary>
     public TimeSpan ExpireAfter { get; init; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>Most members, this node included. Default 64.</summary>
+    /// <summary>Maximum number of members, including this node. Default 64.</summary>
     public int MembersMax { get; init; } = 64;
 
     /// <summary>
-    /// Most forgotten members whose epochs are remembered, so that an older boot of them stays refused; beyond it, the one forgotten first
-    /// is forgotten for good. Default 1,024.
+    /// Maximum number of removed members whose epochs are remembered, so that their older boots stay refused. Beyond it, the oldest entry
+    /// is dropped. Default 1,024.
     /// </summary>
     public int FencesMax { get; init; } = 1024;
 
-    /// <summary>Silence that makes a failure.</summary>
+    /// <summary>The silence after which a member counts as dead.</summary>
     public TimeSpan FailureAfter => HeartbeatInterval * DeadAfterMissed;
 
-    /// <summary>Throws if the options make no sense.</summary>
-    /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
+    /// <summary>Throws if the options are invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option.</exception>
     public void Validate()
     {
         Require(HeartbeatInterval > TimeSpan.Zero, "HeartbeatInterval is not positive");
         Require(SuspectAfterMissed >= 1, "SuspectAfterMissed is below 1");
         Require(DeadAfterMissed >= SuspectAfterMissed, "DeadAfterMissed is below SuspectAfterMissed");
-        Require(ExpireAfter > FailureAfter, "ExpireAfter is not above the silence that makes a failure: the living would be forgotten");
+        Require(ExpireAfter > FailureAfter, "ExpireAfter is not above FailureAfter: live members would be removed");
         Require(FencesMax >= 1, "FencesMax is below 1");
         Require(MembersMax is >= 1 and <= MembersLimit, $"MembersMax is not between 1 and {MembersLimit}");
     }

@@ -8,13 +8,13 @@ public sealed class StaticSeedSource : ISeedSource
     private readonly NetworkAddress[] _seeds;
 
     /// <param name="seeds">At most <see cref="ISeedSource.SeedsMax"/>.</param>
-    /// <exception cref="ArgumentException">Too many, or one without a host or port.</exception>
+    /// <exception cref="ArgumentException">There are too many seeds, or one lacks a host or port.</exception>
     public StaticSeedSource(IEnumerable<NetworkAddress> seeds)
     {
         _seeds = Check(seeds);
     }
 
-    /// <summary>Each once, if they make sense.</summary>
+    /// <summary>Validates the seeds and removes duplicates.</summary>
     internal static NetworkAddress[] Check(IEnumerable<NetworkAddress> seeds)
     {
         ArgumentNullException.ThrowIfNull(seeds);

@@ -1,6 +1,6 @@
 namespace SimGraph.Replication.Backup;
 
 /// <summary>
-/// No member holds the entries any more that follow a backup's end: it stays what it is, and the next one needs a folder of its own.
+/// No member still holds the entries that follow a backup's end. The backup stays valid, but a new one needs its own folder.
 /// </summary>
 public sealed class BackupGapException(string message) : BackupException(message);

@@ -7,45 +7,45 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Backup;
 
-/// <summary>How a backup is taken. <see cref="Validate"/> says what is wrong with it.</summary>
+/// <summary>Options for taking a backup, checked by <see cref="Validate"/>.</summary>
 public sealed record BackupOptions
 {
-    /// <summary>Members to take it from, in this order: the first one that serves is enough.</summary>
+    /// <summary>The members to try, in this order; one that serves the backup is enough.</summary>
     public required ImmutableArray<NetworkAddress> Addresses { get; init; }
 
-    /// <summary>Name of the cluster; nodes of another one refuse.</summary>
+    /// <summary>Name of the cluster; nodes of other clusters refuse the connection.</summary>
     public string ClusterId { get; init; } = "simgraph";
 
     /// <summary>Folder of the backup on the platform's disk.</summary>
     public string Folder { get; init; } = "backup";
 
-    /// <summary>How long a connection may take. 5 s.</summary>
+    /// <summary>Timeout for connecting. Default 5 s.</summary>
     public TimeSpan ConnectLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a handshake may take. 5 s.</summary>
+    /// <summary>Timeout for the handshake. Default 5 s.</summary>
     public TimeSpan HandshakeLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long one answer may take. 30 s.</summary>
+    /// <summary>Timeout for one request. Default 30 s.</summary>
     public TimeSpan RequestLimit { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Attempts in a row that may fail before the backup does. 20.</summary>
+    /// <summary>Consecutive failed attempts after which the backup fails. Default 20.</summary>
     public int AttemptsMax { get; init; } = 20;
 
-    /// <summary>First pause after a failed attempt; doubles up to <see cref="RetryDelayMax"/>, with jitter. 50 ms.</summary>
+    /// <summary>Delay after the first failed attempt; doubles up to <see cref="RetryDelayMax"/>, with jitter. Default 50 ms.</summary>
     public TimeSpan RetryDelayMin { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Longest pause between two attempts. 2 s.</summary>
+    /// <summary>Maximum delay between two attempts. Default 2 s.</summary>
     public TimeSpan RetryDelayMax { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>
-    /// While a backup follows the cluster: how long it rests when there is nothing new, and how old its end gets at most. 1 s.
+    /// How long a backup that follows the cluster waits when there are no new entries, and so about how far its end may lag. Default 1 s.
     /// </summary>
     public TimeSpan FollowInterval { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>A file of entries that has grown to this many bytes is ended, and the next begun. 64 MiB.</summary>
+    /// <summary>Size at which an entry file is closed and a new one begun. Default 64 MiB.</summary>
     public long FileBytesMax { get; init; } = 64L * 1024 * 1024;
 
-    /// <summary>Largest answer accepted. 4 MiB.</summary>
+    /// <summary>Largest accepted response. Default 4 MiB.</summary>
     public int FramePayloadMax { get; init; } = FrameFormat.DefaultPayloadMax;
 
     /// <summary>
@@ -57,8 +57,8 @@ public sealed record BackupOptions
     /// <summary>Simulated backups are small, and would never fill the usual buffer.</summary>
     internal int BufferBytes { get; init; } = Files.BackupFileWriter.DefaultBufferBytes;
 
-    /// <summary>Throws if the options make no sense.</summary>
-    /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
+    /// <summary>Throws if the options are invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option.</exception>
     public void Validate()
     {
         State.Validate();

@@ -1,9 +1,9 @@
-// Makes the folders of a new cluster's nodes from a backup: the base as a received snapshot, then each entry up to the wanted one, then a
-// log that starts there and holds one entry, the new membership. All nodes in one call, from one index: nodes of one cluster that were
-// restored to different indexes would have different pasts.
+// Creates the data folders of a new cluster from a backup: installs the base like a received snapshot, applies each entry up to the
+// requested index, then writes a log that starts there and holds one entry, the new membership. One call restores all nodes to one index,
+// because nodes restored to different indexes would have different histories.
 //
-// Concurrency model: a call uses the caller's task, and the trees' and logs' own; all have ended when it returns. Fault model: the process
-// or the disk fails at any point: the mark in the folder then says that it is not whole, and no node starts there.
+// Concurrency model: a call uses the caller's task and the tasks of the trees and logs; all have ended when it returns. Fault model: the
+// process or the disk may fail at any point. The folder's restore mark then shows it as incomplete, and no node starts there.
 
 using System.Globalization;
 using Microsoft.Extensions.Logging;
@@ -22,13 +22,13 @@ namespace SimGraph.Replication.Backup;
 /// <summary>Restores backups.</summary>
 public static class BackupRestore
 {
-    /// <summary>Makes the folders of all nodes of a new cluster, on the platform's disk.</summary>
-    /// <param name="platform">Holds what is made.</param>
+    /// <summary>Creates the data folders of all nodes of a new cluster, on the platform's disk.</summary>
+    /// <param name="platform">Its disk receives the new folders.</param>
     /// <param name="backupDisk">Holds the backup.</param>
-    /// <param name="backupFolder">Where on it.</param>
+    /// <param name="backupFolder">The folder of the backup on that disk.</param>
     /// <param name="options">Validated here.</param>
-    /// <param name="cancellationToken">Gives up; what was made is marked as unfinished.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <param name="cancellationToken">Cancels the restore; a partly restored folder stays marked as incomplete.</param>
+    /// <exception cref="ArgumentException">The options are invalid.</exception>
     /// <exception cref="BackupException">There is no backup, the index is not in it, the name is the old one, or a node's folder is not
     /// empty; nothing was changed.</exception>
     /// <exception cref="BackupCorruptException">The backup is damaged.</exception>
@@ -65,7 +65,7 @@ public static class BackupRestore
         {
             throw new BackupException(
                 $"the backup is of a cluster named '{manifest.ClusterId}': the new one needs another name, or clients and nodes of the "
-                    + "old one would take it for theirs");
+                    + "old one would mistake it for theirs");
         }
 
         ulong index = options.Index ?? manifest.End.Index;
@@ -95,7 +95,7 @@ public static class BackupRestore
         string folder = options.FolderOf(node);
         await using IAsyncDisposable held = await FolderLock.TakeAsync(platform.Disk, folder, cancellationToken);
 
-        // Again, as another restore may have come first.
+        // Check again under the lock, because another restore may have run first.
         await RequireEmptyAsync(platform.Disk, options, node, cancellationToken);
         BackupManifest manifest = reader.Manifest;
         var mark = new RestoreMark(false, manifest.Id, new LogPosition(index, 0), options.ClusterId);
@@ -147,7 +147,7 @@ public static class BackupRestore
         }
     }
 
-    // As a snapshot that a leader sent: a base at 0 is the empty state that is there already.
+    // Installs the base like a snapshot from a leader. A base at index 0 is the empty state, which the machine already has.
     private static async Task InstallBaseAsync(ReplicatedStateMachine machine, BackupReader reader, CancellationToken cancellationToken)
     {
         BackupManifest manifest = reader.Manifest;
@@ -155,7 +155,7 @@ public static class BackupRestore
         {
             await reader.ReadBaseAsync(
                 static async (_, _) => await ValueTask.FromException(
-                    new FormatException("a state at entry 0 holds nothing, and this one does")), cancellationToken);
+                    new FormatException("the state at entry 0 must be empty, but is not")), cancellationToken);
             return;
         }
 
@@ -170,7 +170,7 @@ public static class BackupRestore
         {
             await staged.AbandonAsync();
             throw new BackupException(
-                $"the base at {manifest.Base} is as it was written, and no state of a cluster: {exception.Message}", exception);
+                $"the base at {manifest.Base} is intact, but is not a valid cluster state: {exception.Message}", exception);
         }
         catch
         {
@@ -186,7 +186,7 @@ public static class BackupRestore
             throw new BackupException(string.Create(
                 CultureInfo.InvariantCulture,
                 $"the state that was restored at {machine.Applied} has digest {machine.Digest:x32}; the cluster's had {expected:x32}: the "
-                    + $"backup is damaged, was continued from another cluster with the same name, or SessionsMax is not what it was"));
+                    + $"backup is damaged, was continued from another cluster with the same name, or SessionsMax has changed"));
         }
     }
 
@@ -197,7 +197,7 @@ public static class BackupRestore
             platform, scope, new WriteAheadLogOptions { Directory = folder }, cancellationToken);
         try
         {
-            // Nobody has voted in the new cluster, and its first term is behind that of the entry that makes it.
+            // No node has voted in the new cluster yet, and its first election will be for a term after that of the membership entry.
             ReadOnlyMemory<byte>? state = new HardState(membership.Term, null).Encode();
             await log.AppendAsync(
                 new LogBatch { State = state, Start = start.Index > 0 ? start : null, Entries = [membership] }, cancellationToken);

@@ -1,10 +1,10 @@
-// Takes backups of a running cluster, through the client protocol, from whichever member serves it. A base comes from one member over one
-// connection, and begins anew when that breaks; entries come from any member, since they are asked for behind an index and a term, and by
-// log matching no member of the cluster can answer with those of another history. SourceCheck refuses members of other clusters.
+// Takes backups of a running cluster through the client protocol, from any member that serves them. The base comes from one member over one
+// connection, and restarts if that connection breaks. Entries may come from any member: they are requested after an index and a term, so by
+// log matching no member of the cluster can return entries of another history. SourceCheck refuses members of other clusters.
 //
-// Concurrency model: a call uses the caller's task and has none of its own; one call at a time for a folder. Fault model: members refuse,
-// stop, fall silent, cut their logs; the disk fails at any call, or the process ends: the folder then holds what its last manifest says,
-// or, without one, no backup.
+// Concurrency model: a call runs on the caller's task and starts none; one call at a time per folder. Fault model: members may refuse,
+// stop, go silent or compact their logs; the disk may fail at any call, or the process may end. The folder then holds the backup that its
+// last manifest describes, or no backup if there is no manifest.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
@@ -22,8 +22,8 @@ namespace SimGraph.Replication.Backup;
 /// <summary>Takes a backup into a folder of the platform's disk, and continues it.</summary>
 public sealed class BackupTaker
 {
-    // Entries are read between chunks, as many as there are, or a long transfer would find the logs cut; but a flood of them must not keep
-    // the chunks from coming.
+    // Entries are read between chunks, or the logs could be compacted during a long transfer. This limit keeps a flood of entries from
+    // starving the chunks.
     private const int AnswersPerChunk = 16;
 
     private readonly IPlatform _platform;
@@ -33,7 +33,7 @@ public sealed class BackupTaker
 
     /// <param name="platform">Clock, network, disk and randomness.</param>
     /// <param name="options">Validated here.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <exception cref="ArgumentException">The options are invalid.</exception>
     public BackupTaker(IPlatform platform, BackupOptions options)
     {
         ArgumentNullException.ThrowIfNull(platform);
@@ -45,11 +45,12 @@ public sealed class BackupTaker
         _logger = platform.Logging.CreateLogger("SimGraph.Replication.Backup");
     }
 
-    /// <summary>Takes a whole backup: the state of one member as it is now, and what is committed until that has been copied.</summary>
-    /// <exception cref="BackupException">The folder holds a backup already, or no member served; the folder then holds no
-    /// backup.</exception>
+    /// <summary>Takes a full backup: the current state of one member, plus the entries committed while that state is copied.</summary>
+    /// <exception cref="BackupException">
+    /// The folder already holds a backup, or no member served the request, in which case the folder holds no backup.
+    /// </exception>
     /// <exception cref="Folder.DataFolderException">Another process writes to the folder.</exception>
-    /// <exception cref="DiskException">The disk failed; the folder holds the whole backup, or none.</exception>
+    /// <exception cref="DiskException">The disk failed; the folder holds the complete backup, or none.</exception>
     public async Task<BackupSummary> TakeAsync(CancellationToken cancellationToken)
     {
         await using IAsyncDisposable held = await _folder.LockAsync(cancellationToken);
@@ -71,12 +72,12 @@ public sealed class BackupTaker
         }
     }
 
-    /// <summary>Appends what was committed since to the backup that the folder holds.</summary>
-    /// <exception cref="BackupGapException">The members' logs begin behind its end: it cannot be continued.</exception>
-    /// <exception cref="BackupException">There is no backup, or it is of another cluster, or no member served.</exception>
+    /// <summary>Appends newly committed entries to the backup in the folder.</summary>
+    /// <exception cref="BackupGapException">The members' logs start after the backup's end, so it cannot be continued.</exception>
+    /// <exception cref="BackupException">There is no backup, it belongs to another cluster, or no member served the request.</exception>
     /// <exception cref="BackupCorruptException">The manifest is damaged.</exception>
     /// <exception cref="Folder.DataFolderException">Another process writes to the folder.</exception>
-    /// <exception cref="DiskException">The disk failed; the folder holds the backup as it was before, or as it is now.</exception>
+    /// <exception cref="DiskException">The disk failed; the folder holds either the previous or the extended backup.</exception>
     public async Task<BackupSummary> ContinueAsync(CancellationToken cancellationToken)
     {
         await using IAsyncDisposable held = await _folder.LockAsync(cancellationToken);
@@ -111,16 +112,17 @@ public sealed class BackupTaker
     }
 
     /// <summary>
-    /// Continues the backup again and again until it is cancelled: its end is never much older than
-    /// <see cref="BackupOptions.FollowInterval"/>.
+    /// Continues the backup repeatedly until cancelled, so that its end never lags by much more than <see
+    /// cref="BackupOptions.FollowInterval"/>.
     /// </summary>
-    /// <exception cref="BackupGapException">The members' logs begin behind its end: it cannot be continued.</exception>
-    /// <exception cref="BackupException">There is no backup, or it is of another cluster. That no member serves for a while is no
-    /// reason.</exception>
+    /// <exception cref="BackupGapException">The members' logs start after the backup's end, so it cannot be continued.</exception>
+    /// <exception cref="BackupException">
+    /// There is no backup, or it belongs to another cluster. Unavailable members are retried and do not cause this exception.
+    /// </exception>
     /// <exception cref="BackupCorruptException">The manifest is damaged.</exception>
     /// <exception cref="Folder.DataFolderException">Another process writes to the folder.</exception>
-    /// <exception cref="DiskException">The disk failed; the folder holds the backup as of one of its ends.</exception>
-    /// <exception cref="OperationCanceledException">Cancelled; as above.</exception>
+    /// <exception cref="DiskException">The disk failed; the folder holds a valid backup, up to one of its published ends.</exception>
+    /// <exception cref="OperationCanceledException">The call was cancelled; the folder holds a valid backup.</exception>
     public async Task FollowAsync(CancellationToken cancellationToken)
     {
         await using IAsyncDisposable held = await _folder.LockAsync(cancellationToken);
@@ -174,8 +176,8 @@ public sealed class BackupTaker
                 $"'{_folder.Shown}' holds a backup of cluster '{manifest.ClusterId}', not of '{_options.ClusterId}'");
         }
 
-        // What an attempt before could not flush is there to be read, and power loss may still take it back: who says that the backup goes
-        // so far has written it anew.
+        // A manifest that an earlier attempt failed to flush is readable, but a power loss could still revert it. Rewrite it before
+        // reporting that the backup extends this far.
         await _folder.PublishAsync(manifest, cancellationToken);
         return manifest;
     }
@@ -185,7 +187,7 @@ public sealed class BackupTaker
         FrozenAnswer frozen = await source.FreezeAsync(cancellationToken);
         if (frozen.Position.Index == 0)
         {
-            // The cluster may have data all the same: it may refuse this member, or the member has restarted without a quorum.
+            // The cluster may still have data: it may be refusing this member, or the member has restarted without a quorum.
             throw new SourceFailedException($"{source.Address} has applied nothing yet, so it has no state to back up");
         }
 
@@ -237,8 +239,10 @@ public sealed class BackupTaker
         }
     }
 
-    /// <summary>Reads entries up to what the member had applied at its first answer.</summary>
-    /// <returns>Found: there may be more. NothingNewer: the archive has what the member had. Cut: the member cannot help.</returns>
+    /// <summary>Reads entries up to the index that the member had applied at its first response.</summary>
+    /// <returns>
+    /// Found: there may be more. NothingNewer: the archive has caught up. Cut: the member has compacted the needed entries.
+    /// </returns>
     private static async Task<EntriesOutcome> PullAsync(
         BackupSource source, EntryArchive archive, int answersMax, CancellationToken cancellationToken)
     {

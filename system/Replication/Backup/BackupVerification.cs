@@ -6,11 +6,11 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Replication.Backup;
 
-/// <summary>Looks at backups.</summary>
+/// <summary>Inspects and verifies backups.</summary>
 public static class BackupVerification
 {
-    /// <summary>Tells what a folder holds, by its manifest alone.</summary>
-    /// <exception cref="BackupException">It holds no backup, or one that broke off.</exception>
+    /// <summary>Describes the backup in a folder, reading only its manifest.</summary>
+    /// <exception cref="BackupException">The folder holds no backup, or an incomplete one.</exception>
     /// <exception cref="BackupCorruptException">The manifest is damaged.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public static async Task<BackupSummary> DescribeAsync(IDisk disk, string folder, CancellationToken cancellationToken)
@@ -23,8 +23,8 @@ public static class BackupVerification
     /// Reads every byte of a backup and checks it: checksums, hashes, the order of the state's keys and of the entries. Only
     /// <see cref="VerifyRestoreAsync"/> also detects entries of another cluster.
     /// </summary>
-    /// <exception cref="BackupException">It holds no backup, or one that broke off.</exception>
-    /// <exception cref="BackupCorruptException">It is damaged.</exception>
+    /// <exception cref="BackupException">The folder holds no backup, or an incomplete one.</exception>
+    /// <exception cref="BackupCorruptException">The backup is damaged.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public static async Task<BackupSummary> VerifyAsync(IDisk disk, string folder, CancellationToken cancellationToken)
     {
@@ -39,7 +39,9 @@ public static class BackupVerification
     /// <param name="platform">Its disk receives the temporary files, which take as much space as the state of a node.</param>
     /// <param name="backupDisk">Holds the backup, and is only read.</param>
     /// <param name="backupFolder">The folder of the backup on that disk.</param>
-    /// <param name="state">As for a restore. The folder of its tree must be empty; after a failure, files may remain there.</param>
+    /// <param name="state">
+    /// The same options as for a restore. The folder of its tree must be empty; after a failure, files may remain there.
+    /// </param>
     /// <param name="cancellationToken">Cancels the verification.</param>
     /// <exception cref="ArgumentException">The folder of the tree is not empty.</exception>
     /// <exception cref="BackupException">There is no backup, or it cannot be restored.</exception>

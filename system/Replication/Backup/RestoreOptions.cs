@@ -8,10 +8,10 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Backup;
 
-/// <summary>What a restore makes. <see cref="Validate"/> says what is wrong with it.</summary>
+/// <summary>Options for a restore, checked by <see cref="Validate"/>.</summary>
 public sealed record RestoreOptions
 {
-    /// <summary>Name of the new cluster; not that of the one which the backup is from.</summary>
+    /// <summary>Name of the new cluster; must differ from that of the source cluster.</summary>
     public required string ClusterId { get; init; }
 
     /// <summary>The voters of the new cluster, each with its address.</summary>
@@ -20,26 +20,25 @@ public sealed record RestoreOptions
     /// <summary>Priorities of <see cref="Members"/>; 0 for those that are not named.</summary>
     public ImmutableSortedDictionary<NodeId, byte> Priorities { get; init; } = ImmutableSortedDictionary<NodeId, byte>.Empty;
 
-    /// <summary>The last entry that counts; null for the backup's last.</summary>
+    /// <summary>The last entry to restore; null for the end of the backup.</summary>
     public ulong? Index { get; init; }
 
-    /// <summary>Folder below which each node gets its own, <c>node-ID</c>; empty for the disk's root.</summary>
+    /// <summary>Parent of the nodes' folders, which are named <c>node-ID</c>; empty for the disk's root.</summary>
     public string Folder { get; init; } = string.Empty;
 
     /// <summary>Name of the log's folder in a node's folder, as in its options.</summary>
     public string LogDirectory { get; init; } = "log";
 
     /// <summary>
-    /// The state machine, as in the nodes' options; the folder of its tree is that in a node's folder. How many sessions it remembers must
-    /// be what it was in the old cluster.
+    /// The state machine options that the nodes use; the tree's folder is relative to a node's folder. The session limit must equal that of
+    /// the old cluster.
     /// </summary>
     public StateMachineOptions State { get; init; } = new();
 
-    /// <summary>The folder of one node.</summary>
     public string FolderOf(NodeId node) => DiskPath.Join(Folder, $"node-{node.Value}");
 
-    /// <summary>Throws if the options make no sense.</summary>
-    /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
+    /// <summary>Throws if the options are invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option.</exception>
     public void Validate()
     {
         Require(!string.IsNullOrEmpty(ClusterId), "ClusterId is empty");

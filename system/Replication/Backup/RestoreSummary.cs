@@ -2,9 +2,9 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Backup;
 
-/// <summary>What a restore made.</summary>
+/// <summary>The result of a restore.</summary>
 /// <param name="From">The backup.</param>
-/// <param name="Position">The last entry of the old cluster that counts: the state of each node.</param>
-/// <param name="Digest">Hash of that state; what every member of the old cluster had there.</param>
-/// <param name="Membership">The entry behind it, which makes the new cluster; in each node's log.</param>
+/// <param name="Position">The last restored entry of the old cluster; each node's state is at this position.</param>
+/// <param name="Digest">Hash of that state, equal to that of every member of the old cluster at this position.</param>
+/// <param name="Membership">Position of the next entry, which defines the new cluster and is in each node's log.</param>
 public sealed record RestoreSummary(BackupSummary From, LogPosition Position, UInt128 Digest, LogPosition Membership);

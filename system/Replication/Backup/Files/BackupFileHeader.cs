@@ -4,13 +4,12 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Backup.Files;
 
-/// <summary>Begins a file of a backup; its form is in docs/formats.md.</summary>
-/// <param name="Kind">What follows.</param>
-/// <param name="Backup">The backup it belongs to.</param>
+/// <summary>The header of a backup file; the format is in docs/formats.md.</summary>
+/// <param name="Kind">The kind of content that follows.</param>
+/// <param name="Backup">The id of the backup that the file belongs to.</param>
 /// <param name="Position">The base state's position, or that of the entry before the first.</param>
 internal readonly record struct BackupFileHeader(BackupFileKind Kind, ulong Backup, LogPosition Position)
 {
-    /// <summary>Bytes of it.</summary>
     public const int Bytes = ChecksumAt + sizeof(uint);
 
     private const uint Version = 1;

@@ -1,11 +1,11 @@
 namespace SimGraph.Replication.Backup.Files;
 
-/// <summary>What a file of a backup holds. Values are part of the format.</summary>
+/// <summary>The content of a backup file. Values are part of the format.</summary>
 internal enum BackupFileKind : byte
 {
     /// <summary>The base state: each record is a chunk of pairs.</summary>
     Base = 1,
 
-    /// <summary>Log entries: each record is one.</summary>
+    /// <summary>Log entries, one per record.</summary>
     Entries = 2,
 }

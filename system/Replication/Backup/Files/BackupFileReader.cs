@@ -1,5 +1,5 @@
-// Reads a file of a backup, as far as the manifest says that it goes, and checks everything on the way: header, each record, and in the
-// end the hash of the whole. Memory grows with the largest record, whose length is believed only if the file is long enough for it.
+// Reads a backup file up to the length in the manifest, and checks the header, each record, and finally the hash of the entire file. Memory
+// grows with the largest record, whose length is trusted only if the file is long enough for it.
 
 using System.Buffers.Binary;
 using System.IO.Hashing;
@@ -8,7 +8,7 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Replication.Backup.Files;
 
-/// <summary>A file of a backup that is being read. One user at a time.</summary>
+/// <summary>Reads a backup file. Not thread-safe.</summary>
 internal sealed class BackupFileReader : IAsyncDisposable
 {
     private const int BufferBytes = 256 * 1024;
@@ -33,7 +33,7 @@ internal sealed class BackupFileReader : IAsyncDisposable
     public long RecordOffset { get; private set; }
 
     /// <summary>Opens the file and checks its header.</summary>
-    /// <exception cref="BackupCorruptException">It is missing, too short or another file.</exception>
+    /// <exception cref="BackupCorruptException">The file is missing, too short, or has the wrong header.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public static async Task<BackupFileReader> OpenAsync(
         IDisk disk, string path, BackupFileHeader header, BackupFileRecord expected, CancellationToken cancellationToken)
@@ -45,7 +45,7 @@ internal sealed class BackupFileReader : IAsyncDisposable
         }
         catch (DiskException exception) when (exception.Error == DiskError.NotFound)
         {
-            throw new BackupCorruptException(path, 0, "the manifest names this file, and it is not there");
+            throw new BackupCorruptException(path, 0, "the manifest names this file, but it is missing");
         }
 
         var reader = new BackupFileReader(file, path, expected);
@@ -61,8 +61,8 @@ internal sealed class BackupFileReader : IAsyncDisposable
         }
     }
 
-    /// <summary>The next record, valid until the next call; null at the end, when the whole file was as it was written.</summary>
-    /// <exception cref="BackupCorruptException">It was not.</exception>
+    /// <summary>The next record, valid until the next call; null at the end, once the entire file is verified.</summary>
+    /// <exception cref="BackupCorruptException">The file is damaged.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public async ValueTask<ReadOnlyMemory<byte>?> ReadAsync(CancellationToken cancellationToken)
     {
@@ -70,7 +70,7 @@ internal sealed class BackupFileReader : IAsyncDisposable
         {
             return _hash.GetCurrentHashAsUInt64() == _expected.Hash
                 ? null
-                : throw new BackupCorruptException(_path, 0, "each record is whole, but the file is not the one that the manifest names");
+                : throw new BackupCorruptException(_path, 0, "each record is intact, but the file is not the one that the manifest names");
         }
 
         RecordOffset = _offset;
@@ -87,11 +87,11 @@ internal sealed class BackupFileReader : IAsyncDisposable
             throw new BackupCorruptException(_path, _offset, $"a record of {length} bytes where {left} are left");
         }
 
-        int whole = BackupFileWriter.RecordHeadBytes + (int)length;
-        await FillAsync(whole, cancellationToken);
-        CheckRecord(whole);
+        int recordBytes = BackupFileWriter.RecordHeadBytes + (int)length;
+        await FillAsync(recordBytes, cancellationToken);
+        CheckRecord(recordBytes);
         ReadOnlyMemory<byte> body = _buffer.AsMemory(_start + BackupFileWriter.RecordHeadBytes, (int)length);
-        Take(whole);
+        Take(recordBytes);
         return body;
     }
 

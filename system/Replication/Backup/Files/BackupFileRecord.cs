@@ -1,4 +1,4 @@
 namespace SimGraph.Replication.Backup.Files;
 
-/// <summary>A file as the manifest knows it: so many bytes of it count, with this XxHash3.</summary>
+/// <summary>A file as the manifest records it: the number of valid bytes, and their XxHash3.</summary>
 internal readonly record struct BackupFileRecord(long Length, ulong Hash);

@@ -1,6 +1,5 @@
-// Writes a file of a backup: a header, then records, each with a checksum over its length and its bytes. Records gather in memory and go
-// out in large writes; only what was flushed is ever named in a manifest, so what a failing disk leaves behind that is no part of any
-// backup.
+// Writes a backup file: a header, then records, each with a checksum over its length and its bytes. Records are buffered and written in
+// large batches. A manifest only ever covers flushed bytes, so anything that a failing disk leaves after them is not part of a backup.
 
 using System.Buffers.Binary;
 using System.IO.Hashing;
@@ -9,13 +8,12 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Replication.Backup.Files;
 
-/// <summary>A file of a backup that is being written. One user at a time; after a failure it is of no further use.</summary>
+/// <summary>Writes a backup file. Not thread-safe, and unusable after a failure.</summary>
 internal sealed class BackupFileWriter : IAsyncDisposable
 {
-    /// <summary>Bytes of a record in front of its body.</summary>
+    /// <summary>Size of a record's header.</summary>
     public const int RecordHeadBytes = 2 * sizeof(uint);
 
-    /// <summary>Bytes that gather before they are written.</summary>
     public const int DefaultBufferBytes = 256 * 1024;
 
     private readonly IFile _file;
@@ -35,10 +33,10 @@ internal sealed class BackupFileWriter : IAsyncDisposable
     /// <summary>Bytes so far, flushed or not.</summary>
     public long Length => _written + _buffered;
 
-    /// <summary>Hash of them.</summary>
+    /// <summary>Hash of all bytes so far.</summary>
     public ulong Hash => _hash.GetCurrentHashAsUInt64();
 
-    /// <summary>Creates the file; what an attempt that broke off has left under its name is deleted.</summary>
+    /// <summary>Creates the file, replacing any leftover of an interrupted attempt.</summary>
     /// <exception cref="DiskException">The disk failed.</exception>
     public static async Task<BackupFileWriter> CreateAsync(
         BackupFolder folder, string path, BackupFileHeader header, CancellationToken cancellationToken)
@@ -51,10 +49,10 @@ internal sealed class BackupFileWriter : IAsyncDisposable
         return writer;
     }
 
-    /// <summary>Adds a record.</summary>
-    /// <param name="head">Its first bytes.</param>
-    /// <param name="body">Its other bytes.</param>
-    /// <param name="cancellationToken">Gives up; the writer is of no further use then.</param>
+    /// <summary>Appends a record.</summary>
+    /// <param name="head">The first part of the record's content.</param>
+    /// <param name="body">The rest of the record's content.</param>
+    /// <param name="cancellationToken">Cancelling leaves the writer unusable.</param>
     /// <exception cref="DiskException">The disk failed.</exception>
     public async ValueTask AppendAsync(ReadOnlyMemory<byte> head, ReadOnlyMemory<byte> body, CancellationToken cancellationToken)
     {
@@ -66,8 +64,8 @@ internal sealed class BackupFileWriter : IAsyncDisposable
         }
     }
 
-    /// <summary>Makes everything so far durable; the file's name is the folder's business.</summary>
-    /// <exception cref="DiskException">The disk failed: what is durable is unknown.</exception>
+    /// <summary>Makes all bytes so far durable. <see cref="BackupFolder"/> flushes the directory entry.</summary>
+    /// <exception cref="DiskException">The disk failed; it is unknown which bytes are durable.</exception>
     public async Task FlushAsync(CancellationToken cancellationToken)
     {
         await _file.WriteDurablyAsync(_written, _buffer.AsMemory(0, _buffered), cancellationToken);

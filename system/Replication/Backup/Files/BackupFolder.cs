@@ -1,5 +1,5 @@
-// The folder of a backup: names, and the manifest. The manifest is written beside the old one, flushed, and renamed over it, so that a
-// crash leaves one of the two whole.
+// The file names and the manifest of a backup folder. A new manifest is written to a temporary file, flushed, and renamed over the old one,
+// so that a crash leaves one of the two intact.
 
 using System.Globalization;
 using SimGraph.Replication.Folder;
@@ -8,7 +8,7 @@ using SimGraph.Storage;
 
 namespace SimGraph.Replication.Backup.Files;
 
-/// <summary>A folder on a disk that holds a backup, or is to.</summary>
+/// <summary>A folder that holds a backup, or will hold one.</summary>
 internal sealed class BackupFolder(IDisk disk, string folder)
 {
     private const string ManifestName = "backup.manifest";
@@ -17,13 +17,12 @@ internal sealed class BackupFolder(IDisk disk, string folder)
     private const string BasePrefix = "base-";
     private const string EntriesPrefix = "entries-";
 
-    /// <summary>The disk.</summary>
     public IDisk Disk => disk;
 
-    /// <summary>Bytes that gather before they are written to a file.</summary>
+    /// <summary>Size of each file's write buffer.</summary>
     public int BufferBytes { get; init; } = BackupFileWriter.DefaultBufferBytes;
 
-    /// <summary>The folder's path, for people.</summary>
+    /// <summary>The folder's path, for use in messages.</summary>
     public string Shown => folder.Length == 0 ? "." : folder;
 
     /// <summary>Path of the folder for the temporary files of a trial restore.</summary>
@@ -35,13 +34,13 @@ internal sealed class BackupFolder(IDisk disk, string folder)
     /// <summary>Path of the file with entries from an index on.</summary>
     public string EntriesPath(ulong first) => DiskPath.Join(folder, NameOf(EntriesPrefix, first));
 
-    /// <summary>Makes sure that nobody else writes to the folder until the lock is disposed.</summary>
+    /// <summary>Keeps other processes from writing to the folder until the lock is disposed.</summary>
     /// <exception cref="DataFolderException">The folder is in use.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public Task<IAsyncDisposable> LockAsync(CancellationToken cancellationToken) => FolderLock.TakeAsync(disk, folder, cancellationToken);
 
     /// <summary>Reads the manifest; null if there is none.</summary>
-    /// <exception cref="BackupCorruptException">It is damaged.</exception>
+    /// <exception cref="BackupCorruptException">The manifest is damaged.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public async Task<BackupManifest?> TryLoadAsync(CancellationToken cancellationToken)
     {
@@ -70,8 +69,8 @@ internal sealed class BackupFolder(IDisk disk, string folder)
     }
 
     /// <summary>Reads the manifest.</summary>
-    /// <exception cref="BackupException">There is none: this is no backup, or one that broke off.</exception>
-    /// <exception cref="BackupCorruptException">It is damaged.</exception>
+    /// <exception cref="BackupException">There is no manifest: the folder holds no backup, or an incomplete one.</exception>
+    /// <exception cref="BackupCorruptException">The manifest is damaged.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public async Task<BackupManifest> LoadAsync(CancellationToken cancellationToken)
     {
@@ -86,8 +85,8 @@ internal sealed class BackupFolder(IDisk disk, string folder)
                 : $"'{Shown}' holds no backup: there is no '{ManifestName}'");
     }
 
-    /// <summary>Makes the folder, and clears it of what an attempt that broke off left.</summary>
-    /// <exception cref="BackupException">It holds a backup.</exception>
+    /// <summary>Creates the folder, and deletes the leftovers of an interrupted attempt.</summary>
+    /// <exception cref="BackupException">The folder already holds a backup.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public async Task PrepareAsync(CancellationToken cancellationToken)
     {
@@ -108,8 +107,8 @@ internal sealed class BackupFolder(IDisk disk, string folder)
         }
     }
 
-    /// <summary>Makes the names of new files durable, then puts a manifest in the place of the one before, durably.</summary>
-    /// <exception cref="DiskException">The disk failed: which of the two is there is unknown, and each is whole.</exception>
+    /// <summary>Flushes the directory entries of new files, then durably replaces the manifest.</summary>
+    /// <exception cref="DiskException">The disk failed; the folder holds either the old or the new manifest, intact.</exception>
     public async Task PublishAsync(BackupManifest manifest, CancellationToken cancellationToken)
     {
         await disk.FlushDirectoryAsync(folder, cancellationToken);

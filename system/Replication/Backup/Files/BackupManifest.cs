@@ -1,5 +1,5 @@
-// What makes files a backup: the one file that is written last. It names every other file with length and hash; what it does not name does
-// not count. Its form is in docs/formats.md; a decoder accepts nothing but what is written there, and nothing that could not be restored.
+// The manifest is written last, and turns a set of files into a backup. It lists every other file with its length and hash; unlisted files
+// are ignored. The format is in docs/formats.md. The decoder rejects anything that deviates from it or could not be restored.
 
 using SimGraph.Replication.Wire;
 using SimGraph.Storage.Log;
@@ -7,18 +7,18 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Backup.Files;
 
 /// <summary>The manifest of a backup folder. Immutable.</summary>
-/// <param name="Id">Names the backup; in the header of each of its files.</param>
-/// <param name="ClusterId">The cluster it is from.</param>
+/// <param name="Id">Identifies the backup; repeated in the header of each of its files.</param>
+/// <param name="ClusterId">The source cluster.</param>
 /// <param name="Base">Position of the base state.</param>
-/// <param name="BaseDigest">Digest of the state there.</param>
-/// <param name="BaseFile">The file with it.</param>
-/// <param name="EndDigest">Digest of the state at <see cref="End"/>, if a member told it.</param>
-/// <param name="Files">The files with the entries behind the base, in order, without a gap.</param>
+/// <param name="BaseDigest">Digest of the base state.</param>
+/// <param name="BaseFile">The file that holds the base state.</param>
+/// <param name="EndDigest">Digest of the state at <see cref="End"/>, if a member reported it.</param>
+/// <param name="Files">The files with the entries after the base, in order, without gaps.</param>
 internal sealed record BackupManifest(
     ulong Id, string ClusterId, LogPosition Base, UInt128 BaseDigest, BackupFileRecord BaseFile, UInt128? EndDigest,
     IReadOnlyList<EntryFileRecord> Files)
 {
-    /// <summary>Most files with entries.</summary>
+    /// <summary>Maximum number of entry files.</summary>
     public const int FilesMax = 100_000;
 
     private const uint VersionWithoutUid = 1;
@@ -34,7 +34,6 @@ internal sealed record BackupManifest(
 
     private static ReadOnlySpan<byte> Magic => "SIMGRBKM"u8;
 
-    /// <summary>What it says, for whoever asked for the backup.</summary>
     public BackupSummary Summarize() => new(Id, ClusterId, Base, End, BaseFile.Length + Files.Sum(static file => file.File.Length));
 
     /// <exception cref="FormatException">Not a manifest of a known version, or damaged.</exception>
@@ -53,7 +52,7 @@ internal sealed record BackupManifest(
         reader.End();
         return cluster.Length > 0 && (uid != 0 || version == VersionWithoutUid) && (knowsEnd || end == 0)
             ? new BackupManifest(id, cluster, position, digest, file, knowsEnd ? end : null, files) { ClusterUid = uid }
-            : throw new ProtocolException($"{What}: no cluster, or a digest that is none");
+            : throw new ProtocolException($"{What}: the cluster is missing, or the end digest is invalid");
     }
 
     public byte[] Encode()
@@ -82,7 +81,6 @@ internal sealed record BackupManifest(
         return CheckedFile.End(writer);
     }
 
-    /// <summary>The most that a manifest may have.</summary>
     public static int BytesMax => 1024 + (FilesMax * EntryFileBytes);
 
     private static EntryFileRecord[] ReadFiles(ref WireReader reader, LogPosition position)

@@ -1,4 +1,4 @@
-// Reads a backup: the chunks of the base, then the entries behind it, in order, checked against manifest, checksums and each other.
+// Reads a backup in order: the chunks of the base, then the entries after it, checked against the manifest, the checksums and each other.
 
 using SimGraph.Replication.Wire;
 using SimGraph.Storage.Log;
@@ -10,12 +10,12 @@ internal sealed class BackupReader(BackupFolder folder, BackupManifest manifest)
 {
     private const int EntryHeadBytes = (2 * sizeof(ulong)) + 1;
 
-    /// <summary>What the folder holds.</summary>
     public BackupManifest Manifest => manifest;
 
-    /// <summary>Hands every chunk of the base to somebody, in order; returns when the file was whole.</summary>
-    /// <exception cref="BackupCorruptException">A chunk, or all of them, is not what was written, or is refused with a
-    /// <see cref="FormatException"/>.</exception>
+    /// <summary>Passes every chunk of the base to a callback, in order. Returns normally only if the file is intact.</summary>
+    /// <exception cref="BackupCorruptException">
+    /// The file is damaged, or the callback rejected a chunk with a <see cref="FormatException"/>.
+    /// </exception>
     /// <exception cref="Runtime.Disk.DiskException">The disk failed.</exception>
     public async Task ReadBaseAsync(Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask> take, CancellationToken cancellationToken)
     {
@@ -29,9 +29,10 @@ internal sealed class BackupReader(BackupFolder folder, BackupManifest manifest)
         }
     }
 
-    /// <summary>Hands every entry behind the base, up to an index, to somebody. Files that hold none of them are not read.</summary>
-    /// <exception cref="BackupCorruptException">An entry is not what was written, or is refused with a
-    /// <see cref="FormatException"/>.</exception>
+    /// <summary>Passes every entry after the base, up to an index, to a callback. Files with only later entries are not read.</summary>
+    /// <exception cref="BackupCorruptException">
+    /// An entry is damaged, or the callback rejected it with a <see cref="FormatException"/>.
+    /// </exception>
     /// <exception cref="Runtime.Disk.DiskException">The disk failed.</exception>
     public async Task ReadEntriesAsync(ulong last, Func<LogEntry, CancellationToken, ValueTask> take, CancellationToken cancellationToken)
     {
@@ -52,7 +53,7 @@ internal sealed class BackupReader(BackupFolder folder, BackupManifest manifest)
         await using BackupFileReader file = await BackupFileReader.OpenAsync(folder.Disk, path, header, record.File, cancellationToken);
         LogPosition previous = record.Previous;
 
-        // What lies behind the last wanted entry is not looked at: damage there does not matter.
+        // Records after the last requested entry are not read, so damage there does not matter.
         while (previous.Index < last && await file.ReadAsync(cancellationToken) is { } bytes)
         {
             LogEntry entry = Decode(path, file.RecordOffset, bytes, previous);
@@ -88,10 +89,10 @@ internal sealed class BackupReader(BackupFolder folder, BackupManifest manifest)
             LogEntryKind kind = reader.ReadEntryKind();
             if (position.Index != previous.Index + 1 || position.Term < previous.Term)
             {
-                throw new ProtocolException($"entry {position} behind entry {previous}");
+                throw new ProtocolException($"entry {position} after entry {previous}");
             }
 
-            // A copy: the payload may be kept for longer than the record.
+            // Copy the payload, because it may outlive the record buffer.
             return new LogEntry(position.Index, position.Term, kind, bytes[EntryHeadBytes..].ToArray());
         }
         catch (FormatException exception)

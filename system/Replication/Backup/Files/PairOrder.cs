@@ -3,18 +3,17 @@ using SimGraph.Replication.StateMachine;
 namespace SimGraph.Replication.Backup.Files;
 
 /// <summary>
-/// Checks chunks as whoever installs them would: whole pairs, keys in ascending order. For a backup that is verified and not restored.
+/// Applies the checks of an installation (complete pairs, ascending keys) to the chunks of a backup that is verified without a restore.
 /// </summary>
 internal sealed class PairOrder
 {
     private byte[] _last = [];
     private bool _any;
 
-    /// <summary>Pairs so far.</summary>
     public long Pairs { get; private set; }
 
-    /// <summary>Looks at the next chunk.</summary>
-    /// <exception cref="FormatException">What is wrong with it.</exception>
+    /// <summary>Checks the next chunk.</summary>
+    /// <exception cref="FormatException">The chunk is malformed or out of order.</exception>
     public void Check(ReadOnlySpan<byte> chunk)
     {
         while (!chunk.IsEmpty)

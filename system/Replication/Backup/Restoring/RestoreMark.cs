@@ -1,6 +1,6 @@
-// Says of a node's folder that a restore made it: for which cluster, from what, and whether it came to its end. Written before anything
-// else and again after everything else, so that no node ever runs on half a restore, nor under the name of the old cluster, whose members
-// would take it for one of theirs. Its form is in docs/formats.md.
+// Records that a restore created a node's folder: for which cluster, from which backup, and whether it completed. Written first and again
+// last, so that no node ever runs on a partial restore, or under the name of the old cluster, whose members would mistake it for one of
+// their own. The format is in docs/formats.md.
 
 using SimGraph.Replication.Node;
 using SimGraph.Replication.Wire;
@@ -11,10 +11,10 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Backup.Restoring;
 
 /// <summary>The mark of a restored node's folder.</summary>
-/// <param name="IsWhole">Whether the restore came to its end.</param>
-/// <param name="Backup">The backup it was made from.</param>
-/// <param name="Position">The last entry of it that counts.</param>
-/// <param name="ClusterId">The cluster it was made for.</param>
+/// <param name="IsWhole">Whether the restore completed.</param>
+/// <param name="Backup">The id of the source backup.</param>
+/// <param name="Position">The last restored entry.</param>
+/// <param name="ClusterId">The name of the new cluster.</param>
 internal sealed record RestoreMark(bool IsWhole, ulong Backup, LogPosition Position, string ClusterId)
 {
     private const string Name = "restored";
@@ -25,7 +25,9 @@ internal sealed record RestoreMark(bool IsWhole, ulong Backup, LogPosition Posit
     private static ReadOnlySpan<byte> Magic => "SIMGRRST"u8;
 
     /// <summary>Throws unless a node of that cluster may run in the folder.</summary>
-    /// <exception cref="RecoveryException">It was restored for another cluster, or not to the end, or the mark is damaged.</exception>
+    /// <exception cref="RecoveryException">
+    /// The folder was restored for another cluster, the restore is incomplete, or the mark is damaged.
+    /// </exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public static async Task CheckAsync(IDisk disk, string folder, string clusterId, CancellationToken cancellationToken)
     {
@@ -48,7 +50,7 @@ internal sealed record RestoreMark(bool IsWhole, ulong Backup, LogPosition Posit
         if (!mark.IsWhole)
         {
             throw new RecoveryException(
-                $"the restore that made this folder did not come to its end ('{path}' says so): delete the folder and restore the node "
+                $"the restore that made this folder did not complete (according to '{path}'): delete the folder and restore the node "
                     + "again");
         }
 
@@ -59,12 +61,12 @@ internal sealed record RestoreMark(bool IsWhole, ulong Backup, LogPosition Posit
         }
     }
 
-    /// <summary>Puts the mark into a folder, durably.</summary>
+    /// <summary>Writes the mark to a folder, durably.</summary>
     /// <exception cref="DiskException">The disk failed.</exception>
     public Task WriteAsync(IDisk disk, string folder, CancellationToken cancellationToken) =>
         SmallFile.ReplaceAsync(disk, DiskPath.Join(folder, Name), Encode(), cancellationToken);
 
-    /// <exception cref="FormatException">Not such a mark.</exception>
+    /// <exception cref="FormatException">The bytes are not a restore mark.</exception>
     public static RestoreMark Decode(ReadOnlySpan<byte> bytes)
     {
         WireReader reader = CheckedFile.Open(bytes, Magic, Version, What);

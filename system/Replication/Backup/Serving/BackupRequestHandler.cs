@@ -1,7 +1,7 @@
-// Serves the backup requests of one client connection: freezes the state between two entries that are applied, reads the chunks on the
-// connection's own task, and takes committed entries out of the log. What is frozen belongs to the connection and ends with it, so a taker
-// that vanishes costs the tree nothing for longer than the limit for a snapshot that broke off: a connection that holds a state and is
-// silent for so long is reset.
+// Serves the backup requests of one client connection: freezes the state between two applied entries, reads the chunks on the connection's
+// own task, and reads committed entries from the log. The frozen state belongs to the connection and is released with it. A connection that
+// holds a state and stays silent for as long as the timeout of a stalled snapshot is reset, so a vanished client does not pin the tree for
+// longer than that.
 
 using SimGraph.Replication.Backup.Wire;
 using SimGraph.Replication.Folder;
@@ -11,25 +11,24 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Backup.Serving;
 
-/// <summary>One connection's backup. Used by the task that reads the connection.</summary>
+/// <summary>Handles the backup requests of one connection. Used only by the task that reads the connection.</summary>
 internal sealed class BackupRequestHandler(
     ReplicaOptions options, ReplicaInbox inbox, InboundConnection inbound, BackupSlots slots, FolderGuard folders) : IAsyncDisposable
 {
     private FrozenReader? _frozen;
 
-    /// <summary>Answers a request.</summary>
-    public async Task ServeAsync(ClientRequest asked, ClientLink link, CancellationToken cancellationToken)
+    public async Task ServeAsync(ClientRequest clientRequest, ClientLink link, CancellationToken cancellationToken)
     {
-        var request = BackupRequest.Decode(asked.Body.Span);
+        var request = BackupRequest.Decode(clientRequest.Body.Span);
         try
         {
-            await AnswerAsync(request, asked.Id, link, cancellationToken);
+            await AnswerAsync(request, clientRequest.Id, link, cancellationToken);
         }
         catch (Exception exception) when (DeviceFailure.Is(exception))
         {
-            // The node's own loop meets the same tree: what that means is its business.
+            // The node's main loop uses the same tree, and decides how to handle the failure.
             await ReleaseAsync();
-            link.Reply(asked.Id, ResponseStatus.Refused, "the frozen state cannot be read any more"u8.ToArray());
+            link.Reply(clientRequest.Id, ResponseStatus.Refused, "the frozen state cannot be read any more"u8.ToArray());
         }
     }
 
@@ -49,7 +48,7 @@ internal sealed class BackupRequestHandler(
                 break;
             case BackupAction.Chunk:
                 link.Reply(
-                    id, ResponseStatus.Refused, "no state is frozen for this connection of which that is the next chunk"u8.ToArray());
+                    id, ResponseStatus.Refused, "no state is frozen for this connection, or that is not its next chunk"u8.ToArray());
                 break;
             case BackupAction.Entries:
                 await ReadEntriesAsync(request, id, link, cancellationToken);

@@ -1,12 +1,11 @@
 namespace SimGraph.Replication.Backup.Serving;
 
-/// <summary>How many states may be frozen for backups at a time. Thread-safe.</summary>
+/// <summary>Limits how many states are frozen for backups at a time. Thread-safe.</summary>
 internal sealed class BackupSlots(int max)
 {
     private readonly object _gate = new();
     private int _taken;
 
-    /// <summary>Takes one; false if there is none.</summary>
     public bool TryTake()
     {
         lock (_gate)
@@ -21,7 +20,6 @@ internal sealed class BackupSlots(int max)
         }
     }
 
-    /// <summary>Gives one back.</summary>
     public void Release()
     {
         lock (_gate)

@@ -7,7 +7,7 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Backup.Serving;
 
 /// <summary>
-/// Takes applied entries behind a position out of a node's log. By log matching they follow that position in every log that holds it.
+/// Reads the applied entries after a position from a node's log. By log matching, they follow that position in every log that holds it.
 /// </summary>
 internal sealed class EntriesInspection(LogPosition previous, int bytesMax) : AnsweredInspection<EntriesAnswer?>
 {

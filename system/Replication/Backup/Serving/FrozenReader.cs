@@ -17,7 +17,7 @@ internal sealed class FrozenReader(FrozenState state) : IAsyncDisposable
     /// <summary>Number of the next chunk.</summary>
     public uint Next { get; private set; }
 
-    /// <summary>The next chunk; null behind the last.</summary>
+    /// <summary>The next chunk; null after the last.</summary>
     public async Task<ChunkAnswer?> ReadAsync(int bytesMax, CancellationToken cancellationToken)
     {
         if (_ended)

@@ -10,9 +10,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Backup.Taking;
 
-/// <summary>
-/// One connection to one member that serves a backup. One user at a time; whatever a call throws, the connection is of no further use.
-/// </summary>
+/// <summary>A connection to a member that serves a backup. Not thread-safe, and unusable after any exception.</summary>
 internal sealed class BackupSource : IAsyncDisposable
 {
     private readonly IPlatform _platform;
@@ -27,11 +25,8 @@ internal sealed class BackupSource : IAsyncDisposable
         _connection = connection;
     }
 
-    /// <summary>The member.</summary>
     public NetworkAddress Address => _connection.Address;
 
-    /// <summary>Connects.</summary>
-    /// <exception cref="SourceFailedException">No connection, or it is refused.</exception>
     public static async Task<BackupSource> ConnectAsync(
         IPlatform platform, BackupOptions options, NetworkAddress address, CancellationToken cancellationToken)
     {
@@ -50,31 +45,31 @@ internal sealed class BackupSource : IAsyncDisposable
         }
     }
 
-    /// <summary>Lets the member freeze its state, for this connection.</summary>
-    /// <exception cref="SourceFailedException">It does not.</exception>
+    /// <summary>Makes the member freeze its state for this connection.</summary>
+    /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
     public Task<FrozenAnswer> FreezeAsync(CancellationToken cancellationToken) =>
         AskAsync(new BackupRequest(BackupAction.Freeze), static body => FrozenAnswer.Decode(body.Span), cancellationToken);
 
     /// <summary>Reads the next chunk of the frozen state.</summary>
-    /// <exception cref="SourceFailedException">It does not come.</exception>
+    /// <exception cref="SourceFailedException">The member did not send the chunk.</exception>
     public async Task<ChunkAnswer> ReadChunkAsync(uint number, CancellationToken cancellationToken)
     {
         ChunkAnswer chunk = await AskAsync(
             new BackupRequest(BackupAction.Chunk, number), static body => ChunkAnswer.Decode(body), cancellationToken);
         return chunk.Number == number ? chunk
-            : throw new SourceFailedException($"{Address} sent chunk {chunk.Number} where chunk {number} was asked for");
+            : throw new SourceFailedException($"{Address} sent chunk {chunk.Number} instead of chunk {number}");
     }
 
     /// <summary>Reads committed entries after a position.</summary>
     /// <exception cref="BackupException">The member has another entry at that position.</exception>
-    /// <exception cref="SourceFailedException">No answer comes.</exception>
+    /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
     public Task<EntriesAnswer> ReadEntriesAsync(LogPosition previous, CancellationToken cancellationToken) =>
         AskAsync(
             new BackupRequest(BackupAction.Entries, Previous: previous), body => RequireSameHistory(body, previous), cancellationToken);
 
     /// <summary>Releases the frozen state, if there is one.</summary>
     /// <returns>The UID of the member's cluster; the default value if the member does not report one.</returns>
-    /// <exception cref="SourceFailedException">No answer comes.</exception>
+    /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
     public Task<ClusterUid> ReleaseAsync(CancellationToken cancellationToken) =>
         AskAsync(new BackupRequest(BackupAction.Release), static body => ReleaseAnswer.Decode(body.Span).Cluster, cancellationToken);
 
@@ -85,7 +80,7 @@ internal sealed class BackupSource : IAsyncDisposable
         var answer = EntriesAnswer.Decode(body, previous);
         return answer.Outcome != EntriesOutcome.AnotherHistory ? answer
             : throw new BackupException(
-                $"{Address} has another entry at {previous.Index} than the backup, of which entry {previous} is the last: it is not the "
+                $"{Address} has another entry at {previous.Index} than the backup, which ends with entry {previous}: it is not the "
                     + "cluster that the backup is from");
     }
 

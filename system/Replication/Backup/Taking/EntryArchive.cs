@@ -1,6 +1,6 @@
-// The growing end of a backup: entries go into files of this session, and count when a manifest names them. A file is never continued by
-// another session, so a flush that failed poisons nothing that counted before. After any exception the archive is of no further use; the
-// folder stays at its last manifest.
+// The growing end of a backup. Entries go into files created by this session, and count once a manifest lists them. A session never appends
+// to another session's file, so a failed flush cannot damage data that an earlier session published. After any exception the archive is
+// unusable, and the folder stays at its last manifest.
 
 using System.Buffers.Binary;
 using SimGraph.Replication.Backup.Files;
@@ -9,7 +9,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Backup.Taking;
 
-/// <summary>Appends entries to a backup. One user at a time.</summary>
+/// <summary>Appends entries to a backup. Not thread-safe.</summary>
 internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, long fileBytesMax) : IAsyncDisposable
 {
     private const int EntryHeadBytes = (2 * sizeof(ulong)) + 1;
@@ -22,7 +22,7 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
     /// <summary>The last entry, durable or not.</summary>
     public LogPosition End { get; private set; } = before.End;
 
-    /// <summary>True if there is something that no manifest names yet.</summary>
+    /// <summary>True if there are changes that no manifest covers yet.</summary>
     public bool HasNews { get; private set; }
 
     /// <summary>The digest of the state at <see cref="End"/>, if a member has reported it.</summary>
@@ -34,10 +34,10 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
     /// <summary>True while the archive may contain data of another cluster. It must not be published then.</summary>
     public bool IsUnconfirmed { get; private set; }
 
-    /// <summary>The next answers come from a member that may belong to another cluster.</summary>
+    /// <summary>Records that the next responses come from a member that may belong to another cluster.</summary>
     public void Suspect() => IsUnconfirmed = true;
 
-    /// <summary>All entries are from one cluster.</summary>
+    /// <summary>Records that all entries are from one cluster.</summary>
     /// <param name="clusterUid">The unique id of that cluster; 0 if it is not known.</param>
     public void Confirm(ulong clusterUid)
     {
@@ -49,7 +49,7 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
         }
     }
 
-    /// <summary>Adds what a member answered.</summary>
+    /// <summary>Appends the entries of a member's response.</summary>
     /// <exception cref="BackupException">There are too many files.</exception>
     /// <exception cref="Runtime.Disk.DiskException">The disk failed.</exception>
     public async Task AddAsync(EntriesAnswer answer, CancellationToken cancellationToken)
@@ -78,7 +78,7 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
         }
     }
 
-    /// <summary>Makes everything durable; returns the manifest that names it.</summary>
+    /// <summary>Makes all entries durable, and returns a manifest that covers them.</summary>
     /// <exception cref="Runtime.Disk.DiskException">The disk failed.</exception>
     public async Task<BackupManifest> FlushAsync(CancellationToken cancellationToken)
     {
