@@ -1,6 +1,6 @@
-// The one object through which a process touches anything outside its own memory. Every component takes it (or a member of it) in its
-// constructor. Production hands out real clocks, sockets, files and pool threads; the simulator hands out virtual ones. Nothing in system/
-// may reach the outside in another way: BannedSymbols.txt makes that a build error.
+// The only object through which a process accesses anything outside its own memory. Every component takes it, or one of its members, in its
+// constructor. Production provides real clocks, sockets, files and pool threads; the simulator provides virtual ones. Code in system/ must
+// not reach the outside in any other way, and BannedSymbols.txt makes that a build error.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime.Disk;
@@ -41,12 +41,12 @@ public interface IPlatform
     /// <summary>Named streams of random numbers.</summary>
     IRandomSource Random { get; }
 
-    /// <summary>Assertions and chance points that a simulation listens to.</summary>
+    /// <summary>Assertions and fault injection points that a simulation observes.</summary>
     IProbes Probes { get; }
 
-    /// <summary>Loggers.</summary>
+    /// <summary>Creates loggers.</summary>
     ILoggerFactory Logging { get; }
 
-    /// <summary>The hosts that stand behind names.</summary>
+    /// <summary>Resolves host names.</summary>
     INameResolver Names { get; }
 }

@@ -7,8 +7,8 @@ namespace SimGraph.Runtime;
 public static class Invariant
 {
     /// <summary>Throws <see cref="InvariantViolationException"/> unless <paramref name="condition"/> holds.</summary>
-    /// <param name="condition">What must be true.</param>
-    /// <param name="message">What it means when it is not; a constant, so that the check costs nothing when it holds.</param>
+    /// <param name="condition">The condition that must hold.</param>
+    /// <param name="message">Describes the invariant. Use a constant, so that a passing check costs nothing.</param>
     /// <param name="expression">Filled in by the compiler.</param>
     public static void Check(
         [DoesNotReturnIf(false)] bool condition,

@@ -1,4 +1,4 @@
 namespace SimGraph.Runtime;
 
-/// <summary>An invariant of the code does not hold: a bug, never a condition of the environment. Nothing catches it.</summary>
+/// <summary>An invariant was violated. This always indicates a bug, never an environmental condition, and must not be caught.</summary>
 public sealed class InvariantViolationException(string message) : Exception(message);

@@ -1,22 +1,21 @@
-// Paths of each length in turn, so that short ones come first. What is between here and the next end is known before (PathGraph), so a
-// path is given up as soon as it cannot end in time.
+// Iterative deepening, so that shorter paths come first. PathGraph precomputes each node's distance to the nearest end node, so a path is
+// pruned as soon as it cannot reach one within the remaining length.
 
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Finds all paths that have no node twice. Used once.</summary>
+/// <summary>Finds all simple paths (no repeated nodes). Used once.</summary>
 internal sealed class AllPaths(ElementReader reader, EdgeStep step)
 {
     private readonly List<PathNode> _nodes = [];
     private readonly List<ElementId> _edges = [];
 
-    // For each node of the path: which of its edges is tried next.
+    // For each node on the path, the index of the next edge to try.
     private readonly List<int> _positions = [];
 
     /// <summary>
-    /// Calls a function with each path until it returns false: those with fewer edges first, then in the order of their start nodes and
-    /// edges.
+    /// Invokes a callback for each path until it returns false. Paths are ordered by length, then by start node and edges.
     /// </summary>
     public async Task ReadAsync(IReadOnlyList<ElementId> starts, Func<NodePath, ValueTask<bool>> onPath)
     {
@@ -58,7 +57,7 @@ internal sealed class AllPaths(ElementReader reader, EdgeStep step)
         return true;
     }
 
-    /// <summary>The next edge behind which the path can end after so many further ones.</summary>
+    /// <summary>Finds the next edge from which an end node is reachable within <paramref name="left"/> more edges.</summary>
     private (ElementId Edge, PathNode To)? FindEdge(int left)
     {
         List<(ElementId Edge, PathNode To)> edges = _nodes[^1].Edges;

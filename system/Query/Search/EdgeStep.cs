@@ -3,28 +3,28 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Follows edges from nodes to nodes; immutable.</summary>
+/// <summary>One step of a search, which follows edges from a set of nodes. Immutable.</summary>
 public sealed record EdgeStep
 {
     /// <summary>The largest <see cref="Depth"/>.</summary>
     public const int DepthMax = 1000;
 
-    /// <summary>Edges of this type only; null: all.</summary>
+    /// <summary>Restricts the edges to this type; null allows all types.</summary>
     public string? Type { get; init; }
 
-    /// <summary>Which way edges are followed.</summary>
+    /// <summary>The direction in which edges are followed.</summary>
     public EdgeDirection Direction { get; init; } = EdgeDirection.Outgoing;
 
     /// <summary>Conditions on properties of the edges.</summary>
     public ImmutableArray<PropertyFilter> Properties { get; init; } = [];
 
-    /// <summary>How many edges are followed one after the other, at most.</summary>
+    /// <summary>The maximum number of hops.</summary>
     public int Depth { get; init; } = 1;
 
-    /// <summary>Which of the nodes that are reached are results; null: all.</summary>
+    /// <summary>Selects the reached nodes that are results; null selects all.</summary>
     public ElementFilter? To { get; init; }
 
-    /// <summary>From which of the nodes that are reached further edges are followed; null: all.</summary>
+    /// <summary>Selects the reached nodes that the search continues from; null selects all.</summary>
     public ElementFilter? Through { get; init; }
 
     internal void Validate()

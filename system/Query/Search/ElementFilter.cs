@@ -3,26 +3,26 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Which nodes or edges are meant: those that meet everything it has; immutable.</summary>
-/// <param name="Kind">Nodes or edges.</param>
+/// <summary>Selects the nodes or edges that meet all of its conditions. Immutable.</summary>
+/// <param name="Kind">Whether the filter selects nodes or edges.</param>
 public sealed record ElementFilter(ElementKind Kind)
 {
     private readonly ImmutableArray<ElementId>? _ids;
 
-    /// <summary>These elements only, in ascending order, each once; null: any.</summary>
+    /// <summary>Restricts the filter to these ids, kept sorted and distinct; null allows any.</summary>
     public ImmutableArray<ElementId>? Ids
     {
         get => _ids;
         init => _ids = value is { } ids ? [.. ids.Distinct().Order()] : null;
     }
 
-    /// <summary>The label of the nodes, or the type of the edges; null: any.</summary>
+    /// <summary>The node label or edge type; null allows any.</summary>
     public string? Name { get; init; }
 
     /// <summary>Conditions on properties.</summary>
     public ImmutableArray<PropertyFilter> Properties { get; init; } = [];
 
-    /// <summary>Checks the names: the store refuses questions with others.</summary>
+    /// <summary>Validates the names by constructing the store queries that use them.</summary>
     internal void Validate()
     {
         if (Name is not null)

@@ -2,7 +2,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>The values by which elements are sorted: properties, or the distance of a vector.</summary>
+/// <summary>Computes the sort keys of elements: property values, or a vector distance.</summary>
 internal sealed class ElementOrder
 {
     private readonly GraphSearch _search;
@@ -19,7 +19,7 @@ internal sealed class ElementOrder
         }
     }
 
-    /// <summary>The values of an element; null when it is no result.</summary>
+    /// <summary>Returns the sort keys of an element, or null if it has no comparable vector and is excluded.</summary>
     public PropertyValue[]? ValuesOf(PropertyMap properties)
     {
         if (_search.Nearest is { } nearest)

@@ -2,19 +2,17 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Reads elements of one state for one search, within its budget.</summary>
+/// <summary>Reads elements from one snapshot for one search, within its budget.</summary>
 internal sealed class ElementReader(GraphView view, QueryOptions options, CancellationToken cancellation)
 {
-    /// <summary>What the search may still read and remember.</summary>
     public SearchBudget Budget { get; } = new(options);
 
-    /// <summary>More elements than these are not collected.</summary>
+    /// <summary>The maximum number of index matches to collect.</summary>
     public int CollectedMax => options.VisitedMax;
 
-    /// <summary>Elements that are read at a time.</summary>
     public int PageSize => options.PageSize;
 
-    /// <summary>An element; null when it is not there.</summary>
+    /// <summary>Returns an element, or null if it does not exist.</summary>
     public async ValueTask<GraphElement?> FindAsync(ElementKind kind, ElementId id)
     {
         Budget.Read();
@@ -24,31 +22,30 @@ internal sealed class ElementReader(GraphView view, QueryOptions options, Cancel
         return found is { Node: null, Edge: null } ? null : found;
     }
 
-    /// <summary>A node of which an edge, an index or a page before has told.</summary>
+    /// <summary>Reads a node that must exist because an edge, an index or an earlier page refers to it.</summary>
     public async ValueTask<GraphNode> NodeAsync(ElementId id) =>
         (await FindAsync(ElementKind.Node, id))?.Node ?? throw Missing("node", id);
 
-    /// <summary>An edge of which its node has told.</summary>
+    /// <summary>Reads an edge that must exist because its node refers to it.</summary>
     public async ValueTask<GraphEdge> EdgeAsync(ElementId id) =>
         (await FindAsync(ElementKind.Edge, id))?.Edge ?? throw Missing("edge", id);
 
-    /// <summary>Whether an element is a node with <see cref="QueryOptions.HiddenLabel"/>, or a loop of one.</summary>
+    /// <summary>Whether an element is a node with <see cref="QueryOptions.HiddenLabel"/>, or a self-loop of such a node.</summary>
     public async ValueTask<bool> IsHiddenAsync(GraphElement element) => element.Edge is { } edge
         ? options.HiddenLabel is not null && edge.From == edge.To && options.Hides(await NodeAsync(edge.From))
         : options.Hides(element.Node!);
 
-    /// <summary>Counts the nodes with a label; for null, all that are not hidden.</summary>
+    /// <summary>Counts the nodes with a label; for null, all nodes that are not hidden.</summary>
     public async ValueTask<long> CountNodesAsync(string? label) => ((CountAnswer)await AskAsync(new CountNodes(label))).Count
         - (label is null && options.HiddenLabel is { } hidden ? await CountNodesAsync(hidden) : 0);
 
-    /// <summary>Answers a question.</summary>
     public ValueTask<GraphAnswer> AskAsync(GraphQuery query)
     {
         cancellation.ThrowIfCancellationRequested();
         return view.AskAsync(query, cancellation);
     }
 
-    /// <summary>A page of all nodes, from an id on.</summary>
+    /// <summary>Reads a page of nodes, starting at an id.</summary>
     public async ValueTask<NodePage> ListNodesAsync(ElementId first)
     {
         cancellation.ThrowIfCancellationRequested();
@@ -58,8 +55,8 @@ internal sealed class ElementReader(GraphView view, QueryOptions options, Cancel
     }
 
     /// <summary>
-    /// Calls a function with each edge of a node that a step follows, in the order of their ids, until it returns false. Returns whether
-    /// it never did.
+    /// Invokes a callback for each edge of a node that the step follows, in id order. Returns false if the callback stopped early by
+    /// returning false.
     /// </summary>
     public async ValueTask<bool> FollowAsync(ElementId node, EdgeStep step, Func<Neighbour, ValueTask<bool>> onEdge)
     {
@@ -90,7 +87,6 @@ internal sealed class ElementReader(GraphView view, QueryOptions options, Cancel
         return true;
     }
 
-    /// <summary>Throws when nobody wants the answer any more.</summary>
     public void ThrowIfCancelled() => cancellation.ThrowIfCancellationRequested();
 
     private GraphStoreException Missing(string kind, ElementId id) =>

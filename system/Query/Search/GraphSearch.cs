@@ -6,16 +6,15 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Query;
 
 /// <summary>
-/// Selects elements, follows edges from them, and returns elements, paths or groups; immutable. <see cref="Validate"/> says what is wrong
-/// with it.
+/// Selects elements, follows edges from them, and returns elements, paths or groups. Immutable. <see cref="Validate"/> checks it.
 /// </summary>
-/// <param name="Start">The elements that it begins with.</param>
+/// <param name="Start">Selects the start elements.</param>
 public sealed record GraphSearch(ElementFilter Start)
 {
-    /// <summary>In the order of groups: how many elements a group has.</summary>
+    /// <summary>The sort key that orders groups by their number of elements.</summary>
     public const string CountKey = "count";
 
-    /// <summary>Edges to follow, one step after the other. None: the results are the start elements.</summary>
+    /// <summary>The steps to follow, in order. If there are none, the results are the start elements.</summary>
     public ImmutableArray<EdgeStep> Steps { get; init; } = [];
 
     /// <summary>Returns paths from start nodes to nodes that meet <see cref="EdgeStep.To"/>.</summary>
@@ -25,22 +24,22 @@ public sealed record GraphSearch(ElementFilter Start)
     public SearchGrouping? Grouping { get; init; }
 
     /// <summary>
-    /// The order of results. Without it elements have the order of their ids, or of their distance if edges are followed, and groups that
-    /// of their values.
+    /// The sort order of the results. By default, elements are ordered by id (or by distance if edges are followed) and groups by their
+    /// values.
     /// </summary>
     public ImmutableArray<SortKey> Sort { get; init; } = [];
 
-    /// <summary>Returns the elements that have the nearest vectors first, in place of <see cref="Sort"/>.</summary>
+    /// <summary>Orders the elements by vector distance, nearest first, instead of by <see cref="Sort"/>.</summary>
     public VectorTarget? Nearest { get; init; }
 
-    /// <summary>Computes a value for each node that is found. Without <see cref="Sort"/> they have the order of their ids.</summary>
+    /// <summary>Computes a value for each node found. Without <see cref="Sort"/>, the nodes are ordered by id.</summary>
     public GraphAlgorithm? Algorithm { get; init; }
 
-    /// <summary>How many results are returned, at most; null: all.</summary>
+    /// <summary>The maximum number of results; null for no limit.</summary>
     public int? Limit { get; init; }
 
-    /// <summary>Checks that its parts go together.</summary>
-    /// <exception cref="ArgumentException">They do not.</exception>
+    /// <summary>Checks that the parts of the search are compatible.</summary>
+    /// <exception cref="ArgumentException">A part is invalid or conflicts with another.</exception>
     public void Validate()
     {
         Require(Limit is null or >= 1, "'limit' is below 1");

@@ -2,7 +2,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Counts elements and adds up their numbers, by group.</summary>
+/// <summary>Counts elements and sums their numeric properties, by group.</summary>
 internal sealed class GroupedElements
 {
     private readonly SearchGrouping _grouping;
@@ -15,21 +15,20 @@ internal sealed class GroupedElements
         _budget = budget;
         if (grouping.By.IsEmpty)
         {
-            // Nothing is a group too when all is one.
+            // Without grouping keys there is always exactly one group, even if it is empty.
             _groups.Add([], new Group(grouping.Sums.Length));
         }
     }
 
-    /// <summary>In the order of the values that their elements share.</summary>
+    /// <summary>The groups, ordered by their key values.</summary>
     public IEnumerable<SearchGroup> Groups => _groups.Select(group => new SearchGroup(
         [.. group.Key.Select(static value => value.Kind == PropertyKind.None ? default(PropertyValue?) : value)],
         group.Value.Count,
         [.. group.Value.Sums.Select((sum, at) => sum.Total(_grouping.Sums[at]))]));
 
-    /// <summary>Adds so many elements of which nothing but their number is asked.</summary>
+    /// <summary>Adds elements by count alone, for a search that needs none of their properties.</summary>
     public void AddCount(long count) => _groups[[]].Count += count;
 
-    /// <summary>Adds an element.</summary>
     public void Add(PropertyMap properties)
     {
         PropertyValue[] by = new PropertyValue[_grouping.By.Length];

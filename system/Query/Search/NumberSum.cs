@@ -2,7 +2,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Adds up numbers of both kinds. Integers are exact, whatever comes in between.</summary>
+/// <summary>Sums integers and floating-point numbers. The integer sum is exact and cannot overflow midway.</summary>
 internal sealed class NumberSum
 {
     private Int128 _integers;
@@ -23,8 +23,8 @@ internal sealed class NumberSum
         }
     }
 
-    /// <summary>An integer if all numbers were.</summary>
-    /// <exception cref="QueryLimitException">It does not fit into 64 bits.</exception>
+    /// <summary>Returns the sum, which is an integer if all inputs were integers.</summary>
+    /// <exception cref="QueryLimitException">The integer sum does not fit into 64 bits.</exception>
     public PropertyValue Total(string key)
     {
         if (_hasFractions)

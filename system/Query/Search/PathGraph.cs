@@ -2,7 +2,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>The part of the graph in which paths of a bounded length can be, in memory.</summary>
+/// <summary>An in-memory copy of the subgraph that paths of a bounded length can use.</summary>
 internal sealed class PathGraph
 {
     private readonly ElementReader _reader;
@@ -17,13 +17,11 @@ internal sealed class PathGraph
         _step = step;
     }
 
-    /// <summary>Where paths begin.</summary>
     public List<PathNode> Starts { get; } = [];
 
-    /// <summary>How many nodes it has.</summary>
     public int Count => _nodes.Count;
 
-    /// <summary>Reads what can be reached from start nodes, and finds out from where an end can be.</summary>
+    /// <summary>Reads the subgraph reachable from the start nodes, and computes each node's distance to the nearest end node.</summary>
     public static async Task<PathGraph> ReadAsync(ElementReader reader, EdgeStep step, IReadOnlyList<ElementId> starts)
     {
         var graph = new PathGraph(reader, step);
@@ -80,7 +78,7 @@ internal sealed class PathGraph
         return true;
     }
 
-    /// <summary>Goes backwards from all ends at once.</summary>
+    /// <summary>Computes the distances by a backward breadth-first search from all end nodes.</summary>
     private void Measure()
     {
         while (_ends.TryDequeue(out PathNode? node))

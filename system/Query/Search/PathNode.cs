@@ -2,10 +2,10 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>A node that paths may have, with its edges, in memory.</summary>
-/// <param name="id">Which node.</param>
-/// <param name="isEnd">Paths may end here.</param>
-/// <param name="isPassable">Paths may go on from here.</param>
+/// <summary>A node of a <see cref="PathGraph"/>, with its edges.</summary>
+/// <param name="id">The id of the node.</param>
+/// <param name="isEnd">Whether paths may end here.</param>
+/// <param name="isPassable">Whether paths may continue from here.</param>
 internal sealed class PathNode(ElementId id, bool isEnd, bool isPassable)
 {
     public ElementId Id { get; } = id;
@@ -17,12 +17,12 @@ internal sealed class PathNode(ElementId id, bool isEnd, bool isPassable)
     /// <summary>The edges that can be followed from here, in the order of their ids.</summary>
     public List<(ElementId Edge, PathNode To)> Edges { get; } = [];
 
-    /// <summary>The nodes from which an edge leads here.</summary>
+    /// <summary>The nodes that have an edge to this one.</summary>
     public List<PathNode> Sources { get; } = [];
 
-    /// <summary>How many edges are between here and the nearest end, at least; null: none can be reached.</summary>
+    /// <summary>The minimum number of edges to an end node; null if none is reachable.</summary>
     public int? Distance { get; set; }
 
-    /// <summary>The path that is being walked has this node.</summary>
+    /// <summary>True while the current path contains this node.</summary>
     public bool IsOnPath { get; set; }
 }

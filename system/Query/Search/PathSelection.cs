@@ -3,12 +3,12 @@ namespace SimGraph.Query;
 /// <summary>Which paths a search returns.</summary>
 public enum PathSelection
 {
-    /// <summary>None: it returns elements or groups.</summary>
+    /// <summary>No paths; the search returns elements or groups.</summary>
     None,
 
-    /// <summary>One with the fewest edges.</summary>
+    /// <summary>One path with the fewest edges.</summary>
     Shortest,
 
-    /// <summary>All that have no node twice, those with fewer edges first.</summary>
+    /// <summary>All paths without repeated nodes, shortest first.</summary>
     All,
 }

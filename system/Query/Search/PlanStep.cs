@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 
 namespace SimGraph.Query;
 
-/// <summary>One step in which a search is carried out.</summary>
-/// <param name="Name">What is done, such as "index" or "sort".</param>
-/// <param name="On">Names of labels, types and properties that it is done with.</param>
-/// <param name="Elements">How many elements are read or returned, at most; null: not known before.</param>
+/// <summary>One step of a query plan.</summary>
+/// <param name="Name">The operation, such as "index" or "sort".</param>
+/// <param name="On">The labels, types and properties that the operation uses.</param>
+/// <param name="Elements">An upper bound on the elements read or returned; null if unknown in advance.</param>
 public sealed record PlanStep(string Name, ImmutableArray<string> On, long? Elements = null);

@@ -1,18 +1,18 @@
-// Breadth first from all start nodes at once. A node is a result at the first edge that leads to it, and a start node is one when an edge
-// leads back to it. Nobody is followed twice: whatever is behind a node is reached from it the first time.
+// Breadth-first from all start nodes at once. A node becomes a result at the first edge that reaches it; a start node does so only if an
+// edge leads back to it. No node is expanded twice, because the first expansion reaches all of its successors.
 
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Finds the nodes to which one step leads.</summary>
+/// <summary>Finds the nodes that one step reaches.</summary>
 internal sealed class ReachedNodes(ElementReader reader, EdgeStep step)
 {
     private readonly HashSet<ElementId> _found = [];
     private readonly HashSet<ElementId> _starts = [];
     private List<ElementId> _next = [];
 
-    /// <summary>Calls a function with each node, those that fewer edges lead to first, until it returns false.</summary>
+    /// <summary>Invokes a callback for each node, nearest first, until it returns false.</summary>
     public async Task ReadAsync(IReadOnlyList<ElementId> starts, Func<GraphElement, ValueTask<bool>> onNode)
     {
         _starts.UnionWith(starts);

@@ -3,10 +3,8 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>
-/// The order of rows of values: numbers by value, and other kinds one after the other. What has no value comes last, in both directions.
-/// </summary>
-/// <param name="isDescending">For each column; none: all are ascending.</param>
+/// <summary>Compares rows of values: numbers by value, other values by kind first. Missing values sort last in both directions.</summary>
+/// <param name="isDescending">The direction of each column; if empty, all are ascending.</param>
 internal sealed class RowOrder(ImmutableArray<bool> isDescending) : IComparer<PropertyValue[]>
 {
     public int Compare(PropertyValue[]? left, PropertyValue[]? right)

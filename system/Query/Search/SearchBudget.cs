@@ -2,17 +2,17 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Ends a search that reads or remembers too much.</summary>
+/// <summary>Fails a search that reads too many elements or uses too much memory.</summary>
 internal sealed class SearchBudget(QueryOptions options)
 {
-    /// <summary>About what an id, and what belongs to it, takes in a table.</summary>
+    /// <summary>The approximate size of a table entry for one id.</summary>
     public const int EntryBytes = 64;
 
     private long _read;
     private long _remembered;
 
-    /// <summary>Elements, or edges of nodes, are read.</summary>
-    /// <exception cref="QueryLimitException">They are too many.</exception>
+    /// <summary>Charges for reading elements or adjacency entries.</summary>
+    /// <exception cref="QueryLimitException">The read limit is exceeded.</exception>
     public void Read(int count = 1)
     {
         _read += count;
@@ -23,8 +23,8 @@ internal sealed class SearchBudget(QueryOptions options)
         }
     }
 
-    /// <summary>Something is kept in memory.</summary>
-    /// <exception cref="QueryLimitException">It is too much.</exception>
+    /// <summary>Charges for memory that the search retains.</summary>
+    /// <exception cref="QueryLimitException">The memory limit is exceeded.</exception>
     public void Remember(long bytes)
     {
         _remembered += bytes;
@@ -35,10 +35,9 @@ internal sealed class SearchBudget(QueryOptions options)
         }
     }
 
-    /// <summary>Something is no longer kept.</summary>
     public void Forget(long bytes) => _remembered -= bytes;
 
-    /// <summary>What values take in memory, about.</summary>
+    /// <summary>Estimates the memory that values occupy.</summary>
     public static long BytesOf(ReadOnlySpan<PropertyValue> values)
     {
         long bytes = EntryBytes;

@@ -4,6 +4,6 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Query;
 
 /// <summary>A path: edge i connects nodes i and i + 1.</summary>
-/// <param name="Nodes">At least one.</param>
-/// <param name="Edges">One less than nodes.</param>
+/// <param name="Nodes">The nodes of the path; at least one.</param>
+/// <param name="Edges">The edges of the path; one fewer than nodes.</param>
 public sealed record SearchPath(ImmutableArray<GraphNode> Nodes, ImmutableArray<GraphEdge> Edges);

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace SimGraph.Query;
 
-/// <summary>Says what is done with the start elements of a search, in order.</summary>
+/// <summary>Lists the plan steps that follow the selection of a search's start elements.</summary>
 internal static class SearchPlan
 {
     public static IEnumerable<PlanStep> Behind(GraphSearch search, PlanStep start)
@@ -50,7 +50,9 @@ internal static class SearchPlan
         }
     }
 
-    /// <summary>Label, type and properties that are looked at in each element: the way to the elements does not ensure them.</summary>
+    /// <summary>
+    /// The label, type and properties that must be checked on each element because the access path does not guarantee them.
+    /// </summary>
     private static IEnumerable<string> Remaining(ElementFilter filter, PlanStep start)
     {
         if (filter.Name is { } name && start.Name is not ("label" or "type"))

@@ -1,26 +1,25 @@
-// From the start elements over the nodes that each step reaches to the results. Only the last of these is passed on one by one; the nodes
-// between two steps are collected, since all of them are followed at once.
+// Runs from the start elements through each step to the results. Only the output of the last step is streamed. The nodes between two steps
+// are collected, because the next step expands all of them together.
 
 using System.Collections.Immutable;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Carries a search out, over one state of the graph. Used once.</summary>
+/// <summary>Executes a search on one snapshot of the graph. Used once.</summary>
 internal sealed class SearchRun(
     GraphView view, GraphSearch search, QueryOptions options, VectorIndexCache? vectors, CancellationToken cancellation)
 {
     private readonly ElementReader _reader = new(view, options, cancellation);
     private int _written;
 
-    /// <summary>Kind of the elements that are found.</summary>
+    /// <summary>The kind of the result elements.</summary>
     private ElementKind Kind => search.Steps.IsEmpty ? search.Start.Kind : ElementKind.Node;
 
-    /// <summary>True when the store has the answer: it counts nodes by label.</summary>
+    /// <summary>True if the store's per-label node counters can answer the search.</summary>
     private bool IsCounted => search is { Steps.IsEmpty: true, Grouping: { By.IsEmpty: true, Sums.IsEmpty: true } }
         && search.Start is { Kind: ElementKind.Node, Ids: null, Properties.IsEmpty: true };
 
-    /// <summary>Writes the results.</summary>
     public async Task RunAsync(ResultWriter<SearchResult> writer)
     {
         if (search.Paths != PathSelection.None)
@@ -59,7 +58,7 @@ internal sealed class SearchRun(
         }
     }
 
-    /// <summary>Says how it would be carried out.</summary>
+    /// <summary>Returns the query plan.</summary>
     public async Task<ImmutableArray<PlanStep>> ExplainAsync()
     {
         if (IsCounted)
@@ -193,7 +192,7 @@ internal sealed class SearchRun(
         return sorted.Results;
     }
 
-    /// <summary>Returns whether more results are wanted.</summary>
+    /// <summary>Writes a result; returns false once the limit is reached.</summary>
     private async ValueTask<bool> WriteAsync(ResultWriter<SearchResult> writer, SearchResult result)
     {
         await writer.WriteAsync(result, cancellation);

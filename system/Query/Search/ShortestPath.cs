@@ -1,5 +1,5 @@
-// Breadth first, each node in the order in which it was reached and its edges in the order of their ids. So of several shortest paths the
-// result is the one that begins at the smallest start node and takes the smallest edges: the first one of AllPaths.
+// Breadth-first, expanding nodes in the order they were reached and edges in id order. Among several shortest paths, the result therefore
+// has the smallest start node and the smallest edges, and equals the first result of AllPaths.
 
 using SimGraph.Storage.Graph;
 
@@ -8,12 +8,12 @@ namespace SimGraph.Query;
 /// <summary>Finds a path with the fewest edges. Used once.</summary>
 internal sealed class ShortestPath(ElementReader reader, EdgeStep step)
 {
-    // By which edge each node was reached, and from where; start nodes by none.
+    // The edge and predecessor by which each node was reached; null for start nodes.
     private readonly Dictionary<ElementId, (ElementId From, ElementId Edge)?> _reached = [];
     private List<ElementId> _next = [];
     private ElementId? _end;
 
-    /// <summary>The path; null when there is none.</summary>
+    /// <summary>Returns the path, or null if there is none.</summary>
     public async Task<NodePath?> FindAsync(IReadOnlyList<ElementId> starts)
     {
         foreach (ElementId start in starts)

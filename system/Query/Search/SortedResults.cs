@@ -3,18 +3,18 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Sorts results, and keeps the first ones if there is a limit. Equal ones stay in the order in which they came.</summary>
+/// <summary>Sorts results stably, keeping only the first ones if there is a limit.</summary>
 internal sealed class SortedResults<T>(ImmutableArray<SortKey> sort, int? limit, SearchBudget budget)
 {
     private readonly SortedSet<Row> _rows = new(new NumberedOrder(new RowOrder([.. sort.Select(static key => key.IsDescending)])));
     private long _count;
 
-    /// <summary>In order, with the values that they are sorted by.</summary>
+    /// <summary>The results in order, with their sort keys.</summary>
     public IEnumerable<(PropertyValue[] Values, T Result)> Results => _rows.Select(static row => (row.Values, row.Result));
 
     /// <summary>Adds a result.</summary>
-    /// <param name="values">One for each key; of no kind if it has none.</param>
-    /// <param name="result">What is sorted.</param>
+    /// <param name="values">One value per sort key; of kind None if the value is missing.</param>
+    /// <param name="result">The result to sort.</param>
     public void Add(PropertyValue[] values, T result)
     {
         budget.Remember(SearchBudget.BytesOf(values));

@@ -3,11 +3,11 @@ using System.Collections.Immutable;
 namespace SimGraph.Query;
 
 /// <summary>
-/// Sorts results by how near a vector of theirs is to another one. Elements without a vector of the same length are no results.
+/// Sorts results by the distance of a vector property from a target vector. Elements without a vector of the same length are excluded.
 /// </summary>
-/// <param name="Key">The property that has the vectors.</param>
-/// <param name="Vector">What they are compared with.</param>
-/// <param name="Distance">How.</param>
+/// <param name="Key">The property that holds the vectors.</param>
+/// <param name="Vector">The target vector.</param>
+/// <param name="Distance">The distance metric.</param>
 public sealed record VectorTarget(string Key, ImmutableArray<float> Vector, VectorDistance Distance = VectorDistance.Cosine)
 {
     /// <summary>Allows a vector index, which may miss some of the nearest nodes. Needs a limit, and all nodes as the start.</summary>

@@ -1,6 +1,6 @@
-// A stage on the workers of a pool, order kept: a feeder submits each item and puts its slot into a queue; the stage itself takes the
-// slots in order and waits for each. The queue bounds what is in work. However the stage ends, it cancels the work that it submitted,
-// waits until the last of it is over, and only then has ended.
+// Runs a stage on a worker pool and preserves order. A feeder submits each item and enqueues its slot; the stage takes the slots in order
+// and awaits each. The queue bounds the work in flight. However the stage ends, it first cancels the submitted work and waits for all of
+// it.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
@@ -15,7 +15,7 @@ internal sealed class ParallelStage<TIn, TOut>(
     {
         var work = new CancellationTokenSource();
 
-        // What the stage waits for ends when the stage is told to.
+        // Cancelling the stage cancels the work that it waits for.
         using TokenSubscription subscription = cancellation.Subscribe(static state => ((CancellationTokenSource)state!).Cancel(), work);
         ResultStream<Slot> slots;
         try
@@ -41,7 +41,7 @@ internal sealed class ParallelStage<TIn, TOut>(
 
     private async Task FeedAsync(ResultWriter<Slot> feed, CancellationTokenSource work, CancellationToken cancellation)
     {
-        // The stage ends its feeder when it fails, too.
+        // A failing stage also stops its feeder, which must cancel the work too.
         using TokenSubscription subscription = cancellation.Subscribe(static state => ((CancellationTokenSource)state!).Cancel(), work);
         var submitted = new Queue<PoolWork>();
         try
@@ -76,7 +76,7 @@ internal sealed class ParallelStage<TIn, TOut>(
             {
                 await one.Completion;
             }
-#pragma warning disable CA1031 // The stage hears of it through the slot; here only its end counts.
+#pragma warning disable CA1031 // The stage observes the exception through the slot; only completion matters here.
             catch (Exception)
 #pragma warning restore CA1031
             {

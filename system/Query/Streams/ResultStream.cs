@@ -1,12 +1,12 @@
-// Results on their way from a task that finds them to whoever reads them: bounded, so that a slow reader slows the producer down.
+// Carries results from a producer task to a reader. The buffer is bounded, so a slow reader applies backpressure.
 //
-// A stream owns its producer. Disposing it, read to the end or not, cancels the producer and waits for it; a producer that reads another
-// stream disposes that one before it ends (Stages). So when the disposal of the last stage has returned, every stage before it has ended,
-// the first one first.
+// A stream owns its producer. Disposing the stream, whether or not it was read to the end, cancels the producer and waits for it. A
+// producer that reads another stream disposes that stream before it ends (Stages). So once the last stage is disposed, every earlier stage
+// has ended, starting with the first.
 //
-// The end is one of three, decided by the producer's task before it closes the mailbox: complete (it returned), failed (its exception is
-// thrown at the reader, behind the results before it), cancelled. Only the first one reads as an end; whoever was cancelled never takes a
-// part for the whole.
+// The producer's task records one of three outcomes before it closes the mailbox: completed, failed (the reader gets the exception after
+// the preceding results) or cancelled. Only completion reads as the end of the stream, so a reader never mistakes partial results for
+// complete ones.
 
 using System.Runtime.ExceptionServices;
 using SimGraph.Runtime.Concurrency;
@@ -14,7 +14,7 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Query;
 
-/// <summary>A stream of results. One reader at a time; dispose it, always.</summary>
+/// <summary>A stream of results. One reader at a time; it must always be disposed.</summary>
 public sealed class ResultStream<T> : IAsyncDisposable
 {
     private readonly Mailbox<T> _items;
@@ -31,14 +31,14 @@ public sealed class ResultStream<T> : IAsyncDisposable
         _scope = owner.CreateChild(name);
     }
 
-    /// <summary>Where the stages behind this one are started.</summary>
+    /// <summary>The scope in which downstream stages are started.</summary>
     internal TaskScope Owner { get; }
 
     internal StreamOptions Options { get; }
 
     private bool IsDisposed => Volatile.Read(ref _disposed) != 0;
 
-    /// <summary>Takes the next result if it is there.</summary>
+    /// <summary>Takes the next result if one is available.</summary>
     /// <exception cref="ObjectDisposedException">The stream was disposed.</exception>
     public bool TryRead(out T item)
     {
@@ -46,10 +46,11 @@ public sealed class ResultStream<T> : IAsyncDisposable
         return _items.TryReceive(out item);
     }
 
-    /// <summary>Waits until a result can be taken (true), or all have been and there are no more (false).</summary>
+    /// <summary>Waits until a result is available (true) or the stream is exhausted (false).</summary>
     /// <exception cref="OperationCanceledException">
-    /// The token, the stream or its owner was cancelled, so there may be more results. A stream whose reader gave up by its token can be
-    /// read on. </exception>
+    /// The token, the stream or its owner was cancelled, so there may be more results. If only the token was cancelled, reading can
+    /// continue.
+    /// </exception>
     /// <exception cref="ObjectDisposedException">The stream was disposed before the call.</exception>
     public async ValueTask<bool> WaitToReadAsync(CancellationToken cancellation)
     {
@@ -73,7 +74,8 @@ public sealed class ResultStream<T> : IAsyncDisposable
     }
 
     /// <summary>
-    /// Ends the producer, and every stage before it, and waits for that. What was not read is dropped. Idempotent, safe against a reader.
+    /// Stops the producer and all upstream stages, and waits for them. Unread results are dropped. Idempotent, and safe to call
+    /// concurrently with a read.
     /// </summary>
     /// <exception cref="StopTimeoutException">A producer did not end within <see cref="StreamOptions.StopLimit"/>; a later call waits
     /// again.</exception>
@@ -83,7 +85,7 @@ public sealed class ResultStream<T> : IAsyncDisposable
         await _scope.StopAsync(Options.StopLimit);
     }
 
-    /// <summary>Ends it for a stage behind it, whose own reader decides how long it waits.</summary>
+    /// <summary>Stops the stream on behalf of a downstream stage, whose own reader enforces the timeout.</summary>
     internal async Task EndAsync()
     {
         Volatile.Write(ref _disposed, 1);
@@ -99,14 +101,14 @@ public sealed class ResultStream<T> : IAsyncDisposable
         {
             await producer(new ResultWriter<T>(_items), stopping);
 
-            // It may have returned because it was told to.
+            // The producer may have returned early because it was cancelled.
             stopping.ThrowIfCancellationRequested();
         }
         catch (OperationCanceledException exception)
         {
             _cancellation = exception;
         }
-#pragma warning disable CA1031 // Thrown at the reader.
+#pragma warning disable CA1031 // Rethrown to the reader.
         catch (Exception exception)
 #pragma warning restore CA1031
         {

@@ -2,17 +2,17 @@ using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Query;
 
-/// <summary>Where a producer puts its results. For the producer alone.</summary>
+/// <summary>The writing end of a result stream, for use by its producer only.</summary>
 public sealed class ResultWriter<T>
 {
     private readonly Mailbox<T> _items;
 
     internal ResultWriter(Mailbox<T> items) => _items = items;
 
-    /// <summary>Hands a result over, waiting for room.</summary>
+    /// <summary>Writes a result, waiting for room.</summary>
     /// <param name="item">The result.</param>
     /// <param name="cancellation">The token that the producer was given.</param>
-    /// <exception cref="OperationCanceledException">Nobody wants results any more: the producer ends.</exception>
+    /// <exception cref="OperationCanceledException">The stream was cancelled or disposed; the producer must end.</exception>
     public async ValueTask WriteAsync(T item, CancellationToken cancellation)
     {
         if (_items.TryPost(item))

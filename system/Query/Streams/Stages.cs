@@ -1,15 +1,15 @@
-// Stages of a pipeline. Each takes a stream over and is a stream itself: a task that reads the one before it, and that ends that one
-// before it ends, whatever ends it. So a failure travels down with its exception, a cancellation or a disposal travels up, and neither
-// overtakes a stage that still works.
+// Each pipeline stage takes ownership of a stream and is itself a stream. Its task reads the upstream stage and always stops it before
+// ending. Failures therefore travel downstream with their exception, cancellation and disposal travel upstream, and neither overtakes a
+// stage that is still running.
 
 using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Query;
 
-/// <summary>Stages: each owns the stream before it from the call on, and is disposed in its place.</summary>
+/// <summary>Pipeline stages. Each takes ownership of its source stream, so only the last stage needs to be disposed.</summary>
 public static class Stages
 {
-    /// <summary>The results for which a condition holds.</summary>
+    /// <summary>Keeps the results that satisfy a condition.</summary>
     /// <exception cref="ScopeStoppedException">The owner is stopped, and so is the stream.</exception>
     public static ResultStream<T> Filter<T>(this ResultStream<T> source, Func<T, bool> condition)
     {
@@ -24,7 +24,7 @@ public static class Stages
         });
     }
 
-    /// <summary>What a function makes of each result.</summary>
+    /// <summary>Applies a function to each result.</summary>
     /// <exception cref="ScopeStoppedException">The owner is stopped, and so is the stream.</exception>
     public static ResultStream<TOut> Map<TIn, TOut>(this ResultStream<TIn> source, Func<TIn, TOut> function)
     {
@@ -33,11 +33,11 @@ public static class Stages
         return Stage<TIn, TOut>(source, "map", (item, writer, cancellation) => writer.WriteAsync(function(item), cancellation));
     }
 
-    /// <summary>What a function makes of each result, on the workers of a pool; in the order of the results.</summary>
-    /// <param name="source">Taken over.</param>
+    /// <summary>Applies a function to each result on the workers of a pool, preserving order.</summary>
+    /// <param name="source">The source stream, which the stage takes ownership of.</param>
     /// <param name="pool">Runs the function. When it stops, the stream fails or is cancelled.</param>
-    /// <param name="degree">Results that are in work or wait for their turn; two more may be on their way in and out.</param>
-    /// <param name="function">Must end soon when its token is cancelled.</param>
+    /// <param name="degree">The number of results in progress or queued; up to two more may be entering and leaving the stage.</param>
+    /// <param name="function">Must end promptly when its token is cancelled.</param>
     /// <exception cref="ScopeStoppedException">The owner is stopped, and so is the stream.</exception>
     public static ResultStream<TOut> MapParallel<TIn, TOut>(
         this ResultStream<TIn> source, WorkerPool pool, int degree, Func<TIn, CancellationToken, Task<TOut>> function)
@@ -50,7 +50,7 @@ public static class Stages
         return ResultStream.Start<TOut>(source.Owner, "map-parallel", stage.RunAsync, source.Options);
     }
 
-    /// <summary>The results in batches of a size; the last one may be smaller, and none is empty.</summary>
+    /// <summary>Groups the results into batches of a given size. The last batch may be smaller, but is never empty.</summary>
     /// <exception cref="ScopeStoppedException">The owner is stopped, and so is the stream.</exception>
     public static ResultStream<IReadOnlyList<T>> Batch<T>(this ResultStream<T> source, int size)
     {
@@ -82,11 +82,11 @@ public static class Stages
             source.Options);
     }
 
-    /// <summary>All results, in memory. Ends the stream.</summary>
-    /// <param name="source">Taken over.</param>
-    /// <param name="itemsMax">More than these are refused.</param>
-    /// <param name="cancellation">Ends the stream; the call throws when every stage has ended.</param>
-    /// <exception cref="QueryLimitException">There are more results.</exception>
+    /// <summary>Collects all results in memory and disposes the stream.</summary>
+    /// <param name="source">The stream to consume.</param>
+    /// <param name="itemsMax">The maximum number of results.</param>
+    /// <param name="cancellation">Cancels the stream; the call throws after every stage has ended.</param>
+    /// <exception cref="QueryLimitException">There are more than <paramref name="itemsMax"/> results.</exception>
     public static async Task<IReadOnlyList<T>> CollectAsync<T>(this ResultStream<T> source, int itemsMax, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(source);
@@ -111,9 +111,9 @@ public static class Stages
         return items;
     }
 
-    /// <summary>How many results there are. Ends the stream.</summary>
-    /// <param name="source">Taken over.</param>
-    /// <param name="cancellation">Ends the stream; the call throws when every stage has ended.</param>
+    /// <summary>Counts the results and disposes the stream.</summary>
+    /// <param name="source">The stream to consume.</param>
+    /// <param name="cancellation">Cancels the stream; the call throws after every stage has ended.</param>
     public static async Task<long> CountAsync<T>(this ResultStream<T> source, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(source);
@@ -132,7 +132,7 @@ public static class Stages
         return count;
     }
 
-    /// <summary>Reads a stream to its end for a stage, and ends it, whatever comes.</summary>
+    /// <summary>Reads a stream to its end on behalf of a stage, and always stops it afterwards.</summary>
     internal static async Task ReadAsync<T>(ResultStream<T> source, Func<T, ValueTask> onItem, CancellationToken cancellation)
     {
         try

@@ -1,9 +1,9 @@
 namespace SimGraph.Query;
 
-/// <summary>Sizes of a <see cref="ResultStream{T}"/>.</summary>
+/// <summary>The limits of a <see cref="ResultStream{T}"/>.</summary>
 public sealed record StreamOptions
 {
-    /// <summary>Results that wait for the consumer; the producer then waits too. Default 100.</summary>
+    /// <summary>The number of buffered results at which the producer waits. Default 100.</summary>
     public int Capacity { get; init; } = 100;
 
     /// <summary>How long a disposal waits for the producer to end. Default 10 s.</summary>

@@ -6,10 +6,10 @@ namespace SimGraph.Query;
 public static class ResultStream
 {
     /// <summary>Starts a producer.</summary>
-    /// <param name="owner">The stream ends with it at the latest; a reader then hears of a cancellation.</param>
+    /// <param name="owner">The parent scope. Stopping it ends the stream, and the reader observes a cancellation.</param>
     /// <param name="name">Names the stream in reports.</param>
-    /// <param name="producer">Writes results until there are no more, and returns. Its token is cancelled when nobody wants them.</param>
-    /// <param name="options">Sizes.</param>
+    /// <param name="producer">Writes all results and returns. Its token is cancelled when they are no longer needed.</param>
+    /// <param name="options">The limits of the stream.</param>
     /// <exception cref="ScopeStoppedException">The owner is stopped.</exception>
     public static ResultStream<T> Start<T>(
         TaskScope owner, string name, Func<ResultWriter<T>, CancellationToken, Task> producer, StreamOptions options)

@@ -1,8 +1,6 @@
 namespace SimGraph.Query;
 
-/// <summary>
-/// An entry at its distance from what is searched for. In order: the nearest first, and at the same distance the one with the lowest id.
-/// </summary>
+/// <summary>An entry and its distance from the target. Sorts nearest first, with ties broken by the lowest id.</summary>
 internal readonly record struct Candidate(VectorEntry Entry, double Distance) : IComparable<Candidate>
 {
     public int CompareTo(Candidate other)

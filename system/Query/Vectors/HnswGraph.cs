@@ -1,10 +1,11 @@
-// Finds near vectors by walking: a hierarchical navigable small world (Malkov and Yashunin, "Efficient and robust approximate nearest
-// neighbor search using Hierarchical Navigable Small World graphs", 2018; algorithms 1, 2, 4 and 5). Each vector is on the lowest layer,
-// and one in M of a layer on the next one. A search goes down the sparse layers greedily and looks around on the lowest.
+// Approximate nearest neighbour search in a hierarchical navigable small world graph (Malkov and Yashunin, "Efficient and robust
+// approximate nearest neighbor search using Hierarchical Navigable Small World graphs", 2018; algorithms 1, 2, 4 and 5). Every vector is on
+// the lowest layer, and one in M of each layer is also on the next. A search descends the sparse layers greedily, then searches the lowest
+// more widely.
 //
-// A vector that several nodes have is there once: equal ones would link to each other only. What nobody has any more stays as a waypoint:
-// the links between far regions are mostly those of old entries, and mending the graph around each hole loses them. So the graph wears out
-// (IsWorn), and its owner builds another one.
+// A vector shared by several nodes is stored once, because duplicates would link only to each other. A vector that no node has any more
+// remains as a waypoint: old entries hold most of the long-range links, and repairing the graph around each deletion would lose them. The
+// graph therefore degrades over time (IsWorn), and its owner rebuilds it.
 //
 // The same calls in the same order give the same graph on every machine: layers are a hash of the id, distances are the same bit by bit,
 // and ties go to the lower id. Not thread-safe.
@@ -15,7 +16,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Vectors by id, linked so that near ones are found without a look at all. The caller has checked them.</summary>
+/// <summary>Vectors by id, linked so that near ones can be found without a full scan. The caller validates the vectors.</summary>
 internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measure)
 {
     private const int LayersMax = 16;
@@ -26,17 +27,15 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
     private int _waypoints;
     private long _searches;
 
-    /// <summary>Nodes that can be found.</summary>
+    /// <summary>The number of searchable nodes.</summary>
     public int Count => _nodes.Count;
 
-    /// <summary>
-    /// Most of it is waypoints: a search takes twice the time that it needs, and the memory is that of twice the vectors.
-    /// </summary>
+    /// <summary>True once most entries are waypoints, which doubles search time and memory.</summary>
     public bool IsWorn => _waypoints > Math.Max(_entries.Count / 2, WaypointsMin);
 
     public bool Has(ElementId node) => _nodes.ContainsKey(node);
 
-    /// <summary>Gives a node a vector, in the place of the one that it may have.</summary>
+    /// <summary>Sets or replaces the vector of a node.</summary>
     public void Set(ElementId node, float[] vector)
     {
         Remove(node);
@@ -55,7 +54,6 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
         _nodes.Add(node, entry);
     }
 
-    /// <summary>Forgets the vector of a node, if it has one.</summary>
     public void Remove(ElementId node)
     {
         if (_nodes.Remove(node, out VectorEntry? entry))
@@ -65,7 +63,7 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
         }
     }
 
-    /// <summary>Finds the nodes with the nearest vectors, or nearly so: the more candidates are kept, the surer.</summary>
+    /// <summary>Finds the approximate nearest nodes; more candidates improve recall.</summary>
     public List<NearNode> Search(float[] vector, int count, int candidates, CancellationToken cancellation)
     {
         if (Count <= candidates)
@@ -77,11 +75,11 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
         List<NearNode> found = List(
             SearchLayer(target, Descend(target, 1, cancellation), candidates, 0, withWaypoints: false, cancellation), count);
 
-        // The paper does not promise that everything can be reached.
+        // HNSW does not guarantee that every entry is reachable.
         return found.Count < count ? SearchAll(vector, count, cancellation) : found;
     }
 
-    /// <summary>Finds the nodes with the nearest vectors by a look at all.</summary>
+    /// <summary>Finds the exact nearest nodes by a full scan.</summary>
     public List<NearNode> SearchAll(float[] vector, int count, CancellationToken cancellation)
     {
         VectorEntry target = Target(vector);
@@ -129,7 +127,9 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
         _top = entry.Links.Length > _top.Links.Length ? entry : _top;
     }
 
-    /// <summary>One in M of a layer is on the next. In whole numbers: a logarithm is not the same on every machine.</summary>
+    /// <summary>
+    /// Promotes one in M entries to each next layer. Uses integer arithmetic, because logarithms differ between machines.
+    /// </summary>
     private int CountLayers(ElementId id)
     {
         Span<byte> bytes = stackalloc byte[sizeof(ulong)];
@@ -150,7 +150,7 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
 
     private Candidate Measure(VectorEntry from, VectorEntry to) => new(to, measure.Between(from, to));
 
-    /// <summary>Goes greedily from the top down to the layer above so many lowest ones.</summary>
+    /// <summary>Descends greedily from the top layer to layer <paramref name="lowest"/>.</summary>
     private Candidate[] Descend(VectorEntry target, int lowest, CancellationToken cancellation)
     {
         Candidate[] nearest = [Measure(target, _top!)];
@@ -162,9 +162,7 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
         return nearest;
     }
 
-    /// <summary>
-    /// Algorithm 2: looks at the neighbours of the nearest, as long as they may lead to something nearer than all that is kept.
-    /// </summary>
+    /// <summary>Algorithm 2: expands the nearest candidates for as long as they can improve the kept results.</summary>
     private Candidate[] SearchLayer(
         VectorEntry target, Candidate[] starts, int candidates, int layer, bool withWaypoints, CancellationToken cancellation)
     {
@@ -173,7 +171,7 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
         var nearest = new NearestCandidates(candidates);
         foreach (Candidate start in starts)
         {
-            Meet(start);
+            Visit(start);
         }
 
         while (open.TryDequeue(out Candidate next, out _) && !nearest.IsBehindAll(next))
@@ -183,14 +181,14 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
             {
                 if (neighbour.MetBy != _searches)
                 {
-                    Meet(Measure(target, neighbour));
+                    Visit(Measure(target, neighbour));
                 }
             }
         }
 
         return nearest.Take();
 
-        void Meet(Candidate candidate)
+        void Visit(Candidate candidate)
         {
             candidate.Entry.MetBy = _searches;
             if (!nearest.IsBehindAll(candidate))
@@ -205,8 +203,8 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
     }
 
     /// <summary>
-    /// Algorithm 4: first those that are nearer to where the links begin than to any chosen before, so that links go in all directions;
-    /// then, while there is room, the nearest others.
+    /// Algorithm 4: prefers candidates that are nearer to the origin of the links than to any candidate already chosen, so that links point
+    /// in all directions. Remaining slots are filled with the nearest other candidates.
     /// </summary>
     private List<VectorEntry> Choose(IEnumerable<Candidate> near, int count)
     {
@@ -219,7 +217,7 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
                 break;
             }
 
-            (IsBehindAny(candidate, chosen) ? others : chosen).Add(candidate);
+            (IsShadowedByAny(candidate, chosen) ? others : chosen).Add(candidate);
         }
 
         return [.. chosen.Concat(others).Take(count).Select(static candidate => candidate.Entry)];
@@ -236,7 +234,7 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
         }
     }
 
-    private bool IsBehindAny(Candidate candidate, List<Candidate> nearer)
+    private bool IsShadowedByAny(Candidate candidate, List<Candidate> nearer)
     {
         foreach (Candidate one in nearer)
         {

@@ -4,7 +4,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Query;
 
-/// <summary>Builds a vector index, and applies changes to it until it is closed or cannot follow them. Thread-safe.</summary>
+/// <summary>Builds a vector index and applies changes to it until it is closed or cannot keep up. Thread-safe.</summary>
 internal sealed class LiveVectorIndex(VectorTarget target)
 {
     private const int BytesMax = 256 << 20;
@@ -13,7 +13,7 @@ internal sealed class LiveVectorIndex(VectorTarget target)
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private VectorIndex? _index;
 
-    /// <summary>Null while it is built, and if there are too many vectors.</summary>
+    /// <summary>Null during the build, or if there are too many vectors.</summary>
     public VectorIndex? Index => Volatile.Read(ref _index);
 
     public bool IsBuilding => !_built.Task.IsCompleted;
@@ -62,7 +62,7 @@ internal sealed class LiveVectorIndex(VectorTarget target)
         }
         catch (QueryLimitException exception)
         {
-            // It stays open without an index, or each search would start the same build again.
+            // Stay open without an index; otherwise every search would start the same build again.
             QueryLog.VectorIndexFailed(changes.Logger, target.Key, exception);
         }
 

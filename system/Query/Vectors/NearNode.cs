@@ -2,5 +2,5 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>A node that a search for near vectors found, and how far its vector is from the one that was asked for.</summary>
+/// <summary>A node found by a vector search, and the distance of its vector from the target.</summary>
 public readonly record struct NearNode(ElementId Node, double Distance);

@@ -1,6 +1,6 @@
 namespace SimGraph.Query;
 
-/// <summary>What a search for near vectors found.</summary>
-/// <param name="Index">Index of the last log entry that the searched state has.</param>
-/// <param name="Nodes">The nodes, nearest first; at the same distance the lower id first.</param>
+/// <summary>The result of a vector search.</summary>
+/// <param name="Index">The index of the last log entry in the searched state.</param>
+/// <param name="Nodes">The nodes, nearest first, with ties broken by the lower id.</param>
 public sealed record NearestAnswer(ulong Index, IReadOnlyList<NearNode> Nodes);

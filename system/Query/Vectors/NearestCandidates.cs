@@ -1,15 +1,15 @@
 namespace SimGraph.Query;
 
-/// <summary>Keeps the nearest of the candidates that it is given.</summary>
+/// <summary>Keeps a bounded number of the nearest candidates.</summary>
 internal sealed class NearestCandidates(int capacity)
 {
     private static readonly Comparer<Candidate> FarthestFirst = Comparer<Candidate>.Create(static (one, other) => other.CompareTo(one));
     private readonly PriorityQueue<Candidate, Candidate> _kept = new(FarthestFirst);
 
-    /// <summary>True when there is no room, and all that are kept are nearer.</summary>
+    /// <summary>True if the set is full and every kept candidate is nearer.</summary>
     public bool IsBehindAll(Candidate candidate) => _kept.Count == capacity && candidate.CompareTo(_kept.Peek()) > 0;
 
-    /// <summary>Keeps it, and drops the farthest of all when there is no room.</summary>
+    /// <summary>Adds a candidate, dropping the farthest if the set is full.</summary>
     public void Add(Candidate candidate)
     {
         if (_kept.Count < capacity)
@@ -22,7 +22,7 @@ internal sealed class NearestCandidates(int capacity)
         }
     }
 
-    /// <summary>Takes all of them, nearest first.</summary>
+    /// <summary>Removes and returns all candidates, nearest first.</summary>
     public Candidate[] Take()
     {
         var candidates = new Candidate[_kept.Count];

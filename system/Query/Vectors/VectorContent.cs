@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.Query;
 
-/// <summary>Takes vectors for equal that are so bit by bit.</summary>
+/// <summary>Compares vectors for bitwise equality.</summary>
 internal sealed class VectorContent : IEqualityComparer<float[]>
 {
     public bool Equals(float[]? x, float[]? y) => MemoryMarshal.AsBytes<float>(x).SequenceEqual(MemoryMarshal.AsBytes<float>(y));

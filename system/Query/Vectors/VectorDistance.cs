@@ -1,16 +1,14 @@
 namespace SimGraph.Query;
 
-/// <summary>How far two vectors are from each other; less is nearer.</summary>
+/// <summary>A distance metric for vectors; smaller means nearer.</summary>
 public enum VectorDistance
 {
-    /// <summary>
-    /// 1 less the cosine of the angle between them, 0 to 2: lengths do not count. A vector of zeros has no direction and is refused.
-    /// </summary>
+    /// <summary>1 minus the cosine of the angle, from 0 to 2; lengths are ignored. A zero vector has no direction and is refused.</summary>
     Cosine,
 
-    /// <summary>The length of their difference.</summary>
+    /// <summary>The length of the difference between the vectors.</summary>
     Euclidean,
 
-    /// <summary>Their dot product, negated: the greatest product is nearest.</summary>
+    /// <summary>The negated dot product, so that the greatest product is nearest.</summary>
     DotProduct,
 }

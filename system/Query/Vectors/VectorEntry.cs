@@ -3,8 +3,7 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Query;
 
 /// <summary>
-/// A vector in a <see cref="HnswGraph"/>, with the nodes that have it and with its links on each of its layers. One that is only searched
-/// for has neither.
+/// A vector in a <see cref="HnswGraph"/>, with the nodes that have it and its links on each layer. A search target has neither.
 /// </summary>
 internal sealed class VectorEntry
 {
@@ -21,15 +20,15 @@ internal sealed class VectorEntry
 
     public float[] Vector { get; }
 
-    /// <summary>Length of the vector, where distances need it.</summary>
+    /// <summary>The Euclidean norm, if the metric needs it.</summary>
     public double Length { get; }
 
-    /// <summary>Where it leads, on each layer from the lowest up.</summary>
+    /// <summary>The outgoing links per layer, lowest layer first.</summary>
     public List<VectorEntry>[] Links { get; }
 
-    /// <summary>Who has it. When nobody has, it is on the way to others, and no result.</summary>
+    /// <summary>The nodes that have this vector. If empty, the entry is only a waypoint and never a result.</summary>
     public SortedSet<ElementId> Nodes { get; } = [];
 
-    /// <summary>The last search that met it.</summary>
+    /// <summary>The number of the last search that visited this entry.</summary>
     public long MetBy { get; set; }
 }

@@ -1,14 +1,13 @@
-// Finds the nodes whose vectors are near to one. An index is built from one state of the graph and then told of each change, so it always
-// has the state after one log entry, says which, and no search sees half a command.
+// An index is built from one snapshot of the graph and then receives each change. It therefore always reflects the state after one log
+// entry, reports that entry's index, and never shows a search half of a command.
 //
-// Concurrency model: one lock, held for one search or for the changes of one command. An index has no tasks, so nothing of it can outlive
-// anything.
+// Concurrency model: one lock, held for one search or for the changes of one command. An index has no tasks, so it needs no shutdown.
 
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>The vectors that nodes have as one property, by nearness. Thread-safe; calls take turns.</summary>
+/// <summary>A nearest neighbour index over one vector property of nodes. Thread-safe; calls are serialized.</summary>
 public sealed class VectorIndex
 {
     private const int PageSize = 256;
@@ -29,7 +28,7 @@ public sealed class VectorIndex
         _index = index;
     }
 
-    /// <summary>Index of the last log entry that is in it.</summary>
+    /// <summary>The index of the last log entry that has been applied.</summary>
     public ulong Index
     {
         get
@@ -41,7 +40,7 @@ public sealed class VectorIndex
         }
     }
 
-    /// <summary>Nodes that can be found.</summary>
+    /// <summary>The number of searchable nodes.</summary>
     public int Count
     {
         get
@@ -54,7 +53,7 @@ public sealed class VectorIndex
     }
 
     /// <summary>
-    /// Nodes that have the property and cannot be found: its value is no vector, or one to which no distance can be measured.
+    /// The number of nodes that have the property but are not searchable, because the value is not a valid vector for this index.
     /// </summary>
     public int Unfit
     {
@@ -67,11 +66,11 @@ public sealed class VectorIndex
         }
     }
 
-    /// <summary>Builds the index of a state.</summary>
-    /// <param name="view">The state.</param>
-    /// <param name="key">The property that has the vectors.</param>
-    /// <param name="options">What the vectors are, and how well they are linked.</param>
-    /// <param name="cancellation">Ends it; there is no index then.</param>
+    /// <summary>Builds an index from a snapshot.</summary>
+    /// <param name="view">The snapshot to index.</param>
+    /// <param name="key">The property that holds the vectors.</param>
+    /// <param name="options">The dimensions, metric and link parameters.</param>
+    /// <param name="cancellation">Cancels the build.</param>
     /// <exception cref="QueryLimitException">More than <see cref="VectorIndexOptions.NodesMax"/> nodes have the property.</exception>
     public static async Task<VectorIndex> BuildAsync(
         GraphView view, string key, VectorIndexOptions options, CancellationToken cancellation)
@@ -101,13 +100,16 @@ public sealed class VectorIndex
     }
 
     /// <summary>
-    /// Brings it up to date by one notice of a <see cref="ChangeFeed"/>; every notice of a subscription that is older than the view from
-    /// which it was built must come, in order. What is in it already changes nothing.
+    /// Applies one notice from a <see cref="ChangeFeed"/>. The caller must pass every notice, in order, from a subscription that predates
+    /// the snapshot of the build. Notices that the index already reflects are ignored.
     /// </summary>
-    /// <returns>False when changes were missed, or when most vectors have been replaced since it was built: it stays as it is, and another
-    /// one must be built.</returns>
-    /// <exception cref="QueryLimitException">More than <see cref="VectorIndexOptions.NodesMax"/> nodes have the property now; the index
-    /// stays as it was.</exception>
+    /// <returns>
+    /// False if changes were missed, or if most vectors have been replaced since the build. The index is then unchanged and must be
+    /// rebuilt.
+    /// </returns>
+    /// <exception cref="QueryLimitException">
+    /// More than <see cref="VectorIndexOptions.NodesMax"/> nodes now have the property; the index is unchanged.
+    /// </exception>
     public bool TryApply(ChangeNotice notice)
     {
         ArgumentNullException.ThrowIfNull(notice);
@@ -135,15 +137,15 @@ public sealed class VectorIndex
         }
     }
 
-    /// <summary>Finds the nodes whose vectors are nearest to one, or nearly so.</summary>
-    /// <param name="vector">What to search for.</param>
-    /// <param name="count">How many nodes to find; there are fewer only if fewer are in the index.</param>
+    /// <summary>Finds the approximate nearest nodes to a vector.</summary>
+    /// <param name="vector">The target vector.</param>
+    /// <param name="count">The number of nodes to find. Fewer are returned only if the index holds fewer.</param>
     /// <param name="efSearch">
-    /// Candidates that are kept on the way, from <paramref name="count"/> to <see cref="VectorIndexOptions.CandidatesMax"/>: more find
-    /// what a few miss, and take more time. When there are no more nodes than that, the answer is exact.
+    /// The number of candidates to keep, from <paramref name="count"/> to <see cref="VectorIndexOptions.CandidatesMax"/>. More candidates
+    /// improve recall but take longer. If the index holds no more nodes than this, the result is exact.
     /// </param>
-    /// <param name="cancellation">Ends it; there is no answer then.</param>
-    /// <exception cref="ArgumentException">No distance to the vector can be measured.</exception>
+    /// <param name="cancellation">Cancels the search.</param>
+    /// <exception cref="ArgumentException">The vector is not valid for this index.</exception>
     public NearestAnswer Search(ReadOnlySpan<float> vector, int count, int efSearch, CancellationToken cancellation)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(efSearch, count);
@@ -151,12 +153,13 @@ public sealed class VectorIndex
         return Answer(vector, count, target => _graph.Search(target, count, efSearch, cancellation));
     }
 
-    /// <summary>Finds the nodes whose vectors are nearest to one by a look at all: exact, and slow where there are many.</summary>
-    /// <param name="vector">What to search for.</param>
-    /// <param name="count">How many nodes to find, up to <see cref="VectorIndexOptions.CandidatesMax"/>; there are fewer only if fewer are
-    /// in the index.</param>
-    /// <param name="cancellation">Ends it; there is no answer then.</param>
-    /// <exception cref="ArgumentException">No distance to the vector can be measured.</exception>
+    /// <summary>Finds the exact nearest nodes to a vector by a full scan, which is slow for a large index.</summary>
+    /// <param name="vector">The target vector.</param>
+    /// <param name="count">
+    /// The number of nodes to find, up to <see cref="VectorIndexOptions.CandidatesMax"/>. Fewer are returned only if the index holds fewer.
+    /// </param>
+    /// <param name="cancellation">Cancels the search.</param>
+    /// <exception cref="ArgumentException">The vector is not valid for this index.</exception>
     public NearestAnswer SearchExactly(ReadOnlySpan<float> vector, int count, CancellationToken cancellation)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(count, VectorIndexOptions.CandidatesMax);

@@ -3,7 +3,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>The most recently used vector indexes of one graph. They end with their owner. Thread-safe.</summary>
+/// <summary>The most recently used vector indexes of one graph. They are closed when the owner scope stops. Thread-safe.</summary>
 internal sealed class VectorIndexCache(TaskScope owner, ChangeFeed changes)
 {
     private const int IndexesMax = 4;

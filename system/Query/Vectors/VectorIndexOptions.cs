@@ -2,34 +2,36 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>What a <see cref="VectorIndex"/> holds, and how well it is linked.</summary>
+/// <summary>The dimensions, metric and link parameters of a <see cref="VectorIndex"/>.</summary>
 public sealed record VectorIndexOptions
 {
-    /// <summary>Components of the longest vector that a property can hold.</summary>
+    /// <summary>The most dimensions that a vector property can have.</summary>
     public const int DimensionsMax = GraphLimits.ValueBytesMax / sizeof(float);
 
-    /// <summary>Greatest number of results, and of candidates that a search keeps.</summary>
+    /// <summary>The maximum number of results, and of candidates that a search keeps.</summary>
     public const int CandidatesMax = 16_384;
 
-    /// <summary>Components of each vector.</summary>
+    /// <summary>The number of components in each vector.</summary>
     public required int Dimensions { get; init; }
 
-    /// <summary>How far vectors are from each other. Default cosine.</summary>
+    /// <summary>The distance metric. Default cosine.</summary>
     public VectorDistance Distance { get; init; } = VectorDistance.Cosine;
 
     /// <summary>
-    /// Nodes that a new one is linked to on each layer (M of the paper); twice as many links fit on the lowest layer. More find more, and
-    /// take more memory and time. Default 16.
+    /// Links created for a new entry on each layer (M in the paper); the lowest layer holds twice as many. More links improve recall but
+    /// cost memory and time. Default 16.
     /// </summary>
     public int Links { get; init; } = 16;
 
-    /// <summary>Candidates among which the links of a new node are chosen (efConstruction of the paper). Default 200.</summary>
+    /// <summary>
+    /// The number of candidates from which the links of a new entry are chosen (efConstruction in the paper). Default 200.
+    /// </summary>
     public int EfConstruction { get; init; } = 200;
 
-    /// <summary>Nodes that have the property. Default 1 million.</summary>
+    /// <summary>The maximum number of nodes with the property. Default 1 million.</summary>
     public int NodesMax { get; init; } = 1_000_000;
 
-    /// <summary>Decides, with a node's id, on how many layers it is. Default 0.</summary>
+    /// <summary>Hashed with a node's id to choose its number of layers. Default 0.</summary>
     public long Seed { get; init; }
 
     /// <summary>Checks the ranges.</summary>

@@ -1,6 +1,6 @@
-// Distances that are the same, bit by bit, on every machine: they decide how the graph of an index is linked, and so what is found. That
-// is why this is not TensorPrimitives, whose order of additions follows the width of the processor's registers. Here four sums are kept
-// whatever the processor has. They are sums of 64-bit numbers: no product of two finite components overflows, and each is exact.
+// Distances must be bit-identical on every machine, because they determine the links of an index and therefore the search results. That
+// rules out TensorPrimitives, whose summation order depends on the SIMD register width. This code always keeps four partial sums. They are
+// 64-bit, so the product of two finite components is exact and cannot overflow.
 
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
@@ -10,7 +10,7 @@ namespace SimGraph.Query;
 /// <summary>Measures distances between vectors of one length. Thread-safe.</summary>
 internal sealed class VectorMeasure(VectorDistance distance, int dimensions)
 {
-    /// <summary>Says why a vector cannot be measured; null when it can.</summary>
+    /// <summary>Returns the reason why a vector is invalid, or null if it is valid.</summary>
     public string? FindFault(ReadOnlySpan<float> vector)
     {
         if (vector.Length != dimensions)
@@ -30,10 +30,10 @@ internal sealed class VectorMeasure(VectorDistance distance, int dimensions)
             : null;
     }
 
-    /// <summary>What <see cref="Between"/> needs to know of a vector beside its components.</summary>
+    /// <summary>Computes the norm that <see cref="Between"/> needs; 0 if the metric does not use it.</summary>
     public double LengthOf(ReadOnlySpan<float> vector) => distance == VectorDistance.Cosine ? Math.Sqrt(Dot(vector, vector)) : 0;
 
-    /// <summary>The distance between two vectors without fault.</summary>
+    /// <summary>The distance between two valid vectors.</summary>
     public double Between(VectorEntry one, VectorEntry other) => distance switch
     {
         VectorDistance.Cosine => Math.Clamp(1 - (Dot(one.Vector, other.Vector) / (one.Length * other.Length)), 0, 2),

@@ -4,6 +4,6 @@ namespace SimGraph.Query;
 public sealed class PoolClosedException(string pool)
     : ObjectDisposedException(pool, $"the worker pool '{pool}' is stopped: the work was not taken")
 {
-    /// <summary>Which pool.</summary>
+    /// <summary>The name of the pool.</summary>
     public string Pool { get; } = pool;
 }

@@ -2,11 +2,11 @@ using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Query;
 
-/// <summary>Splits a task into pieces of work for a pool, from outside of it.</summary>
+/// <summary>Fork-join on a pool, for callers that are not its workers.</summary>
 internal static class PoolFork
 {
     /// <summary>
-    /// Runs all, and ends when none of them runs any more. When one fails, the others are cancelled; then its exception is thrown.
+    /// Runs all bodies and returns when none is still running. If one fails, the others are cancelled and its exception is thrown.
     /// </summary>
     public static async Task RunAllAsync(
         WorkerPool pool, IReadOnlyList<Func<PoolWorker, CancellationToken, Task>> bodies, CancellationToken cancellation)
@@ -37,7 +37,7 @@ internal static class PoolFork
         }
         catch (Exception exception)
         {
-            // Refused, or cancelled while it waited for room. What was accepted has to end first, and says why if one of it failed.
+            // The submission was refused or cancelled. Wait for the accepted work first, and prefer its exception if it failed.
             stop.Cancel();
             try
             {

@@ -1,5 +1,5 @@
-// One piece of work, from its submission to its end. It ends exactly once: it was run, or it was taken out of the queue unrun and
-// cancelled. Which of the two is decided by who takes it out of the queue, under the queue's lock; so nothing here needs a lock.
+// A work item ends exactly once: it is either run, or removed from the queue and cancelled. The task that removes it from the queue, under
+// the queue's lock, decides which, so this class needs no lock of its own.
 
 using SimGraph.Runtime.Concurrency;
 
@@ -20,15 +20,17 @@ public sealed class PoolWork
     }
 
     /// <summary>
-    /// Ends when the work is over and nothing of it runs any more: with its exception if it failed, cancelled if it was cancelled or the
-    /// pool stopped before or while it ran. A body of the same pool must not await it: it joins (<see cref="PoolWorker.JoinAsync"/>).
+    /// Completes when the work has fully ended. It faults if the work failed, and is cancelled if the work was cancelled or the pool
+    /// stopped. A body running on the same pool must use <see cref="PoolWorker.JoinAsync"/> instead of awaiting it.
     /// </summary>
     public Task Completion => _ended.Task;
 
     /// <summary>Its place in the queue; guarded by the queue's lock.</summary>
     internal LinkedListNode<PoolWork>? Place { get; set; }
 
-    /// <summary>Lets the token of the submitter take it out of the queue. Before it is added, so that nobody else has it yet.</summary>
+    /// <summary>
+    /// Lets the submitter's token remove the work from the queue. Called before the work is enqueued, while it is still unshared.
+    /// </summary>
     internal void Watch(WorkQueue queue)
     {
         if (_cancellation.CanBeCanceled)
@@ -46,14 +48,14 @@ public sealed class PoolWork
         }
     }
 
-    /// <summary>It will not be run.</summary>
+    /// <summary>Completes the work as cancelled without running it.</summary>
     internal void Cancel()
     {
         _subscription.Dispose();
         _ended.TrySetCanceled(_cancellation);
     }
 
-    /// <summary>Runs it. Never throws: what it ends with is for <see cref="Completion"/>.</summary>
+    /// <summary>Runs the work. Never throws; the outcome is reported through <see cref="Completion"/>.</summary>
     internal async Task RunAsync(WorkerPool pool, CancellationToken stopping)
     {
         using var either = new LinkedCancellation(stopping, _cancellation);
@@ -69,10 +71,10 @@ public sealed class PoolWork
         }
         catch (PoolClosedException) when (stopping.IsCancellationRequested || pool.IsClosed)
         {
-            // The pool stopped between its beginning and its next submission: that is its cancellation.
+            // The pool stopped while the body was running and refused its next submission, which counts as cancellation.
             _ended.TrySetCanceled(stopping);
         }
-#pragma warning disable CA1031 // It belongs to whoever waits for the work.
+#pragma warning disable CA1031 // Reported through Completion.
         catch (Exception exception)
 #pragma warning restore CA1031
         {

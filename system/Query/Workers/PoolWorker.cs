@@ -1,8 +1,8 @@
 namespace SimGraph.Query;
 
 /// <summary>
-/// The worker that runs a body: through it, and not through the pool, the body submits further work, because a worker must never wait for
-/// what only a worker can give. For the body alone, and only while it runs.
+/// The worker that runs a body. The body submits nested work through it rather than through the pool, because a worker must never block on
+/// something that only another worker can provide. Valid only in that body, while it runs.
 /// </summary>
 public sealed class PoolWorker
 {
@@ -15,14 +15,10 @@ public sealed class PoolWorker
         _stopping = stopping;
     }
 
-    /// <summary>
-    /// Submits further work without ever waiting for room: when the queue is full, this worker runs the work itself before the call
-    /// returns.
-    /// </summary>
-    /// <param name="body">What to run.</param>
-    /// <param name="cancellation">Cancels it, whether it has begun or not; most often the token that the submitting body was
-    /// given.</param>
-    /// <exception cref="PoolClosedException">The pool is stopping; nothing was taken.</exception>
+    /// <summary>Submits nested work without waiting for room. If the queue is full, this worker runs the work inline.</summary>
+    /// <param name="body">The work to run.</param>
+    /// <param name="cancellation">Cancels the work, whether or not it has started. Usually the token of the submitting body.</param>
+    /// <exception cref="PoolClosedException">The pool is stopping; the work was not accepted.</exception>
     public async Task<PoolWork> SubmitAsync(Func<PoolWorker, CancellationToken, Task> body, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(body);
@@ -38,10 +34,9 @@ public sealed class PoolWorker
     }
 
     /// <summary>
-    /// Ends as the work does. Work that nobody has begun is run by this worker, so that a pool whose workers all wait for what they
-    /// submitted goes on.
+    /// Awaits the work. If it has not started, this worker runs it inline, so the pool makes progress even when all workers are joining.
     /// </summary>
-    /// <param name="work">What this body submitted. Not what submitted it: those two would wait for each other.</param>
+    /// <param name="work">Work that this body submitted. Joining the body's own submitter would deadlock.</param>
     public async Task JoinAsync(PoolWork work)
     {
         ArgumentNullException.ThrowIfNull(work);

@@ -1,15 +1,14 @@
-// The queue of a pool: bounded, many adders, many takers, and work can be taken out of its middle (by whoever joins it, or by its
-// cancellation).
+// The bounded queue of a pool, with many adders and many takers. A join or a cancellation can also remove work from the middle.
 //
-// Concurrency model: one lock. Whoever takes work out of the list under it decides the work's fate, so it is run or cancelled exactly
-// once. An adder that waits for room and a taker that waits for work stand in lists, and are served under the lock; Close serves all that
-// are left. Sources are completed outside the lock.
+// Concurrency model: one lock. The task that removes work from the list under the lock decides its fate, so it is run or cancelled exactly
+// once. Waiting adders and takers are kept in lists and served under the lock; Close releases all that remain. Task completion sources are
+// completed outside the lock.
 
 using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Query;
 
-/// <summary>Work that waits for a worker. Thread-safe.</summary>
+/// <summary>The work waiting for a worker. Thread-safe.</summary>
 internal sealed class WorkQueue(int capacity)
 {
     private readonly object _gate = new();
@@ -18,7 +17,6 @@ internal sealed class WorkQueue(int capacity)
     private readonly Queue<TaskCompletionSource<PoolWork?>> _takers = new();
     private bool _closed;
 
-    /// <summary>True once <see cref="Close"/> was called.</summary>
     public bool IsClosed
     {
         get
@@ -112,7 +110,7 @@ internal sealed class WorkQueue(int capacity)
         return taker is null ? work : await taker.Task;
     }
 
-    /// <summary>Takes work out that nobody has taken yet: it is the caller's to run or to cancel.</summary>
+    /// <summary>Removes work that is still queued. On success, the caller must run or cancel it.</summary>
     public bool TryRemove(PoolWork work)
     {
         WaitingAdder? adder;
@@ -130,7 +128,7 @@ internal sealed class WorkQueue(int capacity)
         return true;
     }
 
-    /// <summary>Refuses what comes, sends the takers home, and hands out what nobody has taken. Idempotent.</summary>
+    /// <summary>Refuses further work, releases waiting adders and takers, and returns the work still queued. Idempotent.</summary>
     public IReadOnlyList<PoolWork> Close()
     {
         PoolWork[] left;
@@ -167,7 +165,7 @@ internal sealed class WorkQueue(int capacity)
 
     private bool HasRoom => _items.Count < capacity;
 
-    /// <summary>Gives work to a taker, who is returned, or puts it into the list.</summary>
+    /// <summary>Returns a waiting taker to hand the work to; if there is none, enqueues the work and returns null.</summary>
     private TaskCompletionSource<PoolWork?>? Place(PoolWork work)
     {
         if (_takers.TryDequeue(out TaskCompletionSource<PoolWork?>? taker))
@@ -179,7 +177,7 @@ internal sealed class WorkQueue(int capacity)
         return null;
     }
 
-    /// <summary>Takes work out of the list, and lets the adder in that waits longest, who is returned.</summary>
+    /// <summary>Removes work from the list, and admits and returns the longest-waiting adder, if any.</summary>
     private WaitingAdder? Remove(PoolWork work)
     {
         _items.Remove(work.Place!);

@@ -1,11 +1,11 @@
 // A fixed number of workers over a bounded queue, for the parallel parts of queries.
 //
-// Work may submit work. The rule that keeps it from deadlock: a worker never waits for room in the queue and never for work that nobody
-// has begun; in both cases it runs that work itself (PoolWorker). So a worker waits only for work that another worker is running, which
-// was submitted by the waiting one: such waits form a tree.
+// Work may submit more work. To avoid deadlock, a worker never waits for room in the queue or for work that has not started; in both cases
+// it runs the work inline (PoolWorker). A worker therefore waits only for work that it submitted and that another worker is running, so the
+// waits form a tree.
 //
-// A stop refuses new work, cancels what is queued, cancels the token of what is running and waits for that. Whoever waits for work hears
-// of each piece: it was run, it failed, or it was cancelled. The owner's stop is a stop of the pool too.
+// Stopping refuses new work, cancels queued work, and cancels and awaits running work. Every work item reports an outcome: completed,
+// failed or cancelled. Stopping the owner scope also stops the pool.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
@@ -22,9 +22,9 @@ public sealed class WorkerPool : IAsyncDisposable
     private readonly TokenSubscription _ownerStops;
 
     /// <summary>Starts the workers.</summary>
-    /// <param name="platform">Where it reports.</param>
-    /// <param name="owner">The pool stops with it at the latest.</param>
-    /// <param name="options">Its sizes.</param>
+    /// <param name="platform">Provides the probes.</param>
+    /// <param name="owner">The parent scope; stopping it also stops the pool.</param>
+    /// <param name="options">The limits of the pool.</param>
     /// <exception cref="ScopeStoppedException">The owner is stopped.</exception>
     public WorkerPool(IPlatform platform, TaskScope owner, WorkerPoolOptions options)
     {
@@ -52,7 +52,7 @@ public sealed class WorkerPool : IAsyncDisposable
         }
     }
 
-    /// <summary>Most pieces of work that run at a time.</summary>
+    /// <summary>The maximum number of work items that run concurrently.</summary>
     public int Workers => _options.Workers;
 
     internal IProbes Probes { get; }
@@ -62,13 +62,14 @@ public sealed class WorkerPool : IAsyncDisposable
     internal bool IsClosed => Queue.IsClosed;
 
     /// <summary>
-    /// Submits work from outside of the pool, waiting for room. A body of the pool uses <see cref="PoolWorker.SubmitAsync"/> instead: here
-    /// it would wait for workers that may all wait as it does.
+    /// Submits work from outside the pool, waiting for room. A body running on the pool must use <see cref="PoolWorker.SubmitAsync"/>
+    /// instead, or all workers could deadlock waiting here.
     /// </summary>
-    /// <param name="body">What to run. It gets a token that is cancelled with <paramref name="cancellation"/> and when the pool stops, and
-    /// must then end soon.</param>
-    /// <param name="cancellation">Gives up waiting for room; and cancels the work, whether it has begun or not.</param>
-    /// <returns>The work, accepted: it will be run, or its <see cref="PoolWork.Completion"/> be cancelled.</returns>
+    /// <param name="body">
+    /// The work to run. Its token is cancelled by <paramref name="cancellation"/> or when the pool stops, and it must then end promptly.
+    /// </param>
+    /// <param name="cancellation">Cancels the wait for room, and the work itself, whether or not it has started.</param>
+    /// <returns>The accepted work. It will either run or have its <see cref="PoolWork.Completion"/> cancelled.</returns>
     /// <exception cref="PoolClosedException">The pool is stopping or has stopped; the work was not taken.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled; the work was not taken.</exception>
     public async Task<PoolWork> SubmitAsync(Func<PoolWorker, CancellationToken, Task> body, CancellationToken cancellation)
@@ -93,15 +94,15 @@ public sealed class WorkerPool : IAsyncDisposable
         return accepted ? work : throw new PoolClosedException(_scope.Path);
     }
 
-    /// <summary>Submits work from outside of the pool and waits until it is over.</summary>
+    /// <summary>Submits work from outside the pool and waits for it to end.</summary>
     /// <exception cref="PoolClosedException">The pool is stopping or has stopped; the work was not taken.</exception>
     /// <exception cref="OperationCanceledException">The work was cancelled, by the token or by a stop of the pool.</exception>
     public async Task RunAsync(Func<PoolWorker, CancellationToken, Task> body, CancellationToken cancellation) =>
         await (await SubmitAsync(body, cancellation)).Completion;
 
     /// <summary>
-    /// Refuses new work, cancels what is queued and what is running, and waits for the latter. Idempotent, safe against concurrent calls.
-    /// Must not be awaited by work of the pool itself.
+    /// Refuses new work, cancels queued and running work, and waits for the running work. Idempotent and safe to call concurrently. Must
+    /// not be awaited by work on the pool itself.
     /// </summary>
     /// <exception cref="StopTimeoutException">Work did not end within <see cref="WorkerPoolOptions.StopLimit"/>; a later call waits
     /// again.</exception>
@@ -114,7 +115,7 @@ public sealed class WorkerPool : IAsyncDisposable
 
     public async ValueTask DisposeAsync() => await StopAsync();
 
-    /// <summary>Takes work from a worker if there is room. False when there is none: the worker runs it itself.</summary>
+    /// <summary>Enqueues work from a worker. Returns false if the queue is full, and the worker then runs it inline.</summary>
     /// <exception cref="PoolClosedException">The pool is stopping.</exception>
     internal bool TryAccept(PoolWork work)
     {

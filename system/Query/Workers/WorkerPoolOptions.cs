@@ -1,15 +1,15 @@
 namespace SimGraph.Query;
 
-/// <summary>Sizes of a <see cref="WorkerPool"/>.</summary>
+/// <summary>The limits of a <see cref="WorkerPool"/>.</summary>
 public sealed record WorkerPoolOptions
 {
-    /// <summary>Tasks that run work. Default 4.</summary>
+    /// <summary>The number of worker tasks. Default 4.</summary>
     public int Workers { get; init; } = 4;
 
-    /// <summary>Pieces of work that wait to be run. Default 256.</summary>
+    /// <summary>The maximum number of queued work items. Default 256.</summary>
     public int QueueMax { get; init; } = 256;
 
-    /// <summary>How long a stop waits for work that is running. Default 10 s.</summary>
+    /// <summary>How long stopping waits for running work. Default 10 s.</summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Checks the ranges.</summary>

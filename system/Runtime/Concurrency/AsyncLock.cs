@@ -1,6 +1,6 @@
-// Concurrency model: one lock guards the queue of waiters. The lock is handed from holder to waiter without becoming free in between, so
-// nobody overtakes. A waiter leaves the queue under the lock, taken by the releasing holder (it now holds the lock, even if it is
-// cancelled right after) or by its own cancellation (it never will).
+// Concurrency model: one monitor guards the queue of waiters. The lock passes directly from holder to waiter without becoming free, so no
+// caller can jump the queue. A waiter is removed under the monitor, either by the releasing holder (the waiter then holds the lock, even if
+// it is cancelled right afterwards) or by its own cancellation (it then never gets the lock).
 
 using SimGraph.Runtime.Time;
 
@@ -42,7 +42,7 @@ public sealed class AsyncLock
         return new Holder(this);
     }
 
-    /// <summary>Waits for the lock no longer than a limit. Null when that has passed; the lock is then not held by the caller.</summary>
+    /// <summary>Waits for the lock with a timeout. Returns null on timeout, and the caller then does not hold the lock.</summary>
     public async Task<Holder?> TryEnterAsync(TimeProvider clock, TimeSpan limit)
     {
         using var deadline = Deadline.After(clock, limit, CancellationToken.None);

@@ -1,7 +1,8 @@
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>
-/// Wakes one waiting task; a set that finds nobody waiting is remembered once. One waiter at a time, any setters. Thread-safe.
+/// An auto-reset event that wakes one waiting task. If no task is waiting, one signal is remembered. One waiter at a time, any number of
+/// setters. Thread-safe.
 /// </summary>
 public sealed class AsyncSignal
 {
@@ -26,7 +27,7 @@ public sealed class AsyncSignal
                 }
             }
 
-            // False when that waiter was cancelled meanwhile: the set must not be lost with it.
+            // False if the waiter was cancelled concurrently. Retry, so that the signal is not lost.
             if (waiter.TryEnd(true))
             {
                 return;
@@ -34,8 +35,8 @@ public sealed class AsyncSignal
         }
     }
 
-    /// <summary>Waits for a set and consumes it.</summary>
-    /// <exception cref="OperationCanceledException">The token was cancelled; no set is lost.</exception>
+    /// <summary>Waits for a signal and consumes it.</summary>
+    /// <exception cref="OperationCanceledException">The token was cancelled; no signal is lost.</exception>
     public Task WaitAsync(CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)

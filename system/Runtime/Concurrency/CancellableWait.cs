@@ -1,9 +1,8 @@
-// One wait that ends with a result, or when a token is cancelled. It takes its callback back from the token by itself, so that a method
-// that waits can return the task as it is: an async method around it would cost more than the wait. Built on TaskCompletionSource, which
-// Coyote controls.
+// A wait that ends with a result or by cancellation. It unregisters its own token callback, so a waiting method can return the task
+// directly; an async wrapper would cost more than the wait. Built on TaskCompletionSource, which Coyote controls.
 //
-// Concurrency model: whoever ends the wait may run before CancelWith has stored the registration. Both look at what the other one writes
-// first, with a full fence in between, so at least one of them takes the callback back.
+// Concurrency model: TryEnd may run before CancelWith has stored the registration. Each writes its own state, passes a full fence and then
+// reads the other's, so at least one of them unregisters the callback.
 
 namespace SimGraph.Runtime.Concurrency;
 
@@ -13,10 +12,9 @@ internal class CancellableWait<T>
     private readonly TaskCompletionSource<T> _end = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private CancellationTokenRegistration _registration;
 
-    /// <summary>Ends with the wait. Continuations never run on the stack that ends it.</summary>
+    /// <summary>Completes when the wait ends. Continuations never run inline.</summary>
     public Task<T> Task => _end.Task;
 
-    /// <summary>Lets a token cancel the wait.</summary>
     public void CancelWith(CancellationToken cancellationToken)
     {
         if (!cancellationToken.CanBeCanceled)
@@ -32,7 +30,7 @@ internal class CancellableWait<T>
         }
     }
 
-    /// <summary>Ends the wait; false when it has ended before.</summary>
+    /// <summary>Completes the wait; returns false if it has already ended.</summary>
     public bool TryEnd(T result)
     {
         if (!_end.TrySetResult(result))

@@ -3,12 +3,16 @@ namespace SimGraph.Runtime.Concurrency;
 /// <summary>Callbacks on tokens whose disposal never blocks.</summary>
 public static class CancellationExtensions
 {
-    /// <summary>Calls back when the token is cancelled; at once if it is. Dispose the result when it is no longer wanted.</summary>
+    /// <summary>
+    /// Invokes a callback when the token is cancelled, or immediately if it already is. Dispose the result to unregister.
+    /// </summary>
     public static TokenSubscription Subscribe(
         this CancellationToken cancellationToken, Action<object?, CancellationToken> callback, object? state) =>
         new(cancellationToken.UnsafeRegister(callback, state));
 
-    /// <summary>Calls back when the token is cancelled; at once if it is. Dispose the result when it is no longer wanted.</summary>
+    /// <summary>
+    /// Invokes a callback when the token is cancelled, or immediately if it already is. Dispose the result to unregister.
+    /// </summary>
     public static TokenSubscription Subscribe(this CancellationToken cancellationToken, Action<object?> callback, object? state) =>
         new(cancellationToken.UnsafeRegister(callback, state));
 }

@@ -1,13 +1,13 @@
 namespace SimGraph.Runtime.Concurrency;
 
-/// <summary>An event that happens once and that can be waited for within a limit. Thread-safe.</summary>
+/// <summary>A one-shot event that can be awaited with a timeout. Thread-safe.</summary>
 public sealed class EndSignal
 {
     private readonly object _gate = new();
     private readonly List<TaskCompletionSource<bool>> _waiters = [];
     private bool _happened;
 
-    /// <summary>It happened.</summary>
+    /// <summary>Signals the event and releases all waiters.</summary>
     public void Set()
     {
         TaskCompletionSource<bool>[] waiters;
@@ -24,7 +24,7 @@ public sealed class EndSignal
         }
     }
 
-    /// <summary>Waits; false when the limit passed first.</summary>
+    /// <summary>Waits for the event; returns false on timeout.</summary>
     public async Task<bool> WaitAsync(TimeProvider clock, TimeSpan limit)
     {
         ArgumentNullException.ThrowIfNull(clock);

@@ -6,7 +6,8 @@ namespace SimGraph.Runtime.Concurrency;
 public static class Join
 {
     /// <summary>
-    /// Ends when all have ended. Then throws the exception of the first, in the list's order, that failed; else of the first cancelled.
+    /// Waits for all tasks. Then throws the exception of the first failed task in list order or, if none failed, of the first cancelled
+    /// task.
     /// </summary>
     public static async Task AllAsync(IReadOnlyList<Task> tasks)
     {
@@ -23,7 +24,7 @@ public static class Join
             {
                 cancellation ??= exception;
             }
-#pragma warning disable CA1031 // Kept and thrown again once all have ended.
+#pragma warning disable CA1031 // Rethrown once all tasks have ended.
             catch (Exception exception)
 #pragma warning restore CA1031
             {

@@ -1,8 +1,8 @@
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>
-/// A token that is cancelled with either of two others. Unlike a linked <see cref="CancellationTokenSource"/>, its disposal never blocks
-/// on a cancellation that is just going on. Dispose it: that takes its callbacks back.
+/// A token that is cancelled when either of two others is. Unlike a linked <see cref="CancellationTokenSource"/>, its disposal never blocks
+/// on a cancellation in progress. Dispose it to unregister its callbacks.
 /// </summary>
 public sealed class LinkedCancellation : IDisposable
 {
@@ -17,7 +17,7 @@ public sealed class LinkedCancellation : IDisposable
         _second = second.Subscribe(static state => ((CancellationTokenSource)state!).Cancel(), _source);
     }
 
-    /// <summary>The token to pass on.</summary>
+    /// <summary>The linked token.</summary>
     public CancellationToken Token => _source.Token;
 
     /// <inheritdoc/>

@@ -1,14 +1,12 @@
-// A bounded queue with one reader and many writers, built on lock + TaskCompletionSource, because Coyote controls those and cannot control
-// Channel<T>. Closing refuses new items, lets the reader take what is left, then tells it that the end is reached: nothing accepted is
-// dropped.
+// A bounded queue with one reader and many writers. It is built on lock and TaskCompletionSource, because Coyote controls those but not
+// Channel<T>. Closing refuses new items and lets the reader drain the rest before it sees the end, so no accepted item is dropped.
 //
-// Concurrency model: one lock decides everything. A writer that waits stands in a list with its item; whoever takes it out of the list
-// under the lock (a receiver that makes room, Close, or its own cancellation) decides its fate, so an item is accepted exactly once or not
-// at all and no free place is forgotten. Writers wait only while the queue is full, so items are received in the order of their posts.
-// Signals are set outside the lock.
+// Concurrency model: one lock guards all state. A waiting writer is kept in a list with its item. The operation that removes it under the
+// lock (a receive that makes room, Close, or its own cancellation) decides its fate, so an item is accepted at most once and no free slot
+// is missed. Writers wait only while the queue is full, so items are received in posting order. Waiters are signalled outside the lock.
 //
-// Where items have weights, the first writer that waits may need more room than one item frees, and several light ones may fit where a
-// heavy one was. Nobody overtakes the first: it would starve.
+// With weighted items, the first waiting writer may need more room than one item frees, and several light items may fit in place of a heavy
+// one. No writer may overtake the first, which would otherwise starve.
 
 namespace SimGraph.Runtime.Concurrency;
 
@@ -25,16 +23,18 @@ public sealed class Mailbox<T>
     private CancellableWait<bool>? _waitingReader;
     private bool _closed;
 
-    /// <param name="capacity">Most items held; at least 1.</param>
+    /// <param name="capacity">The maximum number of items; at least 1.</param>
     public Mailbox(int capacity)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(capacity, 1);
         _capacity = capacity;
     }
 
-    /// <param name="capacity">Most items held; at least 1.</param>
-    /// <param name="weightMax">Most weight held; one item always fits into an empty mailbox.</param>
-    /// <param name="weigh">Weight of an item, such as its bytes: the same at each call, and called under a lock.</param>
+    /// <param name="capacity">The maximum number of items; at least 1.</param>
+    /// <param name="weightMax">The maximum total weight. One item always fits into an empty mailbox.</param>
+    /// <param name="weigh">
+    /// Returns the weight of an item, such as its size. Called under a lock, and must always return the same value for an item.
+    /// </param>
     public Mailbox(int capacity, long weightMax, Func<T, long> weigh)
         : this(capacity)
     {
@@ -43,7 +43,7 @@ public sealed class Mailbox<T>
         _weigh = weigh;
     }
 
-    /// <summary>Items waiting now, without those of writers that wait for room.</summary>
+    /// <summary>The number of queued items, excluding those of waiting writers.</summary>
     public int Count
     {
         get
@@ -134,7 +134,7 @@ public sealed class Mailbox<T>
             accepted = AcceptWaiting();
         }
 
-        Tell(accepted);
+        Notify(accepted);
         return true;
     }
 
@@ -164,7 +164,7 @@ public sealed class Mailbox<T>
         return WaitAsReaderAsync(reader, cancellationToken);
     }
 
-    /// <summary>Refuses new items; those inside can still be received. Idempotent.</summary>
+    /// <summary>Refuses new items; queued items can still be received. Idempotent.</summary>
     public void Close()
     {
         CancellableWait<bool>? reader;
@@ -177,7 +177,7 @@ public sealed class Mailbox<T>
             _waitingWriters.Clear();
         }
 
-        // It waits because nothing is inside.
+        // A reader waits only while the queue is empty, so it has reached the end.
         reader?.TryEnd(false);
         foreach (WaitingWriter writer in writers)
         {
@@ -185,7 +185,7 @@ public sealed class Mailbox<T>
         }
     }
 
-    // Who has been woken, and has not gone on yet, looks at its token again: a reader that is to stop takes no further turn.
+    // Checks the token again after waking, so that a cancelled reader does not process another item.
     private static async Task<bool> WaitAsReaderAsync(CancellableWait<bool> reader, CancellationToken cancellationToken)
     {
         bool canReceive = await reader.Task;
@@ -207,7 +207,7 @@ public sealed class Mailbox<T>
         return reader;
     }
 
-    private static void Tell(WaitingWriter? accepted)
+    private static void Notify(WaitingWriter? accepted)
     {
         while (accepted is not null)
         {
@@ -234,7 +234,7 @@ public sealed class Mailbox<T>
         return true;
     }
 
-    /// <summary>Takes in the writers that waited for longest, as many as fit. Tell them, outside the lock.</summary>
+    /// <summary>Accepts as many waiting writers as fit, oldest first. The caller notifies them outside the lock.</summary>
     private WaitingWriter? AcceptWaiting()
     {
         WaitingWriter? first = null;
@@ -266,7 +266,7 @@ public sealed class Mailbox<T>
             accepted = AcceptWaiting();
         }
 
-        Tell(accepted);
+        Notify(accepted);
         return true;
     }
 
@@ -278,7 +278,7 @@ public sealed class Mailbox<T>
 
         internal LinkedListNode<WaitingWriter>? Place { get; set; }
 
-        /// <summary>Who was accepted with it.</summary>
+        /// <summary>The next writer accepted in the same batch.</summary>
         internal WaitingWriter? AcceptedNext { get; set; }
 
         internal void Cancel(CancellationToken cancellationToken)

@@ -1,9 +1,9 @@
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>
-/// A callback on a token. Unlike a <see cref="CancellationTokenRegistration"/>, its disposal does not wait for a callback that is just
-/// running: that would block a thread on another task's progress, which no scheduler of ours could resolve. The callback must therefore be
-/// harmless when it is late.
+/// A callback registered on a token. Unlike a <see cref="CancellationTokenRegistration"/>, its disposal does not wait for a running
+/// callback. That would block a thread on another task's progress, which the simulation's schedulers cannot resolve. The callback must
+/// therefore be harmless if it runs late.
 /// </summary>
 public readonly struct TokenSubscription : IDisposable
 {
@@ -11,6 +11,6 @@ public readonly struct TokenSubscription : IDisposable
 
     internal TokenSubscription(CancellationTokenRegistration registration) => _registration = registration;
 
-    /// <summary>Takes the callback back, unless it has begun.</summary>
+    /// <summary>Unregisters the callback, unless it has already started.</summary>
     public void Dispose() => _registration.Unregister();
 }

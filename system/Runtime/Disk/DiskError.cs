@@ -9,12 +9,12 @@ public enum DiskError
     /// <summary>The file exists already.</summary>
     AlreadyExists,
 
-    /// <summary>No space is left. Space may return.</summary>
+    /// <summary>No space is left. The condition may be temporary.</summary>
     Full,
 
     /// <summary>The device failed to read, write or flush.</summary>
     InputOutput,
 
-    /// <summary>Another process, or another lock of this process, has the file.</summary>
+    /// <summary>The file is locked by another process, or by another lock in this process.</summary>
     InUse,
 }

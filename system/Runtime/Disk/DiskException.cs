@@ -4,7 +4,7 @@ namespace SimGraph.Runtime.Disk;
 public sealed class DiskException : IOException
 {
     /// <param name="error">The kind of failure.</param>
-    /// <param name="path">The file or folder; begins the exception's message.</param>
+    /// <param name="path">The file or folder, which prefixes the exception's message.</param>
     /// <param name="message">What failed.</param>
     /// <param name="innerException">The operating system's own error; null if there is none.</param>
     public DiskException(DiskError error, string path, string message, Exception? innerException = null)

@@ -28,8 +28,8 @@ public static class DiskPath
         return path[(path.LastIndexOf('/') + 1)..];
     }
 
-    /// <summary>Throws if the path is not of the form above.</summary>
-    /// <exception cref="ArgumentException">The path is rooted, climbs, or has an empty part.</exception>
+    /// <summary>Throws if the path is not a valid disk path.</summary>
+    /// <exception cref="ArgumentException">The path is rooted, or has an empty, '.' or '..' part.</exception>
     public static void Check(string path, bool allowRoot = false)
     {
         ArgumentNullException.ThrowIfNull(path);

@@ -3,12 +3,12 @@ namespace SimGraph.Runtime.Disk;
 /// <summary>What <see cref="IDisk.OpenAsync"/> does when the file exists or does not.</summary>
 public enum FileOpenMode
 {
-    /// <summary>Opens; fails with <see cref="DiskError.NotFound"/> if there is none.</summary>
+    /// <summary>Opens an existing file; fails with <see cref="DiskError.NotFound"/> if it does not exist.</summary>
     Existing,
 
-    /// <summary>Creates; fails with <see cref="DiskError.AlreadyExists"/> if there is one.</summary>
+    /// <summary>Creates a new file; fails with <see cref="DiskError.AlreadyExists"/> if it exists.</summary>
     CreateNew,
 
-    /// <summary>Opens, or creates an empty file.</summary>
+    /// <summary>Opens the file, or creates an empty one if it does not exist.</summary>
     OpenOrCreate,
 }

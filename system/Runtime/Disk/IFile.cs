@@ -1,19 +1,19 @@
 namespace SimGraph.Runtime.Disk;
 
 /// <summary>
-/// An open file with positional reads and writes. Concurrent calls are allowed; overlapping writes that run at the same time end in either
-/// order. Disposal does not flush; it is idempotent.
+/// An open file with positional reads and writes. Concurrent calls are allowed; concurrent overlapping writes are applied in either order.
+/// Disposal is idempotent and does not flush.
 /// </summary>
 public interface IFile : IAsyncDisposable
 {
     /// <summary>The path it was opened with.</summary>
     string Path { get; }
 
-    /// <summary>Length in bytes now.</summary>
+    /// <summary>The current length in bytes.</summary>
     long Length { get; }
 
     /// <summary>
-    /// Reads up to <paramref name="buffer"/>.Length bytes at the offset: fewer only at the end of the file, 0 behind it.
+    /// Reads up to <paramref name="buffer"/>.Length bytes at the offset. Returns fewer only at the end of the file, and 0 past the end.
     /// </summary>
     /// <exception cref="DiskException">The device failed to read.</exception>
     ValueTask<int> ReadAsync(long offset, Memory<byte> buffer, CancellationToken cancellationToken);
@@ -32,8 +32,8 @@ public interface IFile : IAsyncDisposable
     ValueTask FlushAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Writes and flushes: exactly <see cref="WriteAsync"/> and then <see cref="FlushAsync"/>, but a real disk does both without letting
-    /// go of the thread in between, which is most of what a single durable write costs beside the device. May block the calling thread.
+    /// Equivalent to <see cref="WriteAsync"/> followed by <see cref="FlushAsync"/>. A real disk does both on one thread, which avoids most
+    /// of the software overhead of a single durable write. May block the calling thread.
     /// </summary>
     /// <exception cref="DiskException">The write or the flush failed: any part may have been written, and what is durable is
     /// unknown.</exception>
@@ -43,6 +43,6 @@ public interface IFile : IAsyncDisposable
         await FlushAsync(cancellationToken);
     }
 
-    /// <summary>Cuts or extends (with zeros) the file. Not durable before <see cref="FlushAsync"/>.</summary>
+    /// <summary>Truncates the file or extends it with zeros. Not durable before <see cref="FlushAsync"/>.</summary>
     ValueTask SetLengthAsync(long length, CancellationToken cancellationToken);
 }

@@ -3,30 +3,31 @@ using SimGraph.Runtime.Network;
 namespace SimGraph.Runtime.Messaging;
 
 /// <summary>
-/// One socket of a pattern, with any number of peers. One task receives at a time and one sends, which may be different tasks; disposal
-/// from any. Connections are made, lost and made again in the background. Messages of one peer arrive in order, whole, none twice; those
-/// that were under way when a connection broke are lost, and nobody is told. What waits to be sent outlives a lost connection on the side
-/// that connects, and not on the side that binds. Disposal is idempotent and bounded, drops what is unsent, and ends pending calls with
-/// <see cref="ObjectDisposedException"/>.
+/// A socket of one pattern, with any number of peers. One task may send and one may receive at a time; any task may dispose it. Connections
+/// are established and re-established in the background. Messages from one peer arrive in order, intact and at most once; those in flight
+/// when a connection breaks are lost silently. Queued outgoing messages survive a lost connection on the connecting side, but not on the
+/// binding side. Disposal is idempotent, takes bounded time, drops unsent messages, and ends pending calls with <see
+/// cref="ObjectDisposedException"/>.
 /// </summary>
 public interface IMessageSocket : IAsyncDisposable
 {
-    /// <summary>The pattern.</summary>
+    /// <summary>The socket's pattern.</summary>
     MessageSocketKind Kind { get; }
 
-    /// <summary>Accepts peers at an address; port 0 asks for any free one. May be called for several addresses.</summary>
+    /// <summary>Accepts peers at an address; port 0 selects any free port. May be called for several addresses.</summary>
     /// <returns>The address in use.</returns>
-    /// <exception cref="NetworkException">The address is in use or not of this machine.</exception>
+    /// <exception cref="NetworkException">The address is in use or is not local.</exception>
     ValueTask<NetworkAddress> BindAsync(NetworkAddress address, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Begins to connect to a peer, for as long as the socket lives. Nobody needs to be there yet. May be called for several addresses.
+    /// Connects to a peer in the background, and reconnects for the lifetime of the socket. The peer need not be listening yet. May be
+    /// called for several addresses.
     /// </summary>
     ValueTask ConnectAsync(NetworkAddress address, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Sends a message. A dealer and a push wait for a peer with room. A publisher and a router never wait. A router sends to the identity
-    /// in the first frame.
+    /// Sends a message. Dealer and push sockets wait for a peer with room; publishers and routers never wait. A router sends to the
+    /// identity in the first frame.
     /// </summary>
     /// <exception cref="InvalidOperationException">The pattern does not send.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled; the message was not taken.</exception>
@@ -36,18 +37,19 @@ public interface IMessageSocket : IAsyncDisposable
     /// <inheritdoc cref="SendAsync"/>
     ValueTask<SendOutcome> TrySendAsync(Message message, CancellationToken cancellationToken);
 
-    /// <summary>Receives the next message, of the peers in turn. A router puts the sender's identity in front.</summary>
+    /// <summary>Receives the next message, serving peers round-robin. A router prepends the sender's identity.</summary>
     /// <exception cref="InvalidOperationException">The pattern does not receive.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled; no message is lost.</exception>
     ValueTask<Message> ReceiveAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// Asks every publisher, present and future, for messages whose first frame begins with the topic. An empty topic is all of them.
+    /// Subscribes, at every current and future publisher, to messages whose first frame starts with the topic. An empty topic matches all
+    /// messages.
     /// </summary>
     /// <exception cref="InvalidOperationException">Not a subscriber.</exception>
     ValueTask SubscribeAsync(ReadOnlyMemory<byte> topic, CancellationToken cancellationToken);
 
-    /// <summary>Takes one <see cref="SubscribeAsync"/> back. What is under way may still arrive.</summary>
+    /// <summary>Undoes one <see cref="SubscribeAsync"/>. Messages in flight may still arrive.</summary>
     /// <exception cref="InvalidOperationException">Not a subscriber.</exception>
     ValueTask UnsubscribeAsync(ReadOnlyMemory<byte> topic, CancellationToken cancellationToken);
 }

@@ -1,17 +1,17 @@
 namespace SimGraph.Runtime.Messaging;
 
 /// <summary>
-/// A message of one or more frames; it arrives whole or not at all. The bytes must not change once it was given to a socket.
+/// A message of one or more frames, delivered atomically. The bytes must not change after the message is passed to a socket.
 /// </summary>
 public sealed class Message
 {
-    /// <summary>Most frames of a message.</summary>
+    /// <summary>The maximum number of frames in a message.</summary>
     public const int FramesMax = 64;
 
     private readonly ReadOnlyMemory<byte>[] _frames;
 
-    /// <param name="frames">1 to <see cref="FramesMax"/> of them; a frame may be empty.</param>
-    /// <exception cref="ArgumentException">None, or too many.</exception>
+    /// <param name="frames">1 to <see cref="FramesMax"/> frames; a frame may be empty.</param>
+    /// <exception cref="ArgumentException">There are no frames, or too many.</exception>
     public Message(params ReadOnlyMemory<byte>[] frames)
     {
         ArgumentNullException.ThrowIfNull(frames);
@@ -30,16 +30,16 @@ public sealed class Message
     /// <summary>Number of frames.</summary>
     public int Count => _frames.Length;
 
-    /// <summary>Bytes of all frames.</summary>
+    /// <summary>The total size of all frames in bytes.</summary>
     public long Length { get; }
 
-    /// <summary>A frame.</summary>
+    /// <summary>The frame at an index.</summary>
     public ReadOnlyMemory<byte> this[int index] => _frames[index];
 
-    /// <summary>The same message with a frame in front, as a router hands it out.</summary>
+    /// <summary>Returns the message with a frame prepended, as a router delivers it.</summary>
     public Message Prepend(ReadOnlyMemory<byte> frame) => new([frame, .. _frames]);
 
-    /// <summary>The same message without its first frame, as a router sends it on.</summary>
+    /// <summary>Returns the message without its first frame, as a router sends it.</summary>
     /// <exception cref="ArgumentException">There is no other frame.</exception>
     public Message WithoutFirst() => new(_frames[1..]);
 }

@@ -1,11 +1,11 @@
 namespace SimGraph.Runtime.Messaging;
 
-/// <summary>What each pattern can do; shared by both sides of the seam.</summary>
+/// <summary>The capabilities of each pattern; shared by the real and simulated sockets.</summary>
 public static class MessagePatterns
 {
     /// <summary>Throws unless the socket may send the message.</summary>
     /// <exception cref="InvalidOperationException">The pattern does not send.</exception>
-    /// <exception cref="ArgumentException">A router's message needs an identity and something to send.</exception>
+    /// <exception cref="ArgumentException">A router's message lacks a frame after the identity.</exception>
     public static void RequireSending(MessageSocketKind kind, Message message)
     {
         ArgumentNullException.ThrowIfNull(message);
@@ -41,7 +41,7 @@ public static class MessagePatterns
         }
     }
 
-    /// <summary>Whether two sockets talk with each other.</summary>
+    /// <summary>Whether sockets of two kinds can connect to each other.</summary>
     public static bool Pair(MessageSocketKind first, MessageSocketKind second) => first switch
     {
         MessageSocketKind.Publisher => second == MessageSocketKind.Subscriber,

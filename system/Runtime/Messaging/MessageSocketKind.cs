@@ -5,23 +5,24 @@ namespace SimGraph.Runtime.Messaging;
 /// </summary>
 public enum MessageSocketKind
 {
-    /// <summary>Sends to every subscriber whose topics match; drops, silently, for one that is at its mark.</summary>
+    /// <summary>Sends to every subscriber whose topics match; silently drops messages for a subscriber at its high-water mark.</summary>
     Publisher,
 
-    /// <summary>Receives what it subscribed to; its subscriptions travel to the publishers.</summary>
+    /// <summary>Receives the topics that it subscribed to; its subscriptions are forwarded to the publishers.</summary>
     Subscriber,
 
     /// <summary>
-    /// Receives with the sender's identity in front, sends to the identity in front; drops for one that is unknown or at its mark.
+    /// Prepends the sender's identity on receive, and sends to the identity in the first frame. Drops messages for a peer that is unknown
+    /// or at its high-water mark.
     /// </summary>
     Router,
 
-    /// <summary>Sends to its peers in turn, and waits while all are at their mark.</summary>
+    /// <summary>Sends to its peers round-robin, and waits while all are at their high-water mark.</summary>
     Dealer,
 
-    /// <summary>Sends to its peers in turn, and waits while all are at their mark.</summary>
+    /// <summary>Sends to its peers round-robin, and waits while all are at their high-water mark.</summary>
     Push,
 
-    /// <summary>Receives from its peers in turn.</summary>
+    /// <summary>Receives from its peers round-robin.</summary>
     Pull,
 }

@@ -1,29 +1,28 @@
 namespace SimGraph.Runtime.Messaging;
 
-/// <summary>Settings of a message socket. Linger is always zero: what is unsent when a socket is disposed is lost.</summary>
+/// <summary>The settings of a message socket. Linger is always zero, so unsent messages are lost on disposal.</summary>
 public sealed record MessageSocketOptions
 {
-    /// <summary>Messages that wait to be sent to one peer before the pattern drops or waits. 1,000.</summary>
+    /// <summary>Outgoing messages queued per peer before the socket drops or waits, depending on its pattern. Default 1,000.</summary>
     public int SendHighWaterMark { get; init; } = 1000;
 
-    /// <summary>
-    /// Messages of one peer that wait to be received before no more are read from it. 1,000. Buffers of the network hold more.
-    /// </summary>
+    /// <summary>Incoming messages queued per peer before reading from it pauses; network buffers hold more. Default 1,000.</summary>
     public int ReceiveHighWaterMark { get; init; } = 1000;
 
     /// <summary>
-    /// What a router calls this socket; empty lets each router choose. A newer peer of the same identity takes the place of the older.
+    /// The identity by which routers address this socket; if empty, each router assigns one. A newer peer with the same identity replaces
+    /// the older one.
     /// </summary>
     public ReadOnlyMemory<byte> Identity { get; init; }
 
-    /// <summary>Pause before a lost connection is made again. 100 ms.</summary>
+    /// <summary>The delay before reconnecting. Default 100 ms.</summary>
     public TimeSpan ReconnectInterval { get; init; } = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Largest frame accepted; a peer that sends a larger one is disconnected. 8 MiB.</summary>
+    /// <summary>The largest accepted frame; a peer that sends a larger one is disconnected. Default 8 MiB.</summary>
     public int FrameBytesMax { get; init; } = 8 * 1024 * 1024;
 
-    /// <summary>Throws when a setting makes no sense.</summary>
-    /// <exception cref="ArgumentException">Which one, and what is allowed.</exception>
+    /// <summary>Throws if a setting is invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the setting and its allowed range.</exception>
     public void Validate()
     {
         Require(

@@ -1,6 +1,6 @@
 namespace SimGraph.Runtime.Messaging;
 
-/// <summary>For processes that need no message sockets, and so no library for them.</summary>
+/// <summary>A stub for processes that use no message sockets and therefore need no messaging library.</summary>
 public sealed class NoMessageSockets : IMessageSockets
 {
     /// <inheritdoc/>

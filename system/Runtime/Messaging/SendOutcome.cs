@@ -1,16 +1,17 @@
 namespace SimGraph.Runtime.Messaging;
 
-/// <summary>What became of a message that was given to a socket. None of them says that it arrives.</summary>
+/// <summary>The result of passing a message to a socket. No outcome guarantees delivery.</summary>
 public enum SendOutcome
 {
     /// <summary>
-    /// It was taken. A publisher always says so: it drops, silently, for subscribers that are at their mark or have not subscribed yet.
+    /// The message was accepted. A publisher always returns this, even though it silently drops messages for subscribers that are at their
+    /// high-water mark or have not subscribed yet.
     /// </summary>
     Queued,
 
-    /// <summary>It was not taken: every peer it could go to is at its mark, or there is none.</summary>
+    /// <summary>The message was refused: every eligible peer is at its high-water mark, or there is no peer.</summary>
     Full,
 
-    /// <summary>It was not taken: a router knows no peer of that identity.</summary>
+    /// <summary>The message was refused: the router has no peer with that identity.</summary>
     Unreachable,
 }

@@ -1,13 +1,13 @@
-// Connects to a name that stands for several hosts: they are tried in turn, each with a short head start before the next, and the first
-// connection counts (RFC 8305, "Happy Eyeballs"). So a dead or silent host costs a quarter of a second, and not the whole limit of the
-// caller. Both sides of the network seam run this code: what it does wrong shows in a simulated run.
+// Connects to a name that resolves to several hosts. The hosts are tried in turn, each with a short head start over the next, and the first
+// connection wins (RFC 8305, "Happy Eyeballs"). A dead or silent host therefore costs a quarter of a second instead of the caller's entire
+// timeout. The real and the simulated network share this code, so simulated runs test it.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Runtime.Network;
 
-/// <summary>Connects to a name, whatever is wrong with some of its hosts or with the name service.</summary>
+/// <summary>Connects to a name, tolerating the failure of some of its hosts.</summary>
 public sealed class ConnectionRace
 {
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(250);
@@ -39,13 +39,13 @@ public sealed class ConnectionRace
         }
     }
 
-    /// <summary>Resolves the name and connects to one of its hosts. Leaves nothing open besides the connection that it returns.</summary>
+    /// <summary>Resolves the name and connects to one of its hosts. Leaves nothing open except the returned connection.</summary>
     /// <param name="names">Resolves the name.</param>
     /// <param name="clock">Measures the head starts.</param>
-    /// <param name="address">Where to connect to.</param>
-    /// <param name="connect">Connects to one host; has closed everything when it ends by its token.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="NetworkException">The name does not resolve, or no host took the connection.</exception>
+    /// <param name="address">The address to connect to.</param>
+    /// <param name="connect">Connects to one host. Must leave nothing open if it is cancelled.</param>
+    /// <param name="cancellationToken">Cancels the connection attempts.</param>
+    /// <exception cref="NetworkException">The name does not resolve, or no host accepted the connection.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     public static async ValueTask<IConnection> ConnectAsync(
         INameResolver names,
@@ -71,9 +71,7 @@ public sealed class ConnectionRace
             : await new ConnectionRace(clock, address, connect).RunAsync(InTurn(hosts), cancellationToken);
     }
 
-    /// <summary>
-    /// The order in which the hosts of a name are tried: IPv6 and IPv4 in turn, since often one family is broken as a whole.
-    /// </summary>
+    /// <summary>Orders the hosts by alternating IPv6 and IPv4, because often an entire address family is broken.</summary>
     internal static IReadOnlyList<string> InTurn(IReadOnlyList<string> hosts)
     {
         var second = new Queue<string>(hosts.Where(static host => !host.Contains(':', StringComparison.Ordinal)));
@@ -138,7 +136,7 @@ public sealed class ConnectionRace
             }
             catch (OperationCanceledException) when (headStart.Expired)
             {
-                // No answer yet: the next host is tried beside it.
+                // No answer yet, so the next host is tried concurrently.
             }
 
             if (_winner is not null)
@@ -174,7 +172,7 @@ public sealed class ConnectionRace
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // Another host was quicker, or the caller gave up.
+            // Another host was faster, or the caller cancelled.
         }
         finally
         {
@@ -192,7 +190,7 @@ public sealed class ConnectionRace
         }
     }
 
-    /// <summary>A refusal says more than silence: the host is there, and nobody listens.</summary>
+    /// <summary>Prefers a refusal as the cause, because it is the most informative: the host is up but not listening.</summary>
     private NetworkException Failure()
     {
         NetworkException cause = _failures.Find(static failure => failure.Error == NetworkError.Refused) ?? _failures[0];

@@ -1,14 +1,14 @@
-// Libraries await with ConfigureAwait(false), so that the thread pool continues them when the caller has a synchronization context, as
-// every task of a simulation has. The stream therefore completes its calls without a context: the library continues at once, on the same
-// thread. The next call of the library comes without a context as well, and gets the one of the caller back.
+// Libraries await with ConfigureAwait(false), so they resume on the thread pool if the completing code has a synchronization context, as
+// every simulated task does. The stream therefore completes its calls without a context, and the library resumes inline on the same thread.
+// The library's next call then arrives without a context too, so the stream restores the caller's context for it.
 
-#pragma warning disable RS0030 // Only so can libraries that use streams run in a simulation.
+#pragma warning disable RS0030 // Required to run stream-based libraries in a simulation.
 
 namespace SimGraph.Runtime.Network;
 
 /// <summary>
-/// A connection as a stream, for code that wants one, such as <see cref="StreamReader"/>, a serializer or TLS. It can only be read and
-/// written asynchronously, by one reader and one writer at a time. To dispose the stream leaves the connection open.
+/// Adapts a connection to a stream, for example for <see cref="StreamReader"/>, a serializer or TLS. Supports only asynchronous I/O, with
+/// one reader and one writer at a time. Disposing the stream leaves the connection open.
 /// </summary>
 /// <param name="connection">The connection.</param>
 public sealed class ConnectionStream(IConnection connection) : Stream
@@ -35,7 +35,7 @@ public sealed class ConnectionStream(IConnection connection) : Stream
         set => throw new NotSupportedException();
     }
 
-    /// <summary>Reads some bytes. A read of nothing does not wait: the next one does.</summary>
+    /// <summary>Reads the available bytes. A zero-byte read returns immediately instead of waiting for data.</summary>
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
         _reader = SynchronizationContext.Current ?? _reader;
@@ -99,7 +99,7 @@ public sealed class ConnectionStream(IConnection connection) : Stream
             int bytes = await call();
             In(null, () => result.SetResult(bytes));
         }
-#pragma warning disable CA1031 // The caller gets it.
+#pragma warning disable CA1031 // Passed on to the caller.
         catch (Exception exception)
 #pragma warning restore CA1031
         {

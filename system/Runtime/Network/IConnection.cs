@@ -21,13 +21,15 @@ public interface IConnection : IAsyncDisposable
     ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken);
 
     /// <summary>
-    /// Writes all bytes. Waits while the peer does not read and buffers are full. A return says nothing about arrival. If it is cancelled
-    /// or fails, an unknown prefix was sent: abort the connection. Cancellation aborts it.
+    /// Writes all bytes, waiting while the buffers are full. Returning does not imply delivery. After a failure or cancellation an unknown
+    /// prefix has been sent, so the connection must be aborted; cancellation does so automatically.
     /// </summary>
     /// <exception cref="NetworkException">The connection was reset or aborted, or its writes are completed.</exception>
     ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken);
 
-    /// <summary>Half-close: the peer reads 0 after what was written. Reading goes on. Idempotent.</summary>
+    /// <summary>
+    /// Half-closes the connection: the peer reads 0 after the bytes already written. This end can still read. Idempotent.
+    /// </summary>
     void CompleteWrites();
 
     /// <summary>Resets the connection: both ends fail, buffered bytes are dropped. Idempotent, never throws.</summary>

@@ -1,9 +1,11 @@
 namespace SimGraph.Runtime.Network;
 
-/// <summary>An open port. Disposal closes it and resets connections that nobody accepted. Thread-safe; disposal is idempotent.</summary>
+/// <summary>
+/// An open port. Disposal closes it and resets connections that were not yet accepted. Thread-safe; disposal is idempotent.
+/// </summary>
 public interface IListener : IAsyncDisposable
 {
-    /// <summary>The address in use, with the real port if 0 was asked for.</summary>
+    /// <summary>The bound address, with the actual port if 0 was requested.</summary>
     NetworkAddress LocalAddress { get; }
 
     /// <summary>Waits for the next connection. One caller at a time.</summary>

@@ -1,14 +1,14 @@
 namespace SimGraph.Runtime.Network;
 
 /// <summary>
-/// Turns a name into the hosts that it stands for: DNS in production, the names of the simulated network in a run. Thread-safe.
+/// Resolves a name to its hosts: through DNS in production, and through the simulated network in a simulation. Thread-safe.
 /// </summary>
 public interface INameResolver
 {
     /// <summary>
-    /// The hosts of a name, at least one, each once, in ordinal order, so that the order of an answer decides nothing. An IP address
-    /// stands for
-    /// itself. A silent name server makes this wait for as long as the token allows: pass one with a limit.
+    /// Returns the hosts of a name: at least one, distinct, and in ordinal order so that the order of a DNS answer has no effect. An IP
+    /// address resolves to itself. An unresponsive name server blocks the call until the token is cancelled, so pass a token with a
+    /// timeout.
     /// </summary>
     /// <exception cref="NetworkException">The name does not resolve (<see cref="NetworkError.Unreachable"/>).</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>

@@ -3,17 +3,17 @@ using System.Buffers.Binary;
 namespace SimGraph.Runtime.Network;
 
 /// <summary>
-/// Whole messages over a connection, which it owns. Each has its length before it, four bytes in little-endian order. One sender and one
-/// receiver at a time.
+/// Sends and receives messages over a connection, which it owns. Each message has a four-byte little-endian length prefix. One sender and
+/// one receiver at a time.
 /// </summary>
 /// <param name="connection">The connection.</param>
-/// <param name="lengthMax">A longer message is refused on both sides, before memory is taken for it. Default 1 MiB.</param>
+/// <param name="lengthMax">The maximum message length, enforced on both sides before memory is allocated. Default 1 MiB.</param>
 public sealed class MessageConnection(IConnection connection, int lengthMax = 1 << 20) : IAsyncDisposable
 {
     private const int HeaderBytes = sizeof(int);
     private readonly byte[] _header = new byte[HeaderBytes];
 
-    /// <summary>Sends a message. A return says nothing about its arrival.</summary>
+    /// <summary>Sends a message. Returning does not imply delivery.</summary>
     /// <exception cref="NetworkException">The connection was reset or aborted.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled: the connection is aborted.</exception>
     public async ValueTask SendAsync(ReadOnlyMemory<byte> message, CancellationToken cancellationToken)
@@ -25,11 +25,12 @@ public sealed class MessageConnection(IConnection connection, int lengthMax = 1 
         await connection.WriteAsync(framed, cancellationToken);
     }
 
-    /// <summary>Waits for the next message; null when the peer has completed its writes after a whole message.</summary>
+    /// <summary>Waits for the next message; returns null if the peer completed its writes at a message boundary.</summary>
     /// <exception cref="NetworkException">The connection was reset or aborted, ended within a message, or announced one that is too
     /// long.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled. A part of a message may be lost: dispose the
-    /// connection.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// The token was cancelled. Part of a message may be lost, so dispose the connection.
+    /// </exception>
     public async ValueTask<ReadOnlyMemory<byte>?> ReceiveAsync(CancellationToken cancellationToken)
     {
         if (!await TryFillAsync(_header, mayEnd: true, cancellationToken))
@@ -51,10 +52,12 @@ public sealed class MessageConnection(IConnection connection, int lengthMax = 1 
     }
 
     /// <summary>Sends a request and waits for its response.</summary>
-    /// <exception cref="NetworkException">As of the two calls, or the peer ended without a response: whether it took the request is
-    /// unknown.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled: dispose the connection, since a late response would be taken
-    /// for the next one.</exception>
+    /// <exception cref="NetworkException">
+    /// Sending or receiving failed, or the peer closed without responding. It is unknown whether the peer processed the request.
+    /// </exception>
+    /// <exception cref="OperationCanceledException">
+    /// The token was cancelled. Dispose the connection, since a late response would be mistaken for the next one.
+    /// </exception>
     public async ValueTask<ReadOnlyMemory<byte>> RequestAsync(ReadOnlyMemory<byte> request, CancellationToken cancellationToken)
     {
         await SendAsync(request, cancellationToken);

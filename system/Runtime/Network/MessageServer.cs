@@ -2,18 +2,18 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Runtime.Network;
 
-/// <summary>Answers requests that arrive as messages (<see cref="MessageConnection"/>), each connection in a task of its own.</summary>
+/// <summary>Serves requests that arrive as messages (<see cref="MessageConnection"/>), with one task per connection.</summary>
 public static class MessageServer
 {
-    /// <summary>Listens until it is asked to stop. Then no task and no connection of it is left.</summary>
-    /// <param name="platform">The machine's.</param>
-    /// <param name="address">Where to listen.</param>
+    /// <summary>Serves until it is stopped, and leaves no task or connection open.</summary>
+    /// <param name="platform">The machine's platform.</param>
+    /// <param name="address">The address to listen on.</param>
     /// <param name="answer">
-    /// Answers a request. Requests of one connection come one after the other, those of several at the same time. An
-    /// <see cref="IOException"/> ends the connection without a response; any other exception is a failure of its task, as in every
-    /// <see cref="TaskScope"/>.
+    /// Handles a request. Requests on one connection are sequential; those on different connections are concurrent. An <see
+    /// cref="IOException"/> closes the connection without a response; any other exception fails the task, as in every <see
+    /// cref="TaskScope"/>.
     /// </param>
-    /// <param name="stop">Asks to stop; requests under way are cancelled.</param>
+    /// <param name="stop">Stops the server and cancels requests in progress.</param>
     /// <exception cref="NetworkException">The address cannot be listened on.</exception>
     public static async Task RunAsync(
         IPlatform platform, NetworkAddress address, Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask<ReadOnlyMemory<byte>>> answer,
@@ -51,7 +51,7 @@ public static class MessageServer
         }
         catch (IOException)
         {
-            // The client is gone, or the disk failed: the client does not learn whether its request had an effect.
+            // The client disconnected or the disk failed. The client does not learn whether its request took effect.
         }
     }
 }

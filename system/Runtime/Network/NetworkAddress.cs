@@ -6,7 +6,7 @@ namespace SimGraph.Runtime.Network;
 public readonly record struct NetworkAddress(string Host, int Port)
 {
     /// <summary>Parses <c>host:port</c>.</summary>
-    /// <exception cref="FormatException">Not of that form.</exception>
+    /// <exception cref="FormatException">The text is not of that form.</exception>
     public static NetworkAddress Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);

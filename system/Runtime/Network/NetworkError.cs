@@ -3,16 +3,16 @@ namespace SimGraph.Runtime.Network;
 /// <summary>Why a network call failed.</summary>
 public enum NetworkError
 {
-    /// <summary>Nobody listens at the address.</summary>
+    /// <summary>No process is listening at the address.</summary>
     Refused,
 
-    /// <summary>No way to the host, or its name does not resolve.</summary>
+    /// <summary>There is no route to the host, or its name does not resolve.</summary>
     Unreachable,
 
     /// <summary>The address is in use or cannot be bound.</summary>
     AddressInUse,
 
-    /// <summary>The peer, or something between, reset the connection.</summary>
+    /// <summary>The peer or an intermediary reset the connection.</summary>
     Reset,
 
     /// <summary>This end aborted or disposed the connection, or completed its writes.</summary>

@@ -1,6 +1,6 @@
 namespace SimGraph.Runtime.Network;
 
-/// <summary>A network call failed. An ordinary condition: the caller reconnects or gives up.</summary>
+/// <summary>A network call failed. This is an expected condition: the caller reconnects or abandons the operation.</summary>
 public sealed class NetworkException : IOException
 {
     /// <param name="error">The kind of failure.</param>

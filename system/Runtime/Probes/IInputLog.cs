@@ -1,15 +1,16 @@
 namespace SimGraph.Runtime.Probes;
 
 /// <summary>
-/// Is told what one component is asked, so that a simulated run's calls can be made again elsewhere. Thread-safe. It changes nothing.
+/// Records the calls made to one component, so that the calls of a simulated run can be replayed elsewhere. Has no effect on the component.
+/// Thread-safe.
 /// </summary>
 public interface IInputLog
 {
-    /// <summary>
-    /// The component was called. Told on the caller's stack, when the part of the call that runs there is over.
-    /// </summary>
-    /// <param name="call">Stable, lower case: what the component was asked.</param>
-    /// <param name="answer">Ends with the call; null if it has ended. The log may look at it, and never waits for it.</param>
+    /// <summary>Records a call. Invoked on the caller's stack, after the synchronous part of the call has run.</summary>
+    /// <param name="call">The stable, lower-case name of the operation.</param>
+    /// <param name="answer">
+    /// Completes when the call ends; null if it already has. The log may inspect the task but never waits for it.
+    /// </param>
     /// <param name="arguments">Sizes, indexes and counts; no payloads.</param>
     void Asked(string call, Task? answer, params ReadOnlySpan<InputArgument> arguments);
 }

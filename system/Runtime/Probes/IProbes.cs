@@ -1,8 +1,8 @@
 namespace SimGraph.Runtime.Probes;
 
 /// <summary>
-/// Statements about behaviour that a simulation counts and checks, and production ignores. Names are stable, dotted, lower case.
-/// Thread-safe. (After Antithesis' always / sometimes / reachable and FoundationDB's CODE_PROBE and BUGGIFY.)
+/// Assertions about behaviour that a simulation counts and checks, and production ignores. Names are stable, dotted and lower case.
+/// Thread-safe. Modelled on Antithesis' always / sometimes / reachable and FoundationDB's CODE_PROBE and BUGGIFY.
 /// </summary>
 public interface IProbes
 {
@@ -22,16 +22,16 @@ public interface IProbes
     void Unreachable(string name);
 
     /// <summary>
-    /// A chance point: true now and then in simulation, where the code then does something rare but legal (a short batch, an early
-    /// rotation). Always false in production.
+    /// A fault injection point. Occasionally true in simulation, where the code then does something rare but legal, such as a short batch
+    /// or an early rotation. Always false in production.
     /// </summary>
     bool Buggify(string site);
 
     /// <summary>
-    /// Where a component that begins its life tells what it is asked; null when nobody listens, as in production and in most simulated
-    /// runs. Ask once, at the beginning.
+    /// Opens the log in which a component records its calls; null if calls are not recorded, as in production and most simulated runs. Call
+    /// it once, when the component starts.
     /// </summary>
-    /// <param name="component">Stable, lower case: what kind of component it is.</param>
-    /// <param name="name">Which one of several of a machine, such as the folder of a log.</param>
+    /// <param name="component">The stable, lower-case name of the kind of component.</param>
+    /// <param name="name">Distinguishes several instances on one machine, for example by the folder of a log.</param>
     IInputLog? OpenInputLog(string component, string name) => null;
 }

@@ -1,6 +1,6 @@
 namespace SimGraph.Runtime.Probes;
 
-/// <summary>Something that a call of a component was given.</summary>
-/// <param name="Name">Stable, lower case.</param>
-/// <param name="Values">One number, or one for each of several things.</param>
+/// <summary>An argument of a recorded call.</summary>
+/// <param name="Name">The stable, lower-case name of the argument.</param>
+/// <param name="Values">A single number, or one number per item.</param>
 public readonly record struct InputArgument(string Name, IReadOnlyList<long> Values);

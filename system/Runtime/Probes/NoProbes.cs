@@ -1,6 +1,6 @@
 namespace SimGraph.Runtime.Probes;
 
-/// <summary>The production side of <see cref="IProbes"/>: does nothing.</summary>
+/// <summary>The production implementation of <see cref="IProbes"/>, which does nothing.</summary>
 public sealed class NoProbes : IProbes
 {
     /// <inheritdoc/>

@@ -1,20 +1,20 @@
-// The monotonic clock of .NET is CLOCK_MONOTONIC on Linux and CLOCK_UPTIME_RAW on macOS: both stand still while the machine is suspended.
-// A lease that is counted on such a clock outlives the suspension, while the other machines have long elected another leader. So
-// GetTimestamp asks the clocks that go on. On Windows QueryPerformanceCounter, which .NET uses, goes on by itself.
+// The monotonic clock of .NET is CLOCK_MONOTONIC on Linux and CLOCK_UPTIME_RAW on macOS, and both stop while the machine is suspended. A
+// lease measured on such a clock would survive a suspension, long after the other machines have elected a new leader. GetTimestamp
+// therefore reads clocks that keep counting. On Windows, .NET uses QueryPerformanceCounter, which already does.
 //
-// Timers stay those of .NET: they count the time in which the machine runs, so after a suspension they fire late, never early.
+// Timers remain those of .NET. They count only running time, so after a suspension they fire late, never early.
 
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace SimGraph.Runtime.Production;
 
-/// <summary>The real clock. Its monotonic time includes the time in which the machine was suspended.</summary>
+/// <summary>The real clock. Its monotonic time includes periods of suspension.</summary>
 internal sealed partial class BootTimeClock : TimeProvider
 {
     private const long NanosecondsPerSecond = 1_000_000_000;
 
-    /// <summary>CLOCK_BOOTTIME of Linux. The vDSO answers it, as it does CLOCK_MONOTONIC.</summary>
+    /// <summary>CLOCK_BOOTTIME on Linux. Served by the vDSO, like CLOCK_MONOTONIC.</summary>
     private const int LinuxBootTime = 7;
 
     /// <summary>CLOCK_MONOTONIC_RAW of macOS, which is mach_continuous_time in nanoseconds.</summary>
@@ -33,7 +33,8 @@ internal sealed partial class BootTimeClock : TimeProvider
         return OperatingSystem.IsMacOS() ? ReadContinuousTime() : base.GetTimestamp();
     }
 
-    // Not inlined, as the next one: the compiler resolves such a call with the method that it stands in, on systems that lack it too.
+    // This method and the next are not inlined, because the JIT resolves a native call when it compiles the containing method, even on
+    // systems that lack the function.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static long ReadContinuousTime() => (long)ReadNanoseconds(MacOSMonotonicRaw);
 
@@ -49,7 +50,7 @@ internal sealed partial class BootTimeClock : TimeProvider
         return ((long)time.Seconds * NanosecondsPerSecond) + time.Nanoseconds;
     }
 
-    // Both return within nanoseconds and call nothing back: the transition of the garbage collector would cost more than the call.
+    // Both calls return within nanoseconds and make no callbacks, so the GC transition would cost more than the call.
     [LibraryImport("libc", EntryPoint = "clock_gettime")]
     [SuppressGCTransition]
     private static unsafe partial int ReadTime(int clock, TimeSpecification* time);

@@ -1,6 +1,6 @@
-// The real side of the name seam: the resolver of the operating system (hosts file, DNS). The system cannot take a lookup back: a caller
-// that gives up leaves it running, and a caller that asks for the same name meanwhile waits for the same lookup. So a name server that
-// does not answer holds one thread of the pool for each name, however often it is asked.
+// Uses the operating system's resolver (hosts file, DNS), whose lookups cannot be cancelled. A caller that cancels leaves the lookup
+// running, and concurrent callers for the same name share it. An unresponsive name server therefore blocks one pool thread per name,
+// however often the name is requested.
 
 using System.Net;
 using System.Net.Sockets;
@@ -8,19 +8,19 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Runtime.Production;
 
-/// <summary>Names by the operating system's resolver.</summary>
+/// <summary>Resolves names through the operating system.</summary>
 public sealed class DnsNameResolver : INameResolver
 {
     private readonly Func<string, Task<IPAddress[]>> _lookUp;
-    private readonly Dictionary<string, Task<Answer>> _underWay = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, Task<Answer>> _inFlight = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Asks the operating system.</summary>
+    /// <summary>Creates a resolver that queries the operating system.</summary>
     public DnsNameResolver()
         : this(static name => Dns.GetHostAddressesAsync(name))
     {
     }
 
-    /// <param name="lookUp">Asks the system for the addresses of a name; need not end.</param>
+    /// <param name="lookUp">Looks up the addresses of a name; may never complete.</param>
     internal DnsNameResolver(Func<string, Task<IPAddress[]>> lookUp)
     {
         _lookUp = lookUp;
@@ -58,14 +58,14 @@ public sealed class DnsNameResolver : INameResolver
 
     private Task<Answer> LookUpAsync(string name)
     {
-        lock (_underWay)
+        lock (_inFlight)
         {
-            if (!_underWay.TryGetValue(name, out Task<Answer>? lookup))
+            if (!_inFlight.TryGetValue(name, out Task<Answer>? lookup))
             {
                 lookup = AskAsync(name);
                 if (!lookup.IsCompleted)
                 {
-                    _underWay.Add(name, lookup);
+                    _inFlight.Add(name, lookup);
                 }
             }
 
@@ -73,7 +73,7 @@ public sealed class DnsNameResolver : INameResolver
         }
     }
 
-    /// <summary>Never fails: nobody may be left to see it.</summary>
+    /// <summary>Returns a failure instead of throwing it, because no caller may be left to observe it.</summary>
     private async Task<Answer> AskAsync(string name)
     {
         try
@@ -86,9 +86,9 @@ public sealed class DnsNameResolver : INameResolver
         }
         finally
         {
-            lock (_underWay)
+            lock (_inFlight)
             {
-                _underWay.Remove(name);
+                _inFlight.Remove(name);
             }
         }
     }

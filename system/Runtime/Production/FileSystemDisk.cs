@@ -1,7 +1,7 @@
-// The production side of the disk seam: real files below one folder. Every call that can block runs on the thread pool; fsync is never
-// skipped, neither for files nor for folders. Durability follows POSIX practice (Pillai et al., "All File Systems Are Not Created Equal",
-// OSDI 2014): bytes are durable after fsync of the file, names after fsync of the folder. Nothing is retried: a failed fsync has dropped
-// the dirty pages already (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).
+// The production implementation of IDisk: real files below one folder. Every call that can block runs on the thread pool, and fsync is
+// never skipped for files or folders. Durability follows POSIX practice (Pillai et al., "All File Systems Are Not Created Equal", OSDI
+// 2014): bytes are durable after fsync of the file, names after fsync of the folder. Nothing is retried, because a failed fsync has already
+// dropped the dirty pages (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).
 
 using Microsoft.Win32.SafeHandles;
 using SimGraph.Runtime.Disk;
@@ -14,7 +14,9 @@ public sealed class FileSystemDisk : IDisk
     private readonly string _root;
 
     /// <summary>Opens the disk, creating the folder durably if it does not exist.</summary>
-    /// <param name="rootDirectory">Absolute, or relative to the current folder. One process at a time uses it.</param>
+    /// <param name="rootDirectory">
+    /// The root folder, absolute or relative to the current folder. Only one process may use it at a time.
+    /// </param>
     /// <exception cref="DiskException">The folder cannot be created.</exception>
     public FileSystemDisk(string rootDirectory)
     {
@@ -30,7 +32,7 @@ public sealed class FileSystemDisk : IDisk
         }
     }
 
-    /// <summary>The folder, absolute.</summary>
+    /// <summary>The absolute path of the root folder.</summary>
     public string RootDirectory => _root;
 
     /// <inheritdoc/>
@@ -104,7 +106,7 @@ public sealed class FileSystemDisk : IDisk
         }
     }
 
-    // Shared with everybody, deletion included: an open file survives its rename and its deletion, and several handles may be open.
+    // Fully shared, including deletion: an open file survives a rename or deletion, and several handles may be open at once.
     private FileSystemFile Open(string path, FileOpenMode mode) =>
         new(path, OpenHandle(path, mode, FileShare.ReadWrite | FileShare.Delete, FileOptions.Asynchronous));
 
@@ -115,7 +117,7 @@ public sealed class FileSystemDisk : IDisk
         {
             held.Take(path);
 
-            // Also when the file was there: its creator may have died before its name was durable.
+            // Flush even if the file existed, because its creator may have crashed before the name was durable.
             FlushDirectory(DiskPath.DirectoryOf(path));
             return held;
         }
@@ -180,7 +182,7 @@ public sealed class FileSystemDisk : IDisk
         }
         catch (DirectoryNotFoundException)
         {
-            // No folder, so no file: what was asked for holds.
+            // Without the folder the file cannot exist, so there is nothing to delete.
         }
         catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
         {
@@ -203,7 +205,7 @@ public sealed class FileSystemDisk : IDisk
         }
         catch (DirectoryNotFoundException)
         {
-            // Also for a file: it holds no names.
+            // Also thrown if the path is a file, which has no entries.
             return [];
         }
         catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
@@ -229,7 +231,7 @@ public sealed class FileSystemDisk : IDisk
                 path = DiskPath.Join(path, name);
                 Directory.CreateDirectory(full);
 
-                // Also when the folder was there: whoever created it may have died before its name was durable.
+                // Flush even if the folder existed, because its creator may have crashed before the name was durable.
                 FileSystemFlush.OfDirectory(parent);
             }
         }

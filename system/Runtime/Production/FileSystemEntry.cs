@@ -1,25 +1,25 @@
-// File.Exists and Directory.Exists answer false for every error, also where something is there and cannot be reached: no permission, a
-// device that fails, a loop of links. A program that believes them begins anew over its own data.
+// File.Exists and Directory.Exists return false for every error, even if the entry exists but is inaccessible (no permission, a failing
+// device, a symlink loop). A program that trusted them would start from scratch on top of its own data.
 
 namespace SimGraph.Runtime.Production;
 
-/// <summary>What a path stands for. Links are followed.</summary>
+/// <summary>Determines whether a path is a file or a folder, following links.</summary>
 internal static class FileSystemEntry
 {
-    /// <summary>True for a file, false for a folder or nothing.</summary>
-    /// <exception cref="IOException">It cannot be told.</exception>
-    /// <exception cref="UnauthorizedAccessException">It cannot be told.</exception>
+    /// <summary>True for a file; false for a folder or a missing entry.</summary>
+    /// <exception cref="IOException">The entry cannot be inspected.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
     internal static bool IsFile(string fullPath) =>
         AttributesOf(fullPath) is { } attributes && !attributes.HasFlag(FileAttributes.Directory);
 
-    /// <summary>True for a folder, false for a file or nothing.</summary>
-    /// <exception cref="IOException">It cannot be told.</exception>
-    /// <exception cref="UnauthorizedAccessException">It cannot be told.</exception>
+    /// <summary>True for a folder; false for a file or a missing entry.</summary>
+    /// <exception cref="IOException">The entry cannot be inspected.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
     internal static bool IsDirectory(string fullPath) =>
         AttributesOf(fullPath) is { } attributes && attributes.HasFlag(FileAttributes.Directory);
 
     /// <summary>
-    /// The same, to explain a call that failed: false where it cannot be told, because the call's own error says more then.
+    /// Like <see cref="IsDirectory"/>, but returns false on errors. Used to explain a failed call, whose own error is then more useful.
     /// </summary>
     internal static bool IsKnownDirectory(string fullPath)
     {
@@ -39,7 +39,7 @@ internal static class FileSystemEntry
         {
             FileAttributes attributes = File.GetAttributes(fullPath);
 
-            // Of a link whose target is no folder, or cannot be reached, these are the attributes of the link.
+            // If a link's target is not a folder or is unreachable, these attributes describe the link itself.
             return attributes.HasFlag(FileAttributes.ReparsePoint) && !attributes.HasFlag(FileAttributes.Directory)
                 && File.ResolveLinkTarget(fullPath, returnFinalTarget: true) is { } target
                 ? File.GetAttributes(target.FullName)

@@ -2,7 +2,7 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Runtime.Production;
 
-/// <summary>Maps what the operating system reports to <see cref="DiskError"/>.</summary>
+/// <summary>Maps operating system errors to <see cref="DiskError"/>.</summary>
 internal static class FileSystemFailure
 {
     // On Unix an IOException carries the errno itself, on Windows an HRESULT.
@@ -20,10 +20,9 @@ internal static class FileSystemFailure
     private const int WindowsDiskFull = unchecked((int)0x80070070);
     private const int WindowsHandleDiskFull = unchecked((int)0x80070027);
 
-    /// <summary>True for failures of the file system; false for misuse, cancellation and what is translated already.</summary>
+    /// <summary>True for file system failures; false for misuse, cancellation and exceptions that are already translated.</summary>
     internal static bool IsExpected(Exception failure) => failure is IOException and not DiskException or UnauthorizedAccessException;
 
-    /// <summary>The exception that the seam promises.</summary>
     internal static DiskException Translate(Exception failure, string path, string what)
     {
         DiskError error = failure switch

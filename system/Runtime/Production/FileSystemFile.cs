@@ -5,9 +5,8 @@ namespace SimGraph.Runtime.Production;
 
 /// <summary>An open file of the operating system, read and written by position.</summary>
 /// <remarks>
-/// What .NET calls asynchronous file I/O is, on Unix, another thread of the pool that blocks. A caller that is on a thread of the pool
-/// already blocks that one instead: as many threads wait, and the two hand-overs, which cost more than reading what the kernel has cached,
-/// fall away.
+/// On Unix, .NET implements asynchronous file I/O by blocking another pool thread. A caller that is already on a pool thread blocks that
+/// thread instead. The same number of threads wait, and it saves two thread switches, which cost more than a read from the page cache.
 /// </remarks>
 internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
 {
@@ -37,7 +36,7 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         int total = 0;
         try
         {
-            // One call may return less than asked for (a signal); only nothing at all means the end.
+            // One call may return fewer bytes than requested, for example after a signal; only 0 means the end of the file.
             while (total < buffer.Length)
             {
                 int count = MayBlock
@@ -86,7 +85,7 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         ThrowIfDisposed();
         try
         {
-            // The token ends it only before it began: fsync cannot be cancelled, and an answer before its end would lie.
+            // The token takes effect only before fsync starts: fsync cannot be cancelled, and returning early would misreport its outcome.
             await Task.Run(() => FileSystemFlush.OfFile(handle), cancellationToken);
         }
         catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
@@ -126,7 +125,7 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
 
     public ValueTask DisposeAsync()
     {
-        // The handle counts the calls in flight: they end first.
+        // The handle is reference-counted, so calls in flight finish before it closes.
         handle.Dispose();
         return ValueTask.CompletedTask;
     }

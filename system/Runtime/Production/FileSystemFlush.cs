@@ -1,19 +1,19 @@
-// The C library is called for every flush on Unix. .NET opens no handle on a folder, and RandomAccess.FlushToDisk does not report every
-// error: it ignores EROFS, EINVAL and ENOTSUP on purpose, and .NET 10 loses EIO, so bytes that the device has dropped would count as
-// durable. Here every error but EINTR is a failure. A folder that is opened read-only may be flushed, and that is what makes created,
-// renamed and deleted names durable.
+// On Unix, every flush calls the C library directly. .NET cannot open a handle to a folder, and RandomAccess.FlushToDisk does not report
+// every error: it deliberately ignores EROFS, EINVAL and ENOTSUP, and .NET 10 loses EIO, so bytes that the device dropped would count as
+// durable. Here every error except EINTR is a failure. A folder opened read-only can be flushed, which makes created, renamed and deleted
+// names durable.
 //
-// On macOS fsync leaves the bytes in the cache of the device; F_FULLFSYNC does not, but not every file system knows it.
+// On macOS, fsync leaves the bytes in the device's cache. F_FULLFSYNC does not, but not every file system supports it.
 //
-// On Windows FlushFileBuffers does it for files. There is no such call for folders: NTFS journals its metadata, and FlushFileBuffers of a
-// file forces the journal up to that file's creation, so there the flush of a folder does nothing.
+// On Windows, FlushFileBuffers flushes files, and there is no equivalent for folders. NTFS journals its metadata, and flushing a file
+// forces the journal up to that file's creation, so flushing a folder is a no-op there.
 
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
 namespace SimGraph.Runtime.Production;
 
-/// <summary>Makes files and the names of folders durable.</summary>
+/// <summary>Makes files and directory entries durable.</summary>
 internal static partial class FileSystemFlush
 {
     private const int ErrorInterrupted = 4;
@@ -26,8 +26,8 @@ internal static partial class FileSystemFlush
     // O_CLOEXEC: a child process must not inherit the descriptor.
     private static readonly int OpenFlags = OpenReadOnly | (OperatingSystem.IsMacOS() ? 0x1000000 : 0x80000);
 
-    /// <summary>Blocks until bytes and length of the file are durable.</summary>
-    /// <exception cref="IOException">What is durable is unknown; <see cref="Exception.HResult"/> is the errno on Unix.</exception>
+    /// <summary>Blocks until the file's bytes and length are durable.</summary>
+    /// <exception cref="IOException">Durability is unknown; <see cref="Exception.HResult"/> is the errno on Unix.</exception>
     internal static void OfFile(SafeFileHandle file)
     {
         if (OperatingSystem.IsWindows())
@@ -43,9 +43,10 @@ internal static partial class FileSystemFlush
         }
     }
 
-    /// <summary>Blocks until the names of the folder are durable.</summary>
-    /// <exception cref="IOException">The folder cannot be opened, or what is durable is unknown; <see cref="Exception.HResult"/> is the
-    /// errno.</exception>
+    /// <summary>Blocks until the folder's entries are durable.</summary>
+    /// <exception cref="IOException">
+    /// The folder cannot be opened, or durability is unknown; <see cref="Exception.HResult"/> is the errno.
+    /// </exception>
     internal static void OfDirectory(string fullPath)
     {
         if (OperatingSystem.IsWindows())
@@ -73,7 +74,7 @@ internal static partial class FileSystemFlush
         }
     }
 
-    /// <summary>Returns the errno; 0 for none.</summary>
+    /// <summary>Returns the errno, or 0 on success.</summary>
     private static int Synchronize(SafeFileHandle file)
     {
         if (OperatingSystem.IsMacOS())

@@ -1,8 +1,7 @@
-// On Unix .NET locks a file that it opens with FileShare.None by flock, but ignores every error except EWOULDBLOCK, such as that of a
-// file system without locks, and DOTNET_SYSTEM_IO_DISABLEFILELOCKING turns it off. So flock is called once more on the same descriptor: a
-// lock that is held stays as it is, and one that is not is taken or its error is reported. The lock belongs to the open descriptor: the
-// kernel releases it when the process ends, and another descriptor of the same process does not get it. On Windows the share mode is the
-// lock.
+// On Unix, .NET calls flock on a file opened with FileShare.None, but ignores every error except EWOULDBLOCK (such as a file system without
+// locks), and DOTNET_SYSTEM_IO_DISABLEFILELOCKING disables the call. So flock is called again on the same descriptor: a lock already held
+// is unaffected, and otherwise the lock is taken or the error is reported. The lock belongs to the open descriptor, so the kernel releases
+// it when the process ends, and another descriptor in the same process cannot acquire it. On Windows the share mode is the lock.
 
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
@@ -16,8 +15,8 @@ internal sealed partial class FileSystemLock(SafeFileHandle handle) : IAsyncDisp
     private const int LockExclusive = 2;
     private const int LockWithoutWaiting = 4;
 
-    /// <summary>Makes sure that the handle, which was opened for this alone, has the lock.</summary>
-    /// <exception cref="Disk.DiskException">Another owner has it, or the file system has no locks.</exception>
+    /// <summary>Ensures that the handle, which is used only for locking, holds the lock.</summary>
+    /// <exception cref="Disk.DiskException">Another owner holds the lock, or the file system does not support locks.</exception>
     internal void Take(string path)
     {
         if (OperatingSystem.IsWindows())
@@ -36,7 +35,6 @@ internal sealed partial class FileSystemLock(SafeFileHandle handle) : IAsyncDisp
         }
     }
 
-    /// <summary>Releases the lock.</summary>
     internal void Release() => handle.Dispose();
 
     public ValueTask DisposeAsync()

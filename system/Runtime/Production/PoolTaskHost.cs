@@ -4,7 +4,7 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Runtime.Production;
 
-/// <summary>Runs task bodies on the thread pool, and knows which are alive.</summary>
+/// <summary>Runs task bodies on the thread pool and tracks the live ones.</summary>
 public sealed partial class PoolTaskHost(TimeProvider clock, ILogger logger) : ITaskHost
 {
     private const int ThreadsMin = 8;
@@ -14,9 +14,8 @@ public sealed partial class PoolTaskHost(TimeProvider clock, ILogger logger) : I
     public TimeProvider Clock { get; } = clock;
 
     /// <summary>
-    /// Lets the thread pool of this process have eight threads at once, even on a small machine. Reads and flushes of files block a
-    /// thread each, and the pool adds threads beyond one for each core only after half a second. For programs that run nodes, once, at
-    /// their start.
+    /// Raises the thread pool's minimum to eight threads, even on a small machine. Each file read or flush blocks a thread, and beyond one
+    /// thread per core the pool adds threads only after half a second. Programs that run nodes call this once at startup.
     /// </summary>
     public static void ReserveThreads()
     {
@@ -24,10 +23,10 @@ public sealed partial class PoolTaskHost(TimeProvider clock, ILogger logger) : I
         ThreadPool.SetMinThreads(Math.Max(workers, ThreadsMin), ports);
     }
 
-    /// <summary>How many tasks of all scopes have begun and not ended.</summary>
+    /// <summary>The number of live tasks in all scopes.</summary>
     public int AliveCount => _alive.Count;
 
-    /// <summary>Those tasks, in no order.</summary>
+    /// <summary>Returns the live tasks, in no particular order.</summary>
     public IReadOnlyList<ScopedTask> SnapshotAlive() => [.. _alive.Keys];
 
     /// <inheritdoc/>

@@ -1,4 +1,4 @@
-// The production side of the seams in one object: the real clock, pool threads, system entropy, and whatever network and disk it is given.
+// Combines the production implementations: the real clock, pool threads, system entropy, and the given network and disk.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime.Disk;
@@ -14,10 +14,10 @@ namespace SimGraph.Runtime.Production;
 public sealed class ProductionPlatform : IPlatform
 {
     /// <param name="machineName">Name for logs; <see cref="Environment.MachineName"/> is the usual one.</param>
-    /// <param name="network">Real connections.</param>
-    /// <param name="disk">Real files.</param>
-    /// <param name="logging">Where logs go. The caller owns it and disposes it.</param>
-    /// <param name="messaging">Real message sockets; the caller owns them. None when null.</param>
+    /// <param name="network">The network implementation.</param>
+    /// <param name="disk">The disk implementation.</param>
+    /// <param name="logging">The logger factory. The caller owns and disposes it.</param>
+    /// <param name="messaging">The message socket implementation, owned by the caller; null for none.</param>
     public ProductionPlatform(string machineName, INetwork network, IDisk disk, ILoggerFactory logging, IMessageSockets? messaging = null)
     {
         ArgumentException.ThrowIfNullOrEmpty(machineName);
@@ -35,7 +35,9 @@ public sealed class ProductionPlatform : IPlatform
     /// <inheritdoc/>
     public string MachineName { get; }
 
-    /// <summary>The real clock. Its monotonic time goes on while the machine is suspended; timers fire late after a suspension.</summary>
+    /// <summary>
+    /// The real clock. Its monotonic time keeps counting while the machine is suspended; timers fire late after a suspension.
+    /// </summary>
     public TimeProvider Clock { get; } = new BootTimeClock();
 
     /// <inheritdoc/>
@@ -50,7 +52,7 @@ public sealed class ProductionPlatform : IPlatform
     /// <inheritdoc/>
     public ITaskHost Tasks => Pool;
 
-    /// <summary>The same, with what it knows of the tasks.</summary>
+    /// <summary>The same object as <see cref="Tasks"/>, with access to the live tasks.</summary>
     public PoolTaskHost Pool { get; }
 
     /// <inheritdoc/>

@@ -15,8 +15,10 @@ internal sealed class SocketConnection : IConnection
     private int _closed;
     private int _writesCompleted;
 
-    /// <param name="socket">Connected; owned from here on.</param>
-    /// <param name="remote">What the connecting end asked for; null at the accepting end, which knows the peer by its IP address.</param>
+    /// <param name="socket">A connected socket, which this object takes ownership of.</param>
+    /// <param name="remote">
+    /// The address that the connecting end requested; null at the accepting end, which knows only the peer's IP.
+    /// </param>
     public SocketConnection(Socket socket, NetworkAddress? remote)
     {
         socket.NoDelay = true;
@@ -87,7 +89,7 @@ internal sealed class SocketConnection : IConnection
         }
         catch (Exception failure) when (failure is SocketException or ObjectDisposedException)
         {
-            // Reset or closed already: the next read says so.
+            // Already reset or closed; the next read reports it.
         }
     }
 

@@ -1,7 +1,7 @@
-// The real side of the network seam: TCP sockets. Faults are the kernel's; every one of them becomes a NetworkException, a cancellation an
-// OperationCanceledException, and neither leaves a socket open. Names are resolved here and not by the socket, which would not hear of a
-// cancellation. Address reuse: the runtime sets SO_REUSEADDR on Unix, which lets a restarted server bind while old connections linger in
-// TIME_WAIT and still refuses a second listener; Windows would let a second listener in, so exclusive use is asked for there.
+// The production implementation of INetwork, over TCP sockets. Every kernel error becomes a NetworkException and every cancellation an
+// OperationCanceledException, and neither leaves a socket open. Names are resolved here rather than by the socket, which would ignore
+// cancellation. Address reuse: on Unix the runtime sets SO_REUSEADDR, which lets a restarted server bind while old connections linger in
+// TIME_WAIT but still refuses a second listener. Windows would admit a second listener, so exclusive use is requested there.
 
 using System.Net;
 using System.Net.Sockets;
@@ -23,8 +23,8 @@ public sealed class SocketNetwork : INetwork
     {
     }
 
-    /// <param name="names">Resolves the names that are connected to and listened on, to IP addresses.</param>
-    /// <param name="clock">Measures how long one host of a name is waited for before the next is tried too.</param>
+    /// <param name="names">Resolves host names to IP addresses, for both connecting and listening.</param>
+    /// <param name="clock">Times the head start that each host of a name gets before the next is also tried.</param>
     /// <param name="backlog">Connections a listener holds before they are accepted; the kernel may lower it. Further connects
     /// wait.</param>
     public SocketNetwork(INameResolver names, TimeProvider clock, int backlog = 512)
@@ -38,9 +38,8 @@ public sealed class SocketNetwork : INetwork
     }
 
     /// <summary>
-    /// Listens. The host is <c>*</c> for every address of this machine in both families, or an IP address, or a name of which at least
-    /// one address is this
-    /// machine's (the first such counts).
+    /// Starts listening. The host is <c>*</c> for all local addresses of both families, an IP address, or a name with at least one local
+    /// address, of which the first is used.
     /// </summary>
     /// <inheritdoc cref="INetwork.ListenAsync"/>
     public async ValueTask<IListener> ListenAsync(NetworkAddress address, CancellationToken cancellationToken)
@@ -154,7 +153,7 @@ public sealed class SocketNetwork : INetwork
             await socket.ConnectAsync(new IPEndPoint(remote, address.Port), cancellationToken);
             if (Equals(socket.LocalEndPoint, socket.RemoteEndPoint))
             {
-                // TCP connects a socket to itself when the kernel happens to give it the very port, on loopback, that nobody listens on.
+                // On loopback, TCP connects a socket to itself if the kernel happens to assign the unused target port as the source port.
                 throw new SocketException((int)SocketError.ConnectionRefused);
             }
 

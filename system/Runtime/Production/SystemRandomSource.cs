@@ -2,7 +2,7 @@ using SimGraph.Runtime.Randomness;
 
 namespace SimGraph.Runtime.Production;
 
-/// <summary>System entropy: a fresh generator for each purpose asked for.</summary>
+/// <summary>System entropy; every call returns a fresh generator.</summary>
 public sealed class SystemRandomSource : IRandomSource
 {
     /// <inheritdoc/>

@@ -1,6 +1,6 @@
-// The certificates of one end, read anew from their files while it runs. They are looked at when a connection begins, and not more often
-// than the interval: no task, and nothing to stop. What cannot be read, or does not fit together because somebody is just replacing it, is
-// reported and looked at again later; meanwhile the former ones serve.
+// The certificates of one end, reloaded from their files at run time. The files are checked when a connection starts, at most once per
+// interval, so no background task is needed. Files that are unreadable, or inconsistent because they are being replaced, are reported and
+// retried later; the previous certificates stay in use until then.
 
 using System.Net.Security;
 using System.Security.Cryptography;
@@ -10,10 +10,10 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Runtime.Production.Tls;
 
-/// <summary>The identity to begin a connection with. Thread-safe.</summary>
+/// <summary>Provides the current TLS identity for new connections. Thread-safe.</summary>
 internal sealed class TlsCertificates
 {
-    // A certificate is some kilobytes; a path that names something else must not fill the memory.
+    // A certificate is a few kilobytes; a path to some other file must not exhaust memory.
     private const long FileBytesMax = 4 * 1024 * 1024;
     private const string ClientPurpose = "1.3.6.1.5.5.7.3.2";
 
@@ -23,7 +23,7 @@ internal sealed class TlsCertificates
     private readonly AsyncLock _turn = new();
     private (string Certificate, string Key, string Authority) _texts;
     private TlsIdentity _identity;
-    private TimeSpan _lookedAt;
+    private TimeSpan _checkedAt;
 
     private TlsCertificates(
         TlsOptions options, TimeProvider clock, ILogger logger, (string Certificate, string Key, string Authority) texts)
@@ -33,25 +33,25 @@ internal sealed class TlsCertificates
         _logger = logger;
         _texts = texts;
         _identity = Parse(texts);
-        _lookedAt = clock.Elapsed();
+        _checkedAt = clock.Elapsed();
     }
 
     /// <summary>Reads the files for the first time.</summary>
-    /// <exception cref="IOException">One cannot be read.</exception>
-    /// <exception cref="UnauthorizedAccessException">One must not be read.</exception>
-    /// <exception cref="CryptographicException">They do not hold what they should, or do not fit together.</exception>
+    /// <exception cref="IOException">A file cannot be read.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access to a file is denied.</exception>
+    /// <exception cref="CryptographicException">The files have invalid content or do not match each other.</exception>
     public static async Task<TlsCertificates> OpenAsync(
         TlsOptions options, TimeProvider clock, ILogger logger, CancellationToken cancellationToken) =>
         new(options, clock, logger, await ReadAsync(options, cancellationToken));
 
-    /// <summary>What the files hold, as of at most one interval ago.</summary>
+    /// <summary>Returns the identity in the files as of at most one interval ago.</summary>
     public async Task<TlsIdentity> CurrentAsync(CancellationToken cancellationToken)
     {
         using AsyncLock.Holder turn = await _turn.EnterAsync(cancellationToken);
         TimeSpan now = _clock.Elapsed();
-        if (now - _lookedAt >= _options.ReloadInterval)
+        if (now - _checkedAt >= _options.ReloadInterval)
         {
-            _lookedAt = now;
+            _checkedAt = now;
             await ReloadAsync(cancellationToken);
         }
 
@@ -59,7 +59,7 @@ internal sealed class TlsCertificates
     }
 
     /// <summary>
-    /// How the accepting end begins a connection: it shows its certificate, and wants one of an authority that it trusts.
+    /// Returns the options for the accepting end, which presents its certificate and requires one from a trusted authority.
     /// </summary>
     public async Task<SslServerAuthenticationOptions> ServerOptionsAsync(CancellationToken cancellationToken)
     {
