@@ -3,19 +3,18 @@ using System.Globalization;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>
-/// Runs several things at a time, each on one of some threads, and gives the results in the order in which they were asked for.
-/// </summary>
+/// <summary>Runs work items concurrently on several threads, and returns the results in input order.</summary>
 internal static class SideBySide
 {
-    // More than a thread can be waited for is asked for by who sets no limit.
+    // A caller without a time limit passes a longer time than Thread.Join accepts.
     private static readonly TimeSpan LimitMax = TimeSpan.FromDays(1);
 
-    /// <param name="work">What to run.</param>
-    /// <param name="jobs">On how many threads.</param>
-    /// <param name="limit">How long all of it may take, a day at most. Threads that are not done <see cref="EndlessStep.Grace"/> later are
-    /// left behind.</param>
-    /// <param name="lost">What stands for the result of work that was not done by then, by its place and whether it was begun.</param>
+    /// <param name="work">The work items.</param>
+    /// <param name="jobs">The number of threads.</param>
+    /// <param name="limit">
+    /// The total time allowed, capped at one day. Threads that are still running <see cref="EndlessStep.Grace"/> later are abandoned.
+    /// </param>
+    /// <param name="lost">Supplies the result of an unfinished item, given its index and whether it was started.</param>
     public static T[] Run<T>(IReadOnlyList<Func<T>> work, int jobs, TimeSpan limit, Func<int, bool, T> lost)
     {
         var results = new (bool IsDone, T Result)[work.Count];
@@ -46,7 +45,7 @@ internal static class SideBySide
             threads[i].Start();
         }
 
-        // A starved machine starts threads late: that is not their time.
+        // An overloaded machine starts threads late, which must not count against the time limit.
         running.Wait();
         var clock = Stopwatch.StartNew();
         TimeSpan wait = (limit < LimitMax ? limit : LimitMax) + EndlessStep.Grace;
@@ -56,7 +55,7 @@ internal static class SideBySide
             thread.Join(left > TimeSpan.Zero ? left : TimeSpan.Zero);
         }
 
-        // What nobody has begun is not begun any more.
+        // Prevent the remaining items from starting.
         int begun = Interlocked.Exchange(ref next, results.Length);
         lock (results)
         {

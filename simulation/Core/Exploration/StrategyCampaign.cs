@@ -1,6 +1,6 @@
-// Runs strategies over seeds, in turns when there are several, on the calling thread: a strategy learns from one run what it does in the
-// next, so runs do not overlap. Choices are recorded while a run is made, because what a strategy has learned would have to be learned
-// again to repeat it; the artifact of a violation replays without the strategy.
+// Runs strategies over seeds on the calling thread, round-robin if there are several. Runs do not overlap, because a strategy uses what it
+// learned in one run for the next. Choices are recorded during each run, since repeating a run would require rebuilding the strategy's
+// state. The artifact of a violation replays without the strategy.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;
@@ -9,14 +9,14 @@ using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>A campaign of one strategy or of all of them.</summary>
+/// <summary>A campaign with one strategy or with all strategies.</summary>
 public sealed class StrategyCampaign
 {
     private readonly IScenario _scenario;
     private readonly StrategyCampaignOptions _options;
 
-    /// <param name="scenario">What to run.</param>
-    /// <param name="options">Validated here.</param>
+    /// <param name="scenario">The scenario to run.</param>
+    /// <param name="options">The campaign options, which are validated here.</param>
     public StrategyCampaign(IScenario scenario, StrategyCampaignOptions options)
     {
         ArgumentNullException.ThrowIfNull(scenario);
@@ -27,7 +27,8 @@ public sealed class StrategyCampaign
     }
 
     /// <summary>
-    /// Runs until a limit, a violation, or until every strategy is exhausted. Cancelling ends it soon, with a report of what was done.
+    /// Runs until a limit is reached, a violation is found, or every strategy is exhausted. Cancellation ends the campaign promptly and
+    /// returns a report of the work so far.
     /// </summary>
     public StrategyCampaignReport Run(CancellationToken cancellation)
     {

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>What a campaign of strategies runs, and until when.</summary>
+/// <summary>The strategy, seeds and limits of a strategy campaign.</summary>
 public sealed record StrategyCampaignOptions
 {
     /// <summary>One of <see cref="StrategyCatalog.Names"/>, or <see cref="StrategyCatalog.Portfolio"/>.</summary>
@@ -14,19 +14,19 @@ public sealed record StrategyCampaignOptions
     /// <summary>One of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
-    /// <summary>The first seed; each run has the next one.</summary>
+    /// <summary>The first seed; each further run uses the next one.</summary>
     public ulong FromSeed { get; init; } = 1;
 
-    /// <summary>How many runs, over all strategies; null for no limit.</summary>
+    /// <summary>The total number of runs across all strategies; null for no limit.</summary>
     public long? Seeds { get; init; }
 
-    /// <summary>For how long new runs begin; null for no limit.</summary>
+    /// <summary>The real time after which no new run starts; null for no limit.</summary>
     public TimeSpan? Time { get; init; }
 
-    /// <summary>Go on after a violation.</summary>
+    /// <summary>Whether the campaign continues after a violation.</summary>
     public bool KeepGoing { get; init; }
 
-    /// <summary>Where artifacts go, in a folder for each strategy; null for none.</summary>
+    /// <summary>The folder for artifacts, with a subfolder for each strategy; null to save none.</summary>
     public string? ArtifactFolder { get; init; }
 
     /// <summary>Checks the ranges.</summary>

@@ -2,17 +2,19 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>What a campaign of strategies did. For a number of seeds everything but the time is a function of the code.</summary>
-/// <param name="Strategies">In the order of the rotation.</param>
-/// <param name="WallTime">Real time.</param>
-/// <param name="Interrupted">True when it was cancelled.</param>
+/// <summary>
+/// The results of a strategy campaign. For a fixed number of seeds, everything except the time is determined by the code.
+/// </summary>
+/// <param name="Strategies">One report per strategy, in rotation order.</param>
+/// <param name="WallTime">Real time that the campaign took.</param>
+/// <param name="Interrupted">True if the campaign was cancelled.</param>
 public sealed record StrategyCampaignReport(IReadOnlyList<StrategyReport> Strategies, TimeSpan WallTime, bool Interrupted)
 {
-    /// <summary>All runs.</summary>
+    /// <summary>The total number of runs.</summary>
     public long Runs => Strategies.Sum(strategy => strategy.Runs);
 
     /// <summary>
-    /// The exit code: that of the worst class of violations; without one 130 for an interrupted campaign, 7 if no run was completed,
+    /// The exit code of the most severe violation class. Without violations it is 130 for an interrupted campaign, 7 if no run completed,
     /// and otherwise 0.
     /// </summary>
     public int ExitCode

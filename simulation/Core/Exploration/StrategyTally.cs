@@ -4,7 +4,7 @@ using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>The counting of one strategy of a campaign.</summary>
+/// <summary>Accumulates the results of one strategy in a campaign.</summary>
 internal sealed class StrategyTally(IStrategy strategy)
 {
     private readonly List<StrategyFinding> _findings = [];
@@ -21,7 +21,7 @@ internal sealed class StrategyTally(IStrategy strategy)
         _hash = StableHash.Combine(_hash, result?.Hash ?? 0);
     }
 
-    /// <summary>True if it is the first of its class and name.</summary>
+    /// <summary>Returns true for the first violation with this class and signature.</summary>
     public bool CountViolation(Violation violation, ulong seed)
     {
         int known = IndexOf(violation);

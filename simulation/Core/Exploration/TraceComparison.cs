@@ -3,7 +3,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Compares a run with the events of another, event by event, while it is made.</summary>
+/// <summary>Compares a run, as it executes, with the recorded events of another run.</summary>
 /// <param name="expected">The other run's events.</param>
 /// <param name="found">Cancelled at the first difference.</param>
 internal sealed class TraceComparison(IReadOnlyList<TraceRecord> expected, CancellationTokenSource found)
@@ -13,10 +13,10 @@ internal sealed class TraceComparison(IReadOnlyList<TraceRecord> expected, Cance
     /// <summary>Position of the first difference; null while there is none.</summary>
     public int? Position { get; private set; }
 
-    /// <summary>The event that came instead; null when the run ended before.</summary>
+    /// <summary>The event that occurred instead of the expected one; null if the run ended early.</summary>
     public TraceRecord? Instead { get; private set; }
 
-    /// <summary>Where the code was when it came.</summary>
+    /// <summary>The call stack at the differing event.</summary>
     public string Stack { get; private set; } = string.Empty;
 
     public void Add(TraceRecord happened)
@@ -33,7 +33,7 @@ internal sealed class TraceComparison(IReadOnlyList<TraceRecord> expected, Cance
         found.Cancel();
     }
 
-    /// <summary>The run has come to its end.</summary>
+    /// <summary>Called when the run has ended.</summary>
     public void End()
     {
         if (Position is null && _compared < expected.Count)
@@ -42,6 +42,6 @@ internal sealed class TraceComparison(IReadOnlyList<TraceRecord> expected, Cance
         }
     }
 
-    // Text is for readers, and may show what is not part of the run.
+    // The text is only for display, and may contain data that is not part of the run.
     private static bool IsSame(TraceRecord left, TraceRecord right) => left with { Text = null } == right with { Text = null };
 }

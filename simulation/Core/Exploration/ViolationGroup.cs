@@ -2,28 +2,30 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>Violations of one class, name, and invariant or task, which are likely one defect, with the first run that shows it.</summary>
+/// <summary>
+/// Violations with the same class, name, and invariant or task, which probably share one defect, and the first run that has one.
+/// </summary>
 public sealed record ViolationGroup
 {
-    /// <summary>The smallest seed that shows it.</summary>
+    /// <summary>The smallest seed with this violation.</summary>
     public required ulong FirstSeed { get; init; }
 
-    /// <summary>The violation of that seed.</summary>
+    /// <summary>The violation in the first seed's run.</summary>
     public required Violation First { get; init; }
 
-    /// <summary>What was drawn for the run of that seed.</summary>
+    /// <summary>The options drawn for the first seed's run.</summary>
     public required IReadOnlyList<KeyValuePair<string, string>> Options { get; init; }
 
-    /// <summary>Hash of the run of that seed.</summary>
+    /// <summary>The hash of the first seed's run.</summary>
     public required ulong Hash { get; init; }
 
-    /// <summary>Number of runs that show it.</summary>
+    /// <summary>The number of runs with this violation.</summary>
     public required long Runs { get; init; }
 
-    /// <summary>Where the artifact of the first run is; null if there is none.</summary>
+    /// <summary>The path of the first run's artifact; null if there is none.</summary>
     public string? ArtifactPath { get; init; }
 
-    /// <summary>Why there is no artifact; null if none was asked for, or there is one.</summary>
+    /// <summary>Why there is no artifact; null if there is one, or none was requested.</summary>
     public string? ArtifactProblem { get; init; }
 
     /// <summary>Whether a replay is worth trying: false when the run did not end, or never began.</summary>

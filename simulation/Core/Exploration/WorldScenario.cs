@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>A scenario each of whose runs is one world, made from a plan.</summary>
+/// <summary>A scenario in which each run is one world, built from a plan.</summary>
 /// <typeparam name="TPlan">An immutable record; its properties may be records, and lists of records.</typeparam>
 public abstract class WorldScenario<TPlan> : PlannedScenario<TPlan>
     where TPlan : class
@@ -19,7 +19,7 @@ public abstract class WorldScenario<TPlan> : PlannedScenario<TPlan>
     public ScenarioOutcome Run(WorldOptions options, TPlan plan) =>
         Run(options, plan, (world, harness) => PlayAsync(world, harness, plan));
 
-    /// <summary>Runs a given plan in a way of its own.</summary>
+    /// <summary>Runs a given plan with a custom scenario body.</summary>
     protected ScenarioOutcome Run(WorldOptions options, TPlan plan, Func<World, IPlatform, Task> play)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -27,9 +27,9 @@ public abstract class WorldScenario<TPlan> : PlannedScenario<TPlan>
         return new ScenarioOutcome(new World(Configure(options, plan)).Run(play), PlanListing.Of(plan));
     }
 
-    /// <summary>What the plan says of the world.</summary>
+    /// <summary>Applies the plan to the world's options.</summary>
     protected virtual WorldOptions Configure(WorldOptions options, TPlan plan) => options;
 
-    /// <summary>One run.</summary>
+    /// <summary>The body of one run.</summary>
     protected abstract Task PlayAsync(World world, IPlatform harness, TPlan plan);
 }

@@ -2,22 +2,22 @@ using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Simulation.Inputs;
 
-/// <summary>One call of a component.</summary>
+/// <summary>One recorded call to a component.</summary>
 public sealed record RecordedInput
 {
     /// <summary>The machine of the component.</summary>
     public required string Machine { get; init; }
 
-    /// <summary>What kind of component it is.</summary>
+    /// <summary>The kind of component.</summary>
     public required string Component { get; init; }
 
-    /// <summary>Which one of several of its machine.</summary>
+    /// <summary>Distinguishes components of the same kind on one machine.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Numbers the lives of all components of the machine, from 1: each time that one is opened another begins.</summary>
+    /// <summary>The instance number, from 1. It increases each time any component of the machine is opened.</summary>
     public required int Life { get; init; }
 
-    /// <summary>The task that called, with a number, as several tasks may have one name.</summary>
+    /// <summary>The calling task's path and number, since several tasks may have the same path.</summary>
     public required string Caller { get; init; }
 
     /// <summary>Step of the run.</summary>
@@ -26,12 +26,12 @@ public sealed record RecordedInput
     /// <summary>Virtual time since the run began.</summary>
     public required TimeSpan At { get; init; }
 
-    /// <summary>What the component was asked.</summary>
+    /// <summary>The operation that was called.</summary>
     public required string Call { get; init; }
 
     /// <summary>Sizes, indexes and counts.</summary>
     public required IReadOnlyList<InputArgument> Arguments { get; init; }
 
-    /// <summary>Ends with the call; null if it has ended. Look at it, and never wait for it.</summary>
+    /// <summary>Completes when the call does; null if the call has already completed. Inspect it, but never await it.</summary>
     public Task? Answer { get; init; }
 }

@@ -1,5 +1,5 @@
-// Hands the calls of one component to the run's listener. It makes no choice and folds nothing into the hash: a run that is listened to is
-// the run that nobody listens to.
+// Passes the calls of one component to the run's listener. It makes no choices and does not affect the hash, so a run is identical with and
+// without a listener.
 
 using System.Globalization;
 using SimGraph.Runtime.Probes;
@@ -7,7 +7,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Inputs;
 
-/// <summary>One life of a component of a machine.</summary>
+/// <summary>The input log of one instance of a component.</summary>
 internal sealed class SimulatedInputLog(
     Machine machine, string component, string name, int life, Action<RecordedInput> listener) : IInputLog
 {

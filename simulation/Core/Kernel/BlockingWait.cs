@@ -1,39 +1,39 @@
-// A run has one thread. What blocks it waits for something that only the run itself could do, so it waits for ever; only a lock that
-// another run holds for a moment, on static state of a library, comes free. The base library hands every blocking wait to the
-// SynchronizationContext, on the stack of the caller.
+// A run has one thread. Code that blocks it waits for work that only the run could do, so it would wait forever. The exception is a lock on
+// a library's static state that another run holds briefly. The base library passes every blocking wait to the SynchronizationContext, on
+// the caller's stack.
 
 using System.Diagnostics;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Waits for a short time in place of code that blocks the run's thread, and then fails the run.</summary>
+/// <summary>Waits briefly on behalf of code that blocks the run's thread, and then fails the run.</summary>
 internal static class BlockingWait
 {
     private const int TimedOut = 258;
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(1);
 
-    // Nobody holds a lock of this thread but another thread, which is slow on a busy machine.
-    private static readonly TimeSpan PatienceWithLocks = TimeSpan.FromSeconds(20);
+    // A contended lock is always held by another thread, which may be slow on a busy machine.
+    private static readonly TimeSpan LockWaitTimeout = TimeSpan.FromSeconds(20);
 
-    /// <summary>Waits, as the wait of a <see cref="SynchronizationContext"/>.</summary>
-    /// <param name="world">Whose thread this is.</param>
-    /// <param name="wait">Waits for so many milliseconds.</param>
-    /// <param name="limit">What the caller allows, in milliseconds; -1 for no limit.</param>
+    /// <summary>Implements <see cref="SynchronizationContext.Wait"/> for a run.</summary>
+    /// <param name="world">The world that owns the thread.</param>
+    /// <param name="wait">Waits for the given number of milliseconds.</param>
+    /// <param name="limit">The caller's timeout in milliseconds; -1 for none.</param>
     /// <exception cref="InvalidOperationException">Nothing completes the wait.</exception>
     public static int Run(World world, Func<int, int> wait, int limit)
     {
         var clock = Stopwatch.StartNew();
-        int result = wait(Shorter(limit, Patience));
+        int result = wait(Shorter(limit, WaitTimeout));
         if (result != TimedOut || limit == 0)
         {
-            // Done, or only a look whether it is.
+            // The wait succeeded, or was only a poll.
             return result;
         }
 
         var call = OutsideCall.Find();
         if (IsLock(call))
         {
-            result = wait(Shorter(limit, PatienceWithLocks));
+            result = wait(Shorter(limit, LockWaitTimeout));
             if (result != TimedOut)
             {
                 return result;
@@ -42,13 +42,13 @@ internal static class BlockingWait
 
         string message = world.ReportBlockingWait(call, clock.Elapsed);
 
-        // The caller hears that its limit has passed. Without a limit only an exception frees the thread.
+        // If the caller's timeout has passed, report a timeout. Otherwise only an exception can unblock the thread.
         return limit >= 0 && clock.ElapsedMilliseconds >= limit ? result : throw new InvalidOperationException(message);
     }
 
     private static bool IsLock(OutsideCall call) =>
         call.Type is "Monitor" or "Lock" && call.Method.Contains("Enter", StringComparison.Ordinal);
 
-    private static int Shorter(int limit, TimeSpan patience) =>
-        limit < 0 ? (int)patience.TotalMilliseconds : Math.Min(limit, (int)patience.TotalMilliseconds);
+    private static int Shorter(int limit, TimeSpan timeout) =>
+        limit < 0 ? (int)timeout.TotalMilliseconds : Math.Min(limit, (int)timeout.TotalMilliseconds);
 }

@@ -4,12 +4,12 @@ using System.Reflection;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>The stack of the running code, as far as it is the user's: without the simulator and the base library.</summary>
+/// <summary>Captures the user's frames of the current stack, omitting the simulator and the base library.</summary>
 internal static class CallSites
 {
     private const int FramesMax = 12;
 
-    /// <summary>A line for each frame, innermost first; without those of the caller.</summary>
+    /// <summary>Returns one line per frame, innermost first, excluding the caller's frame.</summary>
     public static string Capture() => string.Join('\n', new StackTrace(2, fNeedFileInfo: true).GetFrames()
         .Where(static frame => frame.GetMethod()?.DeclaringType?.FullName is { } type
             && !type.StartsWith("System.", StringComparison.Ordinal)
@@ -20,8 +20,8 @@ internal static class CallSites
             CultureInfo.InvariantCulture,
             $"    {NameOf(frame.GetMethod()!)} ({Path.GetFileName(frame.GetFileName())}:{frame.GetFileLineNumber()})")));
 
-    // What the compiler makes of an async method, a lambda or a local function is named after the method: Type+<MethodAsync>d__1,
-    // <Method>b__2 and the like.
+    // Recovers the source method's name from the compiler's names for async methods, lambdas and local functions, such as
+    // Type+<MethodAsync>d__1 and <Method>b__2.
     public static string NameOf(MethodBase method)
     {
         Type type = method.DeclaringType!;

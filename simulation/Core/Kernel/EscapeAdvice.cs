@@ -1,23 +1,23 @@
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Says what code that left the simulation did, and what takes its place.</summary>
+/// <summary>Describes how code escaped from the simulation, and what to use instead.</summary>
 internal static class EscapeAdvice
 {
     private const string PlainAwaits =
         "use plain awaits and Join.AllAsync: no ConfigureAwait(false), ContinueWith, Task.WhenAll or Task.WhenAny";
 
-    /// <summary>For a call whose line is known.</summary>
-    /// <param name="call">What was called.</param>
-    /// <param name="isPool">Whether work went to the thread pool; a real timer was set otherwise.</param>
+    /// <summary>Describes a call whose source line is known.</summary>
+    /// <param name="call">The escaping call.</param>
+    /// <param name="isPool">True if work went to the thread pool; false if a real timer was set.</param>
     public static string Describe(OutsideCall call, bool isPool)
     {
         string what = !isPool ? "uses the real clock" : StartsWork(call) ? "runs code on the thread pool" : "continues on the thread pool";
         return $"{call.Name} {what}: {call.Place} ({InsteadOf(call, isPool)}). Stack:\n{call.Stack}";
     }
 
-    /// <summary>For an await that the simulator itself has ended, by a timer for instance.</summary>
-    /// <param name="call">Ended it.</param>
-    /// <param name="reached">What is known of the code that goes on.</param>
+    /// <summary>Describes an await that the simulator itself completed, for example with a timer.</summary>
+    /// <param name="call">The call that completed the await.</param>
+    /// <param name="reached">The location that the continuation has reached; null if unknown.</param>
     public static string DescribeAwait(OutsideCall call, string? reached) =>
         $"an await continues on the thread pool{(reached is null ? string.Empty : $", where it has reached {reached}")} ({PlainAwaits}). "
         + $"Stack:\n{call.Stack}";

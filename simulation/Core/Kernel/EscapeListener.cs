@@ -1,6 +1,6 @@
-// The base library tells its event source of each real timer that is set, and of all work for the thread pool, on the thread and stack
-// that does it. So a run that does either is caught in the act, with the line that is to blame. Steps cost nothing: a run says once on
-// which thread it is.
+// The base library raises an event for each real timer and each thread pool work item, on the thread and stack that creates it. A run that
+// does either is therefore detected immediately, with the responsible line. There is no cost per step, because a run registers its thread
+// only once.
 
 using System.Diagnostics.Tracing;
 
@@ -16,16 +16,16 @@ internal sealed class EscapeListener : EventListener
     private const EventKeywords PoolAndTransfer = (EventKeywords)0x12;
     private static readonly TimeSpan PoolAnswerMax = TimeSpan.FromSeconds(1);
 
-    // The events are of the whole process, and to switch them on takes a turn of the thread pool: one listener serves all worlds, from
-    // the first run on.
+    // The events are process-wide, and enabling them takes a round trip through the thread pool. So one listener, created by the first run,
+    // serves all worlds.
     private static readonly Lazy<EscapeListener?> Instance = new(Create);
     private static readonly ThreadLocal<World?> Running = new();
 
-    private volatile bool _hearsPool;
+    private volatile bool _receivesPoolEvents;
 
-    /// <summary>A run begins on this thread.</summary>
-    /// <param name="world">Is told; null if the run may use timers and the pool.</param>
-    /// <returns>What <see cref="Leave"/> is to be given.</returns>
+    /// <summary>Registers a run that starts on this thread.</summary>
+    /// <param name="world">The world to notify; null if the run may use real timers and the pool.</param>
+    /// <returns>The value to pass to <see cref="Leave"/>.</returns>
     public static World? Enter(World? world)
     {
         World? outer = Running.Value;
@@ -38,7 +38,6 @@ internal sealed class EscapeListener : EventListener
         return outer;
     }
 
-    /// <summary>The run has ended.</summary>
     public static void Leave(World? outer) => Running.Value = outer;
 
     protected override void OnEventSourceCreated(EventSource eventSource)
@@ -52,14 +51,14 @@ internal sealed class EscapeListener : EventListener
     protected override void OnEventWritten(EventWrittenEventArgs eventData)
     {
         bool isPool = eventData.EventId == ThreadPoolEnqueueWork;
-        if (isPool && !_hearsPool)
+        if (isPool && !_receivesPoolEvents)
         {
-            _hearsPool = true;
+            _receivesPoolEvents = true;
         }
 
         if ((isPool || eventData.EventId == ThreadTransferSend) && Running.Value is { } world)
         {
-            // To read the stack may need files, and so the pool.
+            // Reading the stack may need file I/O, and thus the thread pool.
             Running.Value = null;
             world.ReportOutsideWork(isPool);
         }
@@ -74,9 +73,9 @@ internal sealed class EscapeListener : EventListener
 
         var listener = new EscapeListener();
 
-        // A worker of the pool looks only when it begins whether its events are wanted.
+        // A pool worker checks whether its events are enabled only when it starts dispatching.
         long end = Environment.TickCount64 + (long)PoolAnswerMax.TotalMilliseconds;
-        while (!listener._hearsPool && Environment.TickCount64 < end)
+        while (!listener._receivesPoolEvents && Environment.TickCount64 < end)
         {
             long before = ThreadPool.CompletedWorkItemCount;
             ThreadPool.UnsafeQueueUserWorkItem(static _ => { }, null);

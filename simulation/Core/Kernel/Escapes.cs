@@ -1,5 +1,5 @@
-// What is known of work of a run that has left its thread. Reports come from any thread, as the work does. The first report stands; a
-// later one may still name the line, when the first was made by the base library before the code of the user went on.
+// Collects evidence that a run's work has left its thread. Reports can come from any thread. The first report wins, but a later one may
+// still supply the source line, if the first came from the base library before the user's code resumed.
 
 using System.Diagnostics;
 
@@ -18,12 +18,12 @@ internal sealed class Escapes
     private string? _report;
     private string? _place;
 
-    // Set on the run's thread, as a violation of it: a call whose line is not known yet.
+    // A call whose source line is not known yet. Set on the run's thread, together with the violation.
     private OutsideCall? _unplaced;
 
-    /// <summary>Code of the run acts on another thread: this one.</summary>
-    /// <param name="what">What it does.</param>
-    /// <param name="task">Whose code it is, if that is known.</param>
+    /// <summary>Reports that the run's code is executing on the current thread, which is not the run's thread.</summary>
+    /// <param name="what">A description of the action.</param>
+    /// <param name="task">The task that the code belongs to, if known.</param>
     public void Add(string what, SimulatedTask? task)
     {
         var call = OutsideCall.Find();
@@ -35,7 +35,7 @@ internal sealed class Escapes
         }
     }
 
-    /// <summary>The running step has set a real timer, or given work to the thread pool.</summary>
+    /// <summary>Describes a real timer or thread pool work item that the current step has started.</summary>
     /// <returns>The violation's message.</returns>
     public string Describe(bool isPool)
     {
@@ -49,15 +49,15 @@ internal sealed class Escapes
         return EscapeAdvice.DescribeAwait(call, reached: null);
     }
 
-    /// <summary>What was found, when the run has ended.</summary>
-    /// <param name="violation">That of the run.</param>
+    /// <summary>Determines the escape message after the run has ended.</summary>
+    /// <param name="violation">The run's violation, if any.</param>
     /// <param name="isIdle">Whether the run ended because nothing was left to do.</param>
-    /// <returns>A message that replaces that of the violation, or makes a first one; null if there is none.</returns>
+    /// <returns>The message of an escape violation, which replaces any existing violation; null if there is none.</returns>
     public string? Conclude(Violation? violation, bool isIdle)
     {
         if (violation is null && isIdle)
         {
-            // What the scenario waits for may have escaped to a thread that has not come to it yet: a right diagnosis is worth the wait.
+            // The awaited work may have escaped to a thread that has not run it yet. A correct diagnosis is worth the wait.
             SpinWait.SpinUntil(HasReport, Grace);
             SpinWait.SpinUntil(() => HasReport() || (Timer.ActiveCount == 0 && ThreadPool.PendingWorkItemCount == 0), GraceWhileBusy);
         }

@@ -1,5 +1,5 @@
-// A four-ary heap ordered by (time, order of scheduling). Entries carry their keys, so that comparisons do not chase pointers; events know
-// their place, so that a cancelled timer leaves at once and memory follows the number of live timers, not the length of the run.
+// A four-ary heap ordered by (time, order of scheduling). Entries carry their keys, so that comparisons do not chase pointers. Events know
+// their index, so a cancelled timer is removed immediately, and memory use depends on the number of live timers, not on the run's length.
 
 using SimGraph.Runtime;
 

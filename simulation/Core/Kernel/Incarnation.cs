@@ -1,5 +1,5 @@
-// One process of a machine, from boot to its end. A crash is not a disposal: IsAlive turns false, and from then on none of its
-// continuations, timers or callbacks ever runs again; its finally blocks do not run either, as after kill -9.
+// One process of a machine, from boot to exit. A crash is not a disposal: IsAlive becomes false, and none of the process's continuations,
+// timers or callbacks ever runs again. Its finally blocks do not run either, as after kill -9.
 
 using SimGraph.Runtime;
 
@@ -20,22 +20,22 @@ public sealed class Incarnation
         Clock = new SimulatedClock(this);
     }
 
-    /// <summary>The machine.</summary>
+    /// <summary>The machine that runs the process.</summary>
     public Machine Machine { get; }
 
-    /// <summary>The world.</summary>
+    /// <summary>The world that contains the machine.</summary>
     public World World => Machine.World;
 
-    /// <summary>1 for the first boot.</summary>
+    /// <summary>The boot number; 1 for the first boot.</summary>
     public int Number { get; }
 
-    /// <summary>False once the process has ended, in whatever way.</summary>
+    /// <summary>False once the process has ended, for any reason.</summary>
     public bool IsAlive { get; private set; } = true;
 
-    /// <summary>Everything of this process that is alive.</summary>
+    /// <summary>The live resources of this process.</summary>
     public Ledger Ledger { get; }
 
-    /// <summary>Ends when the process has ended.</summary>
+    /// <summary>Completes when the process has ended.</summary>
     public Task<ProcessExit> Exited => ExitedSource.Task;
 
     internal SimulatedClock Clock { get; }
@@ -66,7 +66,7 @@ public sealed class Incarnation
         _timers.RemoveAt(_timers.Count - 1);
     }
 
-    /// <summary>The machine is suspended: no timer comes nearer to its due time.</summary>
+    /// <summary>Freezes all timers while the machine is suspended.</summary>
     internal void SuspendTimers()
     {
         foreach (SimulatedTimer timer in _timers)
@@ -75,7 +75,7 @@ public sealed class Incarnation
         }
     }
 
-    /// <summary>The timers go on with the time that they had left.</summary>
+    /// <summary>Restarts the timers with their remaining time.</summary>
     internal void ResumeTimers()
     {
         foreach (SimulatedTimer timer in _timers)

@@ -1,6 +1,6 @@
-// Every live task, timer, connection, listener and file handle of one process, exactly and always on. "No task outlives Stop" is the
-// statement that this is empty when a program's main task returns. A doubly linked list with pooled entries: adding and removing cost a
-// few writes.
+// Tracks every live task, timer, connection, listener and file handle of one process; it is exact and always on. "No task outlives Stop"
+// means that the ledger is empty when a program's main task returns. It is a doubly linked list with pooled entries, so adding and removing
+// cost a few writes.
 
 using System.Diagnostics;
 using SimGraph.Runtime;
@@ -40,7 +40,7 @@ public sealed class Ledger
         return entries;
     }
 
-    /// <summary>Enters something that is now alive.</summary>
+    /// <summary>Registers a live resource.</summary>
     public LedgerEntry Add(LedgerKind kind, string name)
     {
         LedgerEntry entry = _free ?? new LedgerEntry();
@@ -59,7 +59,7 @@ public sealed class Ledger
         return entry;
     }
 
-    /// <summary>Strikes out something that has ended. Exactly once for each entry.</summary>
+    /// <summary>Removes a resource that has ended. Call it exactly once for each entry.</summary>
     public void Remove(LedgerEntry entry)
     {
         ArgumentNullException.ThrowIfNull(entry);

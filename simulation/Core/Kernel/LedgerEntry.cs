@@ -1,31 +1,31 @@
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>One live thing in a <see cref="Ledger"/>.</summary>
+/// <summary>One live resource in a <see cref="Ledger"/>.</summary>
 public sealed class LedgerEntry
 {
     internal LedgerEntry? Previous { get; set; }
 
     internal LedgerEntry? Next { get; set; }
 
-    /// <summary>What a task runs; null for other kinds.</summary>
+    /// <summary>The body of a task; null for other kinds.</summary>
     internal object? Body { get; set; }
 
-    /// <summary>What it is.</summary>
+    /// <summary>The kind of resource.</summary>
     public LedgerKind Kind { get; internal set; }
 
-    /// <summary>Its name: a task's path, an address, a file's path.</summary>
+    /// <summary>The resource's name: a task path, an address or a file path.</summary>
     public string Name { get; internal set; } = string.Empty;
 
-    /// <summary>Path of the task that created it.</summary>
+    /// <summary>The path of the task that created the resource.</summary>
     public string CreatedBy { get; internal set; } = string.Empty;
 
-    /// <summary>Virtual time of its creation.</summary>
+    /// <summary>The virtual time at which the resource was created.</summary>
     public TimeSpan CreatedAt { get; internal set; }
 
-    /// <summary>Where in the source it was created; only when the world captures stacks.</summary>
+    /// <summary>The stack that created the resource; null unless the world captures stacks.</summary>
     public string? CreationStack { get; internal set; }
 
-    /// <summary>Of a task in a scope: cancelled when it is told to stop. Otherwise it cannot be cancelled.</summary>
+    /// <summary>The stop token of a task in a scope. For other resources it is never cancelled.</summary>
     public CancellationToken Stopping { get; internal set; }
 
     /// <inheritdoc/>

@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>What can outlive a stop.</summary>
+/// <summary>The kinds of resource that can outlive a stop.</summary>
 public enum LedgerKind
 {
     /// <summary>A task started in a scope, or a program's main task.</summary>

@@ -1,4 +1,4 @@
-// A machine: a name, a clock that is wrong in its own way, a disk, and a life: boot, pause, suspension, resume, graceful stop, crash,
+// A machine has a name, a clock with its own offset and drift, a disk, and a lifecycle: boot, pause, suspend, resume, graceful stop, crash,
 // power loss, wipe, restart. The members are for scenarios; nothing here is visible to the system under test.
 
 using SimGraph.Runtime;
@@ -35,7 +35,7 @@ public sealed class Machine
         Disk = options.SharesDiskOf?.Disk ?? new SimulatedDisk(this, options.Disk);
     }
 
-    /// <summary>Its world.</summary>
+    /// <summary>The world that contains the machine.</summary>
     public World World { get; }
 
     /// <summary>Position in the world; 0 is the harness itself.</summary>
@@ -44,10 +44,10 @@ public sealed class Machine
     /// <summary>Name, which is also its host name on the network.</summary>
     public string Name { get; }
 
-    /// <summary>Its clock, wall and monotonic.</summary>
+    /// <summary>The machine's wall and monotonic clocks.</summary>
     public MachineClock Clock { get; }
 
-    /// <summary>Its disk, which outlives its processes.</summary>
+    /// <summary>The machine's disk, which outlives its processes.</summary>
     public SimulatedDisk Disk { get; }
 
     /// <summary>The running process; null when the machine is off.</summary>
@@ -62,12 +62,12 @@ public sealed class Machine
     /// <summary>True between <see cref="Suspend"/> and <see cref="Resume"/>.</summary>
     public bool IsSuspended { get; private set; }
 
-    /// <summary>How long it has been paused since the run began, in ticks of 100 ns of virtual time.</summary>
+    /// <summary>Total paused time since the run began, in 100 ns ticks of virtual time.</summary>
     internal long PausedTicks => _pausedTicks + (IsPaused ? World.Scheduler.NowTicks - _pausedSince : 0);
 
     /// <summary>
-    /// Called when a program ended by an exception. True means that the scenario expected it; otherwise it is a violation. The default
-    /// expects nothing.
+    /// Called when the program ends with an exception. Return true if the scenario expects it; otherwise it is a violation. By default no
+    /// exception is expected.
     /// </summary>
     public Func<Exception, bool> ExpectsFailure { get; set; } = static _ => false;
 
@@ -86,7 +86,9 @@ public sealed class Machine
 
     internal SimulatedProbes Probes { get; }
 
-    /// <summary>Starts a process with a program, which gets the platform and a token that asks it to stop and return.</summary>
+    /// <summary>
+    /// Starts a process that runs a program. The program receives the platform and a token that signals it to stop and return.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The machine is on.</exception>
     public Incarnation Boot(Func<IPlatform, CancellationToken, Task> program)
     {
@@ -116,8 +118,8 @@ public sealed class Machine
     public Incarnation Restart() => Boot(_program ?? throw new InvalidOperationException($"machine {Name} has never been booted"));
 
     /// <summary>
-    /// Asks the program to stop and waits until it has returned; the ledger must then be empty. Ends at once if the machine is off. It is
-    /// a violation (a leak) if the program has not returned within the limit.
+    /// Requests a stop and waits until the program has returned; the ledger must then be empty. Completes immediately if the machine is
+    /// off. A program that does not return within the limit causes a leak violation.
     /// </summary>
     public async Task StopAsync(TimeSpan limit)
     {
@@ -134,12 +136,14 @@ public sealed class Machine
     }
 
     /// <summary>
-    /// Kills the process: kill -9. Files keep what was written; connections are reset by the kernel. Does nothing when off.
+    /// Kills the process, like kill -9. Files keep their written data, and the kernel resets the connections. Does nothing if the machine
+    /// is off.
     /// </summary>
     public void Crash() => EndProcess(new ProcessExit(ProcessExitKind.Crashed), TraceKind.Crash);
 
     /// <summary>
-    /// Cuts the power, whether a process runs or has ended. What was not flushed is at the mercy of the disk model; peers see silence.
+    /// Cuts the power, whether or not a process is running. The disk model decides which unflushed data survives; peers get no
+    /// notification.
     /// </summary>
     public void PowerLoss()
     {
@@ -164,7 +168,7 @@ public sealed class Machine
         }
     }
 
-    /// <summary>Stops the process from running while time goes on, as SIGSTOP does.</summary>
+    /// <summary>Freezes the process while time continues, as SIGSTOP does.</summary>
     public void Pause()
     {
         if (!IsOn || IsPaused)
@@ -178,9 +182,9 @@ public sealed class Machine
     }
 
     /// <summary>
-    /// Suspends the whole machine, as a laptop that is closed or a virtual machine that is saved. Unlike in a pause, its timers stand
-    /// still and fire late by the whole suspension, and its monotonic clock stands still
-    /// too if <see cref="MachineOptions.ClockStopsWhileSuspended"/> says so. Connections stay open; what arrives waits in their buffers.
+    /// Suspends the entire machine, like closing a laptop or saving a virtual machine. Unlike in a pause, its timers freeze and fire late
+    /// by the length of the suspension. Its monotonic clock also freezes if <see cref="MachineOptions.ClockStopsWhileSuspended"/> is set.
+    /// Connections stay open, and incoming data waits in their buffers.
     /// </summary>
     public void Suspend()
     {
@@ -242,7 +246,7 @@ public sealed class Machine
         }
     }
 
-    /// <summary>A hosted program has ended: its kernel closes what it has left open, as after a crash.</summary>
+    /// <summary>Ends a hosted program. The kernel closes any handles left open, as after a crash.</summary>
     internal void ExitHosted(Exception? failure) =>
         EndProcess(new ProcessExit(failure is null ? ProcessExitKind.Returned : ProcessExitKind.Failed, failure), TraceKind.Exit);
 
@@ -258,10 +262,10 @@ public sealed class Machine
         return _ordinals[site.Index]++;
     }
 
-    /// <summary>The main task has ended: the process exits with it.</summary>
+    /// <summary>Exits the process when its main task has ended.</summary>
     internal void MainEnded(Incarnation process, Exception? failure)
     {
-        // A program that lets its stop token cancel what it awaits has stopped, as a task of a scope has.
+        // As for a task in a scope, cancellation after a stop request counts as a clean stop.
         if (failure is null || (failure is OperationCanceledException && process.StopRequest.IsCancellationRequested))
         {
             if (process.Ledger.Count > 0)
@@ -294,10 +298,10 @@ public sealed class Machine
         return entries.Count > 10 ? $"{text}; and {entries.Count - 10} more" : text;
     }
 
-    /// <summary>Called when a call of the disk or the network begins that a stop must end, with a token that is not cancelled.</summary>
-    /// <param name="call">What it does, for a message.</param>
-    /// <param name="target">To what.</param>
-    /// <param name="cancellationToken">What it was given.</param>
+    /// <summary>Checks that a stop would cancel a disk or network call that is starting. The token is not cancelled yet.</summary>
+    /// <param name="call">The operation, for the message.</param>
+    /// <param name="target">The target of the operation, for the message.</param>
+    /// <param name="cancellationToken">The token passed to the call.</param>
     internal void CheckStopIsHeard<TTarget>(string call, TTarget target, CancellationToken cancellationToken)
     {
         if (StopsAreHeard && World.Scheduler.Current is { } task

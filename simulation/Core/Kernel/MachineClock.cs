@@ -1,6 +1,6 @@
-// A machine's clocks. The monotonic one runs at its own rate and never goes back, across reboots too; the wall clock is that plus an
-// offset, and jumps when the scenario says so. While the machine is suspended the monotonic one may stand still; the wall clock goes on.
-// Integer arithmetic only, so that every machine computes the same.
+// A machine's clocks. The monotonic clock runs at its own rate and never goes back, even across reboots. The wall clock is the monotonic
+// clock plus an offset, and jumps when the scenario requests it. During a suspension the monotonic clock may freeze while the wall clock
+// continues. Only integer arithmetic is used, so results are identical on every computer.
 
 using SimGraph.Simulation.Trace;
 
@@ -42,7 +42,7 @@ public sealed class MachineClock
     /// <summary>The time of past suspensions that <see cref="MonotonicTicks"/> has not counted.</summary>
     internal long MissedTicks { get; private set; }
 
-    /// <summary>Moves the wall clock; the monotonic clock does not notice.</summary>
+    /// <summary>Moves the wall clock. The monotonic clock is unaffected.</summary>
     public void Jump(Machine machine, TimeSpan by)
     {
         _wallOffset += by.Ticks;
@@ -59,21 +59,21 @@ public sealed class MachineClock
         _world.Trace.Emit(TraceKind.ClockDrift, machine, partsPerMillion);
     }
 
-    /// <summary>The monotonic clock stops, as CLOCK_MONOTONIC does in a suspended machine.</summary>
+    /// <summary>Freezes the monotonic clock, like CLOCK_MONOTONIC in a suspended machine.</summary>
     internal void StandStill()
     {
         Rebase();
         _standsStill = true;
     }
 
-    /// <summary>It goes on from where it stopped; the wall clock has missed nothing.</summary>
+    /// <summary>Resumes the monotonic clock where it stopped. The wall clock includes the suspension.</summary>
     internal void GoOn()
     {
         Rebase();
         _standsStill = false;
     }
 
-    /// <summary>The world time that passes while this clock shows the given time: rounded up, so that a wait is never too short.</summary>
+    /// <summary>Converts a duration on this clock to world time, rounding up so that a wait is never too short.</summary>
     internal long ToWorldTicks(long localTicks) =>
         _drift == 0 ? localTicks : (long)((((Int128)localTicks * Million) + Million + _drift - 1) / (Million + _drift)) + 1;
 

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>What is peculiar to a machine.</summary>
+/// <summary>The settings of one machine.</summary>
 public sealed record MachineOptions
 {
     /// <summary>How far its wall clock is ahead of the world's at the start; may be negative.</summary>
@@ -12,41 +12,39 @@ public sealed record MachineOptions
     public int ClockDriftPartsPerMillion { get; init; }
 
     /// <summary>
-    /// Whether its monotonic clock stands still while it is suspended (<see cref="Machine.Suspend"/>), as CLOCK_MONOTONIC of Linux does.
-    /// A lease that is counted on such a clock outlives the suspension.
-    /// False at first: the real side of the seams counts the time of a suspension.
+    /// Whether the monotonic clock freezes during <see cref="Machine.Suspend"/>, as CLOCK_MONOTONIC does on Linux. A lease measured with
+    /// such a clock outlives the suspension. Default false, because the real platform's clock counts suspended time.
     /// </summary>
     public bool ClockStopsWhileSuspended { get; init; }
 
     /// <summary>
-    /// A machine whose disk it uses instead of one of its own, as two containers on one host that mount the same folder do. Null at
-    /// first. They see each other's
-    /// files and locks at once, one may crash without the other, and their power fails together.
+    /// A machine whose disk this machine uses instead of its own, like two containers on one host that mount the same folder. Default null.
+    /// The two see each other's files and locks immediately, can crash independently, and lose power together.
     /// </summary>
     public Machine? SharesDiskOf { get; init; }
 
-    /// <summary>How its disk behaves at first.</summary>
+    /// <summary>The initial fault options of the machine's disk.</summary>
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
     /// <summary>
-    /// Whether disk reads, and network calls that may wait for the other side, need a token that the stop of their task cancels. Any other
-    /// token is a violation, <c>liveness.stop-unheard</c>: a slow disk or a silent peer would delay the stop. For programs that make no
-    /// such calls in order to stop; false at first.
+    /// Whether disk reads, and network calls that may wait for a peer, must use a token that is cancelled when their task is stopped. Any
+    /// other token causes the violation <c>liveness.stop-unheard</c>, because a slow disk or a silent peer would delay the stop. Suitable
+    /// for programs that make no such calls while stopping. Default false.
     /// </summary>
     public bool StopsAreHeard { get; init; }
 
     /// <summary>
-    /// Whether it is a violation, <c>disk.change-not-awaited</c>, that a file is written, flushed or given another length while an earlier
-    /// write or change of length of the same file is under way, or that a task begins any call of the disk, or is woken by anything else,
-    /// while a change or a flush that it began itself is. For programs that do one change after the other: a call that nobody awaits
-    /// shows, also where it does no harm this time. False at first.
+    /// Whether overlapping disk changes cause the violation <c>disk.change-not-awaited</c>. It occurs if a file is written, flushed or
+    /// resized while an earlier write or resize of that file is in progress, or if a task starts a disk call or is resumed while its own
+    /// change or flush is in progress. For programs that make changes sequentially, this reveals a missing await even when it happens to be
+    /// harmless. Default false.
     /// </summary>
     public bool ChangesAreAwaited { get; init; }
 
     /// <summary>
-    /// Whether it is a violation, <c>leak.not-awaited</c>, that a task writes to a connection, connects a message socket, or closes a
-    /// file, lock, connection or listener, and does not await that before it waits for anything else. Such calls mostly end at once, which
-    /// hides the mistake until a peer is slow or the connection uses TLS. False at first.
+    /// Whether a task must await a connection write, a message socket connect, or the closing of a file, lock, connection or listener
+    /// before it waits for anything else. Otherwise it causes the violation <c>leak.not-awaited</c>. Such calls usually complete
+    /// immediately, which hides the bug until a peer is slow or the connection uses TLS. Default false.
     /// </summary>
     public bool CallsAreAwaited { get; init; }
 

@@ -5,17 +5,17 @@ using System.Reflection;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>A call by which the code of a run reaches the real machine, and the line that makes it.</summary>
-/// <param name="Namespace">Of the called member of the base library.</param>
-/// <param name="Type">Its type.</param>
-/// <param name="Method">Its name.</param>
-/// <param name="Place">File and line of the caller, or its name without symbols; null when no code of the user is on the stack.</param>
+/// <param name="Namespace">The namespace of the called base library member.</param>
+/// <param name="Type">The member's type.</param>
+/// <param name="Method">The member's name.</param>
+/// <param name="Place">The caller's file and line, or its name if it has no symbols; null if no user code is on the stack.</param>
 /// <param name="Stack">The frames, from the called member outwards.</param>
 internal sealed record OutsideCall(string Namespace, string Type, string Method, string? Place, string Stack)
 {
-    /// <summary>The member as one writes it.</summary>
+    /// <summary>The member as it is written in source code.</summary>
     public string Name => Method == ".ctor" ? $"new {Type}" : $"{Type}.{Method}";
 
-    /// <summary>Finds it on the present stack.</summary>
+    /// <summary>Finds the call on the current stack.</summary>
     public static OutsideCall Find()
     {
         StackFrame[] stack = new StackTrace(1, fNeedFileInfo: true).GetFrames();
@@ -46,7 +46,7 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
             return place;
         }
 
-        // A library without symbols, or a line that the compiler has merged into another method: the reader knows the next one.
+        // The frame has no symbols or was inlined, so also show the nearest caller that has a source line.
         string name = CallSites.NameOf(user[0].GetMethod()!);
         string? outer = user.Select(FileAndLine).FirstOrDefault(static place => place is not null);
         return outer is null ? name : $"{name}, called at {outer}";
@@ -56,7 +56,7 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
         ? string.Create(CultureInfo.InvariantCulture, $"{Path.GetFileName(file)}:{frame.GetFileLineNumber()}")
         : null;
 
-    // Short public members are merged into their callers; what is seen then is what they call.
+    // Short public members are inlined, so the stack shows the internal methods that they call.
     private static string PublicName(string name) => name switch
     {
         "GetResultCore" => "Result",
@@ -67,7 +67,7 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
         _ => name,
     };
 
-    // What stands between the call and this report of it.
+    // True for the frames of the reporting mechanism itself.
     private static bool IsOfReport(StackFrame frame) => frame.GetMethod()?.DeclaringType is { } type
         && (type.Assembly == typeof(World).Assembly
             || type.Namespace == "System.Diagnostics.Tracing" || type == typeof(SynchronizationContext));

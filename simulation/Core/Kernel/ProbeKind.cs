@@ -1,14 +1,14 @@
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Which statement a probe makes.</summary>
+/// <summary>The kind of assertion that a probe makes.</summary>
 public enum ProbeKind
 {
-    /// <summary>Holds every time.</summary>
+    /// <summary>The condition must hold every time.</summary>
     Always,
 
-    /// <summary>Holds at least once in a campaign.</summary>
+    /// <summary>The condition must hold at least once in a campaign.</summary>
     Sometimes,
 
-    /// <summary>Is reached at least once in a campaign.</summary>
+    /// <summary>The probe must be reached at least once in a campaign.</summary>
     Reachable,
 }

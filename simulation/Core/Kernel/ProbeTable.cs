@@ -7,7 +7,7 @@ public sealed class ProbeTable
 {
     private readonly Dictionary<string, ProbeCount> _counts = new(StringComparer.Ordinal);
 
-    /// <summary>The counts, in order of their names.</summary>
+    /// <summary>Returns the counts, sorted by name.</summary>
     public SortedDictionary<string, ProbeCount> Snapshot() => new(_counts, StringComparer.Ordinal);
 
     internal void Count(string name, ProbeKind kind, bool hit)

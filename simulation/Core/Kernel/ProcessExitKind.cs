@@ -3,15 +3,17 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>The ways in which a process ends.</summary>
 public enum ProcessExitKind
 {
-    /// <summary>Its program returned: a graceful stop, after which the ledger must be empty.</summary>
+    /// <summary>The program returned: a graceful stop, after which the ledger must be empty.</summary>
     Returned,
 
-    /// <summary>Its program threw: the process aborted.</summary>
+    /// <summary>The program threw, and the process aborted.</summary>
     Failed,
 
-    /// <summary>Killed: memory is gone, what it wrote to files stays in the page cache, the kernel resets its connections.</summary>
+    /// <summary>
+    /// The process was killed. Its memory is lost, written data stays in the page cache, and the kernel resets its connections.
+    /// </summary>
     Crashed,
 
-    /// <summary>Power was cut: what was not flushed is at the mercy of the disk, peers see silence.</summary>
+    /// <summary>The power was cut. The disk model decides which unflushed data survives; peers get no notification.</summary>
     PowerLost,
 }

@@ -1,8 +1,6 @@
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>
-/// A continuation that can run now: the random priority drawn when it became ready (high half), and its order (low half).
-/// </summary>
+/// <summary>A continuation that is ready to run. Its key holds a random priority (high half) and a sequence number (low half).</summary>
 internal readonly struct ReadyItem(ulong key, SimulatedTask task, SendOrPostCallback callback, object? state, long cause)
 {
     public readonly ulong Key = key;

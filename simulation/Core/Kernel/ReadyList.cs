@@ -1,10 +1,10 @@
-// The continuations that can run now, in the order in which they became ready, for a source of choices that picks one at every step.
-// Taking one moves those behind it up by one, so a strategy can keep what it knows about each in a list of its own: new ones are at the
-// end, and only the picked one goes.
+// The ready continuations in the order in which they became ready, for a choice source that picks one at every step. Taking one shifts the
+// later ones down by one, so a strategy can keep its own data in a parallel list: new items are appended, and only the picked item is
+// removed.
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>What is ready, oldest first. A strategy reads it during its pick only.</summary>
+/// <summary>The ready continuations, oldest first. A strategy may read the list only during its pick.</summary>
 public sealed class ReadyList
 {
     private ReadyItem[] _items = new ReadyItem[16];
@@ -16,7 +16,7 @@ public sealed class ReadyList
     /// <summary>How many continuations are ready.</summary>
     public int Count { get; private set; }
 
-    /// <summary>The number of the task that a continuation belongs to: 0 for the first task of the world, counted on from there.</summary>
+    /// <summary>Returns the number of the task that owns a continuation. Tasks are numbered from 0 in creation order.</summary>
     public int TaskAt(int position) => At(position).Task.Number;
 
     /// <summary>The index of the machine that a continuation belongs to. Continuations of different machines share no memory.</summary>

@@ -1,6 +1,6 @@
-// The continuations that can run now, as a four-ary heap over random priorities. A priority drawn once, when a continuation becomes ready,
-// and kept, is the basic form of partial-order sampling (BasicPOS: Yuan, Yang and Gu, CAV 2018; docs/strategies.md compares it with
-// others), and being keyed by task and ordinal it survives changes of the code.
+// The ready continuations, as a four-ary heap over random priorities. Drawing a priority once, when a continuation becomes ready, is the
+// basic form of partial-order sampling (BasicPOS: Yuan, Yang and Gu, CAV 2018; docs/strategies.md compares it with others). Priorities are
+// keyed by task and ordinal, so they survive code changes.
 
 namespace SimGraph.Simulation.Kernel;
 

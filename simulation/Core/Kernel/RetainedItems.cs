@@ -5,13 +5,13 @@ using SimGraph.Runtime.Tasks;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>
-/// Finds memory leaks: collections of a program that still hold items although it has nothing to do. It follows fields from the running
-/// tasks of a process, so it needs no change of the program. It does not see local variables.
+/// Finds memory leaks: collections that still hold items while the program is idle. It follows fields from the running tasks of a process,
+/// so the program needs no changes. It does not see local variables.
 /// </summary>
-/// <param name="isOwn">Whether a type belongs to the program. Of other types, only delegates and collections are followed.</param>
+/// <param name="isOwn">Whether a type belongs to the program. Among other types, only delegates and collections are followed.</param>
 /// <param name="limits">
-/// How many items a <c>Type.field</c> may hold, in all objects together; 0 if it is not listed. A field of a generic type, such as a queue
-/// of your own, has the name of the field that refers to it, and a captured variable that of the method.
+/// How many items a <c>Type.field</c> may hold across all instances; 0 if it is not listed. A field of a generic type, such as your own
+/// queue, is reported under the field that refers to it, and a captured variable under its method.
 /// </param>
 public sealed class RetainedItems(Func<Type, bool> isOwn, IReadOnlyDictionary<string, int> limits)
 {
@@ -95,7 +95,7 @@ public sealed class RetainedItems(Func<Type, bool> isOwn, IReadOnlyDictionary<st
     private static bool IsContainer(Type type) => type == typeof(CancellationToken) || type.DeclaringType == typeof(TaskScope)
         || type.Name.StartsWith("KeyValuePair`", StringComparison.Ordinal) || type.Name.StartsWith("ValueTuple`", StringComparison.Ordinal);
 
-    // An array of values is a buffer: nothing says which of its elements are in use.
+    // An array of value types is a buffer, and there is no way to know which elements are in use.
     private static bool IsGrowable(object value) => value is Array
         ? !value.GetType().GetElementType()!.IsValueType
         : value is IEnumerable && value.GetType() is { IsValueType: false, Namespace: "System.Collections.Generic" };

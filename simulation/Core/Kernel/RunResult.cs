@@ -2,7 +2,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>What a run did.</summary>
+/// <summary>The result of a run.</summary>
 public sealed record RunResult
 {
     /// <summary>The run's seed.</summary>
@@ -20,7 +20,7 @@ public sealed record RunResult
     /// <summary>Virtual time that passed.</summary>
     public required TimeSpan VirtualTime { get; init; }
 
-    /// <summary>The first thing that did not hold; null if all did.</summary>
+    /// <summary>The first violation; null if the run passed.</summary>
     public required Violation? Violation { get; init; }
 
     /// <summary>True when the run was stopped early by <see cref="WorldOptions.StopAtStep"/>.</summary>
@@ -32,9 +32,9 @@ public sealed record RunResult
     /// <summary>Probes, by name.</summary>
     public required IReadOnlyDictionary<string, ProbeCount> Probes { get; init; }
 
-    /// <summary>What the scenario counted, by name.</summary>
+    /// <summary>The scenario's counters, by name.</summary>
     public required IReadOnlyDictionary<string, long> Counters { get; init; }
 
-    /// <summary>Hashes on the way.</summary>
+    /// <summary>The intermediate hashes of the run.</summary>
     public required IReadOnlyList<HashCheckpoint> Checkpoints { get; init; }
 }

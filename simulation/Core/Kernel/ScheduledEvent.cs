@@ -1,8 +1,8 @@
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>
-/// Something that happens at a virtual time: a timer, a delivery, the end of a disk operation. Reusable once it has fired or was
-/// cancelled.
+/// An event at a virtual time, such as a timer, a delivery, or the completion of a disk operation. It can be reused after it has fired or
+/// been cancelled.
 /// </summary>
 public abstract class ScheduledEvent
 {
@@ -12,11 +12,11 @@ public abstract class ScheduledEvent
 
     internal long Cause { get; set; }
 
-    /// <summary>True while it waits in the scheduler.</summary>
+    /// <summary>True while the event is pending in the scheduler.</summary>
     public bool IsScheduled => HeapIndex != NotScheduled;
 
     /// <summary>
-    /// Happens now. Runs outside any task: it may complete what tasks wait for, schedule events and change the world, but not await.
+    /// Fires the event. It runs outside any task: it may complete waits, schedule events and change the world, but must not await.
     /// </summary>
     protected internal abstract void Fire();
 }

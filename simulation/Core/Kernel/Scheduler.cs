@@ -1,6 +1,6 @@
-// The heart: one thread, a set of ready continuations, a heap of timed events, virtual time. A step runs one continuation; when none is
-// ready, time jumps to the next event. The order of ready continuations is a choice, and so is whether an event that is due by now happens
-// before they go on. Everything that the step does, this file pays for a million times a second.
+// The core of the simulator: one thread, a set of ready continuations, a heap of timed events, and virtual time. A step runs one
+// continuation; when none is ready, time jumps to the next event. The order of ready continuations is a choice, and so is whether an event
+// that is already due fires before them. This is the hot path: a step runs about a million times a second.
 
 using System.Numerics;
 using System.Runtime.CompilerServices;
@@ -12,10 +12,10 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>Runs continuations and events in virtual time.</summary>
 public sealed class Scheduler
 {
-    /// <summary>Priorities are drawn below this: small enough to record cheaply, ties go by order.</summary>
+    /// <summary>The bound of priorities, small enough to record cheaply. Ties are broken by posting order.</summary>
     private const uint PriorityBound = 1 << 16;
 
-    /// <summary>The outside is asked once in this many turns whether the run is given up.</summary>
+    /// <summary>The abort token is checked once every 1,024 turns.</summary>
     private const int AbortMask = 1023;
 
     private const ulong HashMultiplier = 0x9E3779B97F4A7C15;
@@ -57,18 +57,18 @@ public sealed class Scheduler
     /// <summary>The task whose continuation runs now; null during an event.</summary>
     public SimulatedTask? Current { get; private set; }
 
-    /// <summary>The trace event that led to what runs now.</summary>
+    /// <summary>The trace event that caused the current step or event.</summary>
     internal long CurrentCause { get; set; }
 
     /// <summary>Rolling hash over every step, event and trace event so far.</summary>
     internal ulong Hash { get; private set; } = HashMultiplier;
 
-    /// <summary>True while the run's thread waits for another one, which then acts for it: a step of a hosted program.</summary>
+    /// <summary>True while another thread acts for the run's waiting thread, during a step of a hosted program.</summary>
     internal bool IsLent { get; set; }
 
     internal bool IsOwnerThread => IsLent || Environment.CurrentManagedThreadId == _ownerThread;
 
-    /// <summary>Lets an event happen after a delay of virtual time; zero or less means next, but not on this stack.</summary>
+    /// <summary>Schedules an event after a delay in virtual time. With zero or less it is due now, but never fires synchronously.</summary>
     public void Schedule(ScheduledEvent scheduled, long delayTicks)
     {
         ArgumentNullException.ThrowIfNull(scheduled);
@@ -76,10 +76,10 @@ public sealed class Scheduler
         _events.Add(scheduled, NowTicks + Math.Max(0, delayTicks));
     }
 
-    /// <summary>Takes an event back. Does nothing if it is not scheduled.</summary>
+    /// <summary>Cancels an event. Does nothing if it is not scheduled.</summary>
     public void Cancel(ScheduledEvent scheduled) => _events.Remove(scheduled);
 
-    /// <summary>Takes an event back that is scheduled, and says how many ticks were left until it.</summary>
+    /// <summary>Cancels a scheduled event and returns its remaining ticks.</summary>
     internal long TakeBack(ScheduledEvent scheduled)
     {
         long due = _events.DueOf(scheduled);
@@ -124,7 +124,7 @@ public sealed class Scheduler
         _ready.Add(new ReadyItem(((ulong)priority << 32) | _sequence++, task, callback, state, CurrentCause));
     }
 
-    /// <summary>Completes a wait, whose continuation is then the next step: that is no choice.</summary>
+    /// <summary>Completes a wait and runs its continuation as the next step, without making a choice.</summary>
     internal void WakeFirst<T>(TaskCompletionSource<T> wait, T result)
     {
         _postsFirst = true;
@@ -143,12 +143,11 @@ public sealed class Scheduler
         _ready.Add(in item);
     }
 
-    /// <summary>A step took time: what busy code waits for comes due.</summary>
+    /// <summary>Advances virtual time during a step, so that busy-waiting code makes progress.</summary>
     internal void Elapse(long ticks) => NowTicks += ticks;
 
     internal int NextTaskNumber() => _tasks++;
 
-    /// <summary>Folds a value into the rolling hash.</summary>
     internal void Fold(ulong value) => Hash = BitOperations.RotateLeft((Hash ^ value) * HashMultiplier, 23);
 
     internal void Halt() => _halted = true;
@@ -220,7 +219,7 @@ public sealed class Scheduler
         }
     }
 
-    /// <summary>Out of line, as the step for picks is: runs without a strategy are most, and pay nothing for it.</summary>
+    /// <summary>Not inlined, like StepPicked, so that the common runs without a strategy pay nothing for it.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void PostPicked(SimulatedTask task, SendOrPostCallback callback, object? state) =>
         _picked!.Add(new ReadyItem(_sequence++, task, callback, state, CurrentCause));
@@ -228,11 +227,13 @@ public sealed class Scheduler
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void StepPicked(ReadyList list) => Step(list.Take(_world.Pick(_picks++, list)));
 
-    // A limit may pass in the middle of what was to forestall it: on a real machine nothing holds timers back until all others rest.
+    // A timeout can fire during the work that would have prevented it: a real machine does not hold timers back until it is idle.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private bool IsEventFirst() => _world.Ask(_dueSite, _world.Harness.Index, _coincidences++, 2) == 1;
 
-    /// <summary>What a call returns that has ended at once. If the running task's machine asks for it, the task must await that.</summary>
+    /// <summary>
+    /// Returns the result of a synchronously completed call. If the machine requires it, checks that the task awaits the result.
+    /// </summary>
     internal ValueTask CompletedAsync(string call, object target) =>
         Current is { Incarnation.Machine.CallsAreAwaited: true } ? _result.TrackAsync(call, target) : ValueTask.CompletedTask;
 

@@ -9,12 +9,12 @@ internal enum SchedulerEnd
     /// <summary>Nothing is ready and nothing is scheduled.</summary>
     Idle,
 
-    /// <summary>The run's limit of steps.</summary>
+    /// <summary>The step limit was reached.</summary>
     StepLimit,
 
-    /// <summary>The run's limit of virtual time.</summary>
+    /// <summary>The virtual time limit was reached.</summary>
     TimeLimit,
 
-    /// <summary>The run was given up from outside.</summary>
+    /// <summary>The abort token was cancelled.</summary>
     Aborted,
 }

@@ -26,7 +26,7 @@ internal sealed class SimulatedClock(Incarnation process) : TimeProvider
         return timer;
     }
 
-    /// <summary>A timer came due while the machine is paused: it fires at the resume.</summary>
+    /// <summary>Defers a timer that came due during a pause until the machine resumes.</summary>
     internal void Hold(SimulatedTimer timer) => _held.Add(timer);
 
     internal void FireHeldTimers()

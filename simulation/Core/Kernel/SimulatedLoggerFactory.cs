@@ -4,7 +4,7 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>
-/// Loggers that write into the trace while it is being recorded, and cost a check otherwise. Log text is not part of the hash.
+/// Loggers that write to the trace while it is being recorded, and otherwise cost only a check. Log text is not part of the hash.
 /// </summary>
 internal sealed class SimulatedLoggerFactory(Incarnation process) : ILoggerFactory
 {

@@ -10,7 +10,7 @@ using SimGraph.Simulation.Messaging;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>What one process sees of the world.</summary>
+/// <summary>The platform of one simulated process.</summary>
 internal sealed class SimulatedPlatform(Incarnation process) : IPlatform
 {
     public string MachineName => process.Machine.Name;

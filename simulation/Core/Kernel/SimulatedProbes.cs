@@ -5,15 +5,15 @@ using SimGraph.Simulation.Inputs;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>
-/// The probes of one machine. Counts go to the world; a chance point is switched on or off once a run, then fires now and then (after
-/// FoundationDB).
+/// The probes of one machine. The world keeps the counts. As in FoundationDB, a chance point is enabled or disabled once per run, and fires
+/// at random if enabled.
 /// </summary>
 internal sealed class SimulatedProbes(Machine machine) : IProbes
 {
     private const uint ActivePercent = 25;
     private const uint FirePercent = 25;
     private readonly Dictionary<string, ChoiceSite?> _chancePoints = new(StringComparer.Ordinal);
-    private int _lives;
+    private int _inputLogCount;
 
     public void Always(bool condition, string name)
     {
@@ -68,7 +68,7 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
     }
 
     public IInputLog? OpenInputLog(string component, string name) =>
-        machine.World.Options.InputListener is { } listener ? new SimulatedInputLog(machine, component, name, ++_lives, listener) : null;
+        machine.World.Options.InputListener is { } listener ? new SimulatedInputLog(machine, component, name, ++_inputLogCount, listener) : null;
 
     private void Visit(string name)
     {

@@ -2,7 +2,7 @@ using SimGraph.Runtime.Randomness;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Random streams of a machine, answered by the run's choices; they go on across reboots.</summary>
+/// <summary>The random streams of a machine, drawn from the run's choices. They continue across reboots.</summary>
 internal sealed class SimulatedRandomSource(Machine machine) : IRandomSource
 {
     private readonly SortedDictionary<string, SimulatedRandom> _streams = new(StringComparer.Ordinal);

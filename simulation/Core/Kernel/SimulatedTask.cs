@@ -18,16 +18,15 @@ public sealed class SimulatedTask : SynchronizationContext
         SetWaitNotificationRequired();
     }
 
-    /// <summary>The scope path that it was started with.</summary>
+    /// <summary>The scope path that the task was started with.</summary>
     public string Path { get; }
 
-    /// <summary>The process it runs in.</summary>
+    /// <summary>The process that the task runs in.</summary>
     public Incarnation Incarnation { get; }
 
-    /// <summary>Cancelled when it is told to stop.</summary>
     internal CancellationToken Stopping { get; }
 
-    /// <summary>How many tasks the world had before: small, and equal in equal runs.</summary>
+    /// <summary>The task's index in creation order: small, and the same in identical runs.</summary>
     internal int Number { get; }
 
     internal ulong ScheduleKey { get; }
@@ -35,12 +34,12 @@ public sealed class SimulatedTask : SynchronizationContext
     /// <summary>Equal for tasks whose paths differ only in numbers.</summary>
     internal ulong KindKey => field != 0 ? field : field = StableHash.OfLetters(Path);
 
-    /// <summary>A hash of what it did last, while a trigger waits for a site.</summary>
+    /// <summary>A hash of the task's last action, kept while a trigger is waiting for a site.</summary>
     internal ulong LastAction { get; set; }
 
     internal uint ContinuationCount { get; set; }
 
-    /// <summary>True once the body has ended. A continuation that arrives later belongs to work that nobody owns.</summary>
+    /// <summary>True once the body has ended. A continuation that arrives later is orphaned work.</summary>
     internal bool HasEnded { get; set; }
 
     /// <inheritdoc/>

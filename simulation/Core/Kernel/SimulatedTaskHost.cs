@@ -2,7 +2,7 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Starts scope tasks of one process on the scheduler, and keeps the ledger of them.</summary>
+/// <summary>Starts the scoped tasks of one process on the scheduler, and tracks them in the ledger.</summary>
 internal sealed class SimulatedTaskHost(Incarnation process) : ITaskHost
 {
     public TimeProvider Clock => process.Clock;

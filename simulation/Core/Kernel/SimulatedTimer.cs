@@ -2,7 +2,7 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>A timer of one process. Alive in the ledger from its creation until it is disposed, or has fired for the only time.</summary>
+/// <summary>A timer of one process. It is in the ledger while armed: until it is disposed or, if it is not periodic, has fired.</summary>
 internal sealed class SimulatedTimer : ScheduledEvent, ITimer
 {
     private static readonly TimeSpan LongestTime = TimeSpan.FromMilliseconds(0xFFFFFFFE);

@@ -1,8 +1,7 @@
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>
-/// Reports a leak when a graceful stop takes longer than it may. Time in which the machine is paused does not count: it cannot do
-/// anything.
+/// Reports a leak when a graceful stop times out. Paused time does not count, because the process cannot make progress then.
 /// </summary>
 internal sealed class StopWatchdog : ScheduledEvent, IDisposable
 {

@@ -4,18 +4,17 @@ using SimGraph.Runtime;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>
-/// The result of calls that end at once, which notices whether the caller looks at it. It is complete from the start, so it adds no step
-/// to a run. One serves all calls of a world.
+/// A result for synchronously completed calls that detects whether the caller awaits it. It is already complete, so it adds no step to a
+/// run. One instance serves all calls in a world.
 /// </summary>
 internal sealed class TrackedResult : IValueTaskSource
 {
-    /// <summary>The call whose result nobody has looked at; null if there is none.</summary>
+    /// <summary>The call whose result has not been awaited; null if there is none.</summary>
     public (string Call, object Target)? Ignored { get; private set; }
 
-    /// <summary>The result of a call.</summary>
     public ValueTask TrackAsync(string call, object target)
     {
-        // The first call that is ignored stays, so that it is reported.
+        // Keep the first ignored call, so that it is the one reported.
         if (Ignored is not null)
         {
             return ValueTask.CompletedTask;
@@ -34,5 +33,5 @@ internal sealed class TrackedResult : IValueTaskSource
     }
 
     public void OnCompleted(Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
-        Invariant.Check(false, "nobody waits for a result that is complete");
+        Invariant.Check(false, "a completed result gets no continuation");
 }

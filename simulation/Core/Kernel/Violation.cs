@@ -1,9 +1,9 @@
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Something that must hold and did not.</summary>
-/// <param name="Class">Which kind of promise was broken.</param>
-/// <param name="Name">Stable name of the check; equal for equal defects, so that failures can be grouped.</param>
-/// <param name="Message">What was found.</param>
+/// <summary>A failed check.</summary>
+/// <param name="Class">The kind of property that was violated.</param>
+/// <param name="Name">The stable name of the check, used to group failures with the same defect.</param>
+/// <param name="Message">The details of the failure.</param>
 /// <param name="Step">The scheduler's step.</param>
 /// <param name="At">Virtual time.</param>
 public sealed record Violation(ViolationClass Class, string Name, string Message, long Step, TimeSpan At);

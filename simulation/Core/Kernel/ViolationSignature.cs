@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>
-/// Tells defects apart that break the same general check, such as two exceptions of one type. It reads the kernel's messages, so it also
-/// works for stored results and for those of other commits. Stacks are left out, because inlining changes them from run to run.
+/// Distinguishes defects that fail the same general check, such as two exceptions of one type. It parses the kernel's messages, so it also
+/// works for stored results and for results from other commits. Stacks are ignored, because inlining changes them between runs.
 /// </summary>
 internal static partial class ViolationSignature
 {
@@ -12,7 +12,7 @@ internal static partial class ViolationSignature
 
     public static string Of(Violation violation) => Of(violation.Name, violation.Message);
 
-    /// <summary>The name of the check, and the broken invariant or else the task, if the message has one. Numbers become N.</summary>
+    /// <summary>Returns the check's name, plus the broken invariant or else the task, if the message has one. Numbers become N.</summary>
     public static string Of(string name, string message)
     {
         string? detail = name switch
@@ -32,7 +32,7 @@ internal static partial class ViolationSignature
     [GeneratedRegex(@"InvariantViolationException: ([^\[\r\n]{1,120})")]
     private static partial Regex BrokenInvariant { get; }
 
-    // The last part of the path: the others often name a machine or a peer.
+    // Captures only the last part of the path, because the other parts often name a machine or a peer.
     [GeneratedRegex(@"^(?:a continuation of )?task (?:[^/\n]*/)*?([^/\n]{1,60}?) (?:\(started at |on )")]
     private static partial Regex TaskName { get; }
 

@@ -1,9 +1,9 @@
 // One run: machines, network, disks, choices, trace and verdict. A run is a pure function of its scenario and its choices. It owns one
-// thread from Run's call to its return; nothing in it is static, so any number of worlds run side by side on threads of their own.
+// thread for the duration of Run. It has no static state, so any number of worlds can run concurrently on their own threads.
 //
-// Escapes: a real timer that is set, and work that goes to the thread pool, are caught on the spot (EscapeListener). Other work that
-// leaves the thread is found when it runs: a continuation that is queued from another thread is caught by the scheduler. And the run
-// executes in an ExecutionContext of its own, marked by an AsyncLocal: a new thread that inherits it triggers the change handler.
+// Escapes: real timers and thread pool work are detected immediately (EscapeListener). Other work that leaves the thread is detected when
+// it runs. The scheduler catches continuations that are queued from another thread. In addition, the run has its own ExecutionContext,
+// marked by an AsyncLocal, so a new thread that inherits it triggers the change handler.
 
 using System.Diagnostics;
 using SimGraph.Runtime;
@@ -19,7 +19,7 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>A simulated world and one run in it. Create it and call <see cref="Run"/> on the same thread, once.</summary>
 public sealed class World
 {
-    /// <summary>Name of the violation that a replay left its recording.</summary>
+    /// <summary>The name of the violation for a replay that diverged from its recording.</summary>
     public const string ReplayDiverged = "nondeterminism.replay-diverged";
 
     /// <summary>The wall time at which every run begins.</summary>
@@ -35,7 +35,7 @@ public sealed class World
     private readonly Escapes _escapes = new();
     private bool _ended;
 
-    /// <param name="options">Validated here.</param>
+    /// <param name="options">The run's options, which are validated here.</param>
     public World(WorldOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -51,10 +51,10 @@ public sealed class World
         Harness = AddMachine("world", new MachineOptions());
     }
 
-    /// <summary>What the run is made from.</summary>
+    /// <summary>The options of the run.</summary>
     public WorldOptions Options { get; }
 
-    /// <summary>Steps, events and virtual time.</summary>
+    /// <summary>The scheduler, which owns steps, events and virtual time.</summary>
     public Scheduler Scheduler { get; }
 
     /// <summary>The event trace.</summary>
@@ -66,7 +66,7 @@ public sealed class World
     /// <summary>Counts of the probes.</summary>
     public ProbeTable Probes { get; } = new();
 
-    /// <summary>The machine on which the scenario itself runs: its clock is exact, no fault touches it.</summary>
+    /// <summary>The machine on which the scenario itself runs. Its clock is exact, and no faults are injected into it.</summary>
     public Machine Harness { get; }
 
     /// <summary>The machines of the scenario, in the order in which they were added.</summary>
@@ -75,15 +75,15 @@ public sealed class World
     /// <summary>Virtual time since the run began.</summary>
     public TimeSpan Now => new(Scheduler.NowTicks);
 
-    /// <summary>The first violation; null while all holds.</summary>
+    /// <summary>The first violation; null if there has been none.</summary>
     public Violation? Violation { get; private set; }
 
-    /// <summary>Stops chance points from firing: part of healing for the liveness phase.</summary>
+    /// <summary>Stops chance points from firing, as part of healing for the liveness phase.</summary>
     public bool ChancePointsHealed { get; set; }
 
     internal EventContext EventContext { get; }
 
-    /// <summary>Adds a machine, which is off.</summary>
+    /// <summary>Adds a machine, initially off.</summary>
     public Machine AddMachine(string name, MachineOptions options)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
@@ -100,7 +100,7 @@ public sealed class World
         return machine;
     }
 
-    /// <summary>Ends all faults: no new ones come by chance, and paused machines go on. Machines that are off stay off.</summary>
+    /// <summary>Ends all faults, turns off random ones, and resumes paused machines. Machines that are off stay off.</summary>
     public void HealAll()
     {
         ChancePointsHealed = true;
@@ -114,7 +114,7 @@ public sealed class World
         }
     }
 
-    /// <summary>The site of a name; the same object every time.</summary>
+    /// <summary>Returns the choice site with this name, always the same instance.</summary>
     public ChoiceSite Site(string name)
     {
         if (!_sites.TryGetValue(name, out ChoiceSite? site))
@@ -135,7 +135,7 @@ public sealed class World
         return Ask(site, machine.Index, machine.NextOrdinal(site), bound);
     }
 
-    /// <summary>True with a probability in parts per million. Zero draws nothing.</summary>
+    /// <summary>Returns true with the given probability, in parts per million. A probability of zero makes no choice.</summary>
     public bool Chance(ChoiceSite site, Machine machine, int partsPerMillion) =>
         partsPerMillion > 0 && Choose(site, machine, 1_000_000) < (uint)partsPerMillion;
 
@@ -145,7 +145,7 @@ public sealed class World
     /// <summary>Adds to a counter of the scenario.</summary>
     public void Count(string counter, long by = 1) => Count(_counters, counter, by);
 
-    /// <summary>Reports a violation and ends the run. The first one stands.</summary>
+    /// <summary>Reports a violation and ends the run. Only the first violation is kept.</summary>
     public void Fail(ViolationClass violationClass, string name, string message)
     {
         if (Violation is null && !_ended)
@@ -191,8 +191,8 @@ public sealed class World
     }
 
     /// <summary>
-    /// Asks the source of choices. A replay that diverges ends the run; it must not throw into an await, which would take the process
-    /// down.
+    /// Queries the choice source. A diverging replay fails the run instead of throwing, because an exception inside an await would crash
+    /// the process.
     /// </summary>
     internal uint Ask(ChoiceSite site, int machine, ulong ordinal, uint bound)
     {
@@ -207,7 +207,7 @@ public sealed class World
         }
     }
 
-    /// <summary>Asks which continuation runs next.</summary>
+    /// <summary>Queries the choice source for the continuation that runs next.</summary>
     internal int Pick(ulong ordinal, ReadyList ready)
     {
         try
@@ -223,19 +223,19 @@ public sealed class World
         }
     }
 
-    /// <summary>Code of the run acts on the present thread, which is not the run's.</summary>
+    /// <summary>Reports that the run's code is executing on the current thread, which is not the run's thread.</summary>
     internal void ReportEscape(string what, SimulatedTask? task = null)
     {
         _escapes.Add(what, task);
         Scheduler.Halt();
     }
 
-    /// <summary>The running code has set a real timer, or given work to the thread pool.</summary>
+    /// <summary>Reports that the running code has set a real timer or queued work to the thread pool.</summary>
     internal void ReportOutsideWork(bool isPool) =>
         Fail(ViolationClass.Nondeterminism, Escapes.Name, _escapes.Describe(isPool));
 
-    /// <summary>The running code waits for what only the run could do.</summary>
-    /// <returns>What was found.</returns>
+    /// <summary>Reports that the running code is blocking the run's only thread.</summary>
+    /// <returns>The violation's message.</returns>
     internal string ReportBlockingWait(OutsideCall call, TimeSpan waited)
     {
         string message = $"{call.Name} blocks the only thread of the run: {call.Place ?? DescribeRunner()} (use await). "
@@ -324,7 +324,7 @@ public sealed class World
                 return end;
             }
 
-            // The next continuation to run is the asked for one: step into item.Callback.
+            // The requested step runs next: step into item.Callback.
             Debugger.Break();
         }
 
@@ -342,7 +342,7 @@ public sealed class World
     {
         if (change.CurrentValue == this && !Scheduler.IsOwnerThread)
         {
-            // Who started it is not on that thread's stack; the run's thread is there still, or has just left.
+            // The code that started the work is not on this thread's stack. The run's thread is still in that code, or has just left it.
             ReportEscape($"work of the run started on another thread, about when this ran: {DescribeRunner()}");
         }
     }

@@ -1,19 +1,20 @@
-// Judges a history: each partition first by the order that the system claims, which takes linear time, and those that are left by search.
+// Each partition is first checked against the commit order that the system reports, which takes linear time. The remaining partitions are
+// searched.
 
 using SimGraph.Simulation.Linearizability.Explanations;
 using SimGraph.Simulation.Linearizability.Search;
 
 namespace SimGraph.Simulation.Linearizability;
 
-/// <summary>Judges histories by a sequential model.</summary>
+/// <summary>Checks histories for linearizability against a sequential model.</summary>
 internal sealed class HistoryChecker<TState, TAction>(ISequentialModel<TState, TAction> model, CheckLimits limits)
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
 {
-    /// <summary>Judges a history, and explains why it is not linearizable if it is not.</summary>
+    /// <summary>Checks a history, and adds an explanation if it is not linearizable.</summary>
     public HistoryVerdict<TState, TAction> Check(IReadOnlyList<Operation<TAction>> history) => Explain(Judge(history));
 
-    /// <summary>Judges a history without an explanation.</summary>
+    /// <summary>Checks a history without building an explanation.</summary>
     public HistoryVerdict<TState, TAction> Judge(IReadOnlyList<Operation<TAction>> history)
     {
         limits.Validate();
@@ -43,7 +44,7 @@ internal sealed class HistoryChecker<TState, TAction>(ISequentialModel<TState, T
         return new HistoryVerdict<TState, TAction>(history.Count, verdicts);
     }
 
-    /// <summary>The same verdict, with an explanation of the part that is not linearizable.</summary>
+    /// <summary>Adds an explanation of the non-linearizable partition to a verdict.</summary>
     public HistoryVerdict<TState, TAction> Explain(HistoryVerdict<TState, TAction> verdict)
     {
         if (verdict.Broken is not { } broken)

@@ -3,15 +3,15 @@ using SimGraph.Simulation.Linearizability.Explanations;
 
 namespace SimGraph.Simulation.Linearizability;
 
-/// <summary>Judges what the clients of a run saw, as a part of the run.</summary>
+/// <summary>Checks the client history of a run, as part of that run.</summary>
 internal static class HistoryJudge
 {
-    /// <summary>Fails the run if the history is not linearizable, and counts what was judged.</summary>
-    /// <param name="world">The run's.</param>
-    /// <param name="model">What the objects do.</param>
-    /// <param name="limits">Steps and bytes, not real time: the verdict is a function of the run.</param>
+    /// <summary>Fails the run if the history is not linearizable, and updates the history counters.</summary>
+    /// <param name="world">The run's world.</param>
+    /// <param name="model">The sequential specification.</param>
+    /// <param name="limits">Limits in steps and bytes, not real time, so that the verdict is deterministic.</param>
     /// <param name="history">All operations.</param>
-    /// <param name="unit">What the times of the operations are.</param>
+    /// <param name="unit">The unit of the operations' times.</param>
     /// <param name="hint">Added to the explanation.</param>
     public static void Judge<TState, TAction>(
         World world, ISequentialModel<TState, TAction> model, CheckLimits limits, IReadOnlyList<Operation<TAction>> history, string unit,

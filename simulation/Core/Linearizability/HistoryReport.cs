@@ -1,10 +1,10 @@
 namespace SimGraph.Simulation.Linearizability;
 
-/// <summary>What a check of a history says.</summary>
-/// <param name="Verdict">What is known.</param>
-/// <param name="Operations">Operations that may have happened.</param>
-/// <param name="Partitions">Parts that were judged.</param>
-/// <param name="States">Configurations that the searches visited.</param>
-/// <param name="Explanation">Why it is not linearizable, in lines; null otherwise.</param>
-/// <param name="Picture">The same as an HTML page; null otherwise.</param>
+/// <summary>The result of checking a history.</summary>
+/// <param name="Verdict">Whether the history is linearizable.</param>
+/// <param name="Operations">The number of operations that may have taken effect.</param>
+/// <param name="Partitions">The number of partitions checked.</param>
+/// <param name="States">The number of configurations that the searches visited.</param>
+/// <param name="Explanation">A multi-line explanation if the history is not linearizable; otherwise null.</param>
+/// <param name="Picture">The explanation as an HTML page; null if there is none.</param>
 internal sealed record HistoryReport(Verdict Verdict, int Operations, int Partitions, long States, string? Explanation, string? Picture);

@@ -1,11 +1,11 @@
 namespace SimGraph.Simulation.Linearizability;
 
-/// <summary>What is known of a history.</summary>
-/// <param name="Operations">How many operations it has.</param>
-/// <param name="Partitions">Each of its parts. When one is not linearizable, others may be unknown: nobody needs them.</param>
+/// <summary>The verdict on a history and on each of its partitions.</summary>
+/// <param name="Operations">The number of operations.</param>
+/// <param name="Partitions">The verdict on each partition. Once one is not linearizable the check stops, so others may be unknown.</param>
 internal sealed record HistoryVerdict<TState, TAction>(int Operations, IReadOnlyList<PartitionVerdict<TState, TAction>> Partitions)
 {
-    /// <summary>One bad part makes a bad history, and otherwise one unclear part an unclear one.</summary>
+    /// <summary>Not linearizable if any partition is not; otherwise unknown if any partition is unknown.</summary>
     public Verdict Verdict
     {
         get
@@ -19,12 +19,11 @@ internal sealed record HistoryVerdict<TState, TAction>(int Operations, IReadOnly
         }
     }
 
-    /// <summary>The part that is not linearizable.</summary>
+    /// <summary>The first non-linearizable partition; null if there is none.</summary>
     public PartitionVerdict<TState, TAction>? Broken => Partitions.FirstOrDefault(static part => part.Verdict == Verdict.NotLinearizable);
 
-    /// <summary>Configurations that all searches visited.</summary>
     public long States => Partitions.Sum(static part => part.States);
 
-    /// <summary>Parts for which the claimed order did not do, or there was none.</summary>
+    /// <summary>The number of partitions that needed a search, because the commit order was missing or did not explain them.</summary>
     public int Searched => Partitions.Count(static part => !part.IsWitnessed);
 }

@@ -4,21 +4,21 @@ using SimGraph.Simulation.Linearizability.Models;
 namespace SimGraph.Simulation.Linearizability;
 
 /// <summary>
-/// What the clients of a key-value store asked and were answered. <see cref="Check"/> fails the run if no order of the calls explains all
-/// answers, that is if the store is not linearizable. A key that was never written has an empty text.
+/// Records the requests and responses of a key-value store's clients. <see cref="Check"/> fails the run if the store is not linearizable,
+/// that is, if no order of the calls explains all responses. A key that was never written has the empty string as its value.
 /// </summary>
-/// <param name="world">The run's.</param>
+/// <param name="world">The run's world.</param>
 public sealed class KeyValueHistory(World world)
 {
-    // Steps and bytes, so that the verdict is a function of the run.
+    // Limits in steps and bytes, not real time, so that the verdict is deterministic.
     private static readonly CheckLimits Limits = new() { StepsMax = 1_000_000, MemoryBytesMax = 256L << 20 };
     private readonly List<Operation<KeyValueAction>> _operations = [];
     private readonly Dictionary<string, int> _clients = new(StringComparer.Ordinal);
     private long _time;
 
-    /// <summary>Records a read. One that fails says nothing.</summary>
-    /// <param name="client">Who reads; it has one call at a time.</param>
-    /// <param name="key">What is read.</param>
+    /// <summary>Performs and records a read. A failed read is not recorded.</summary>
+    /// <param name="client">The client's name. A client makes one call at a time.</param>
+    /// <param name="key">The key to read.</param>
     /// <param name="read">Makes the call.</param>
     public async Task<string> GetAsync(string client, string key, Func<Task<string>> read)
     {
@@ -32,11 +32,11 @@ public sealed class KeyValueHistory(World world)
     }
 
     /// <summary>
-    /// Records a write. One that fails with an exception, or never returns, may take effect at any time from its call on, or never.
+    /// Performs and records a write. A write that throws or never returns may take effect at any time after its call, or never.
     /// </summary>
-    /// <param name="client">Who writes; it has one call at a time.</param>
-    /// <param name="key">What is written.</param>
-    /// <param name="text">The new text.</param>
+    /// <param name="client">The client's name. A client makes one call at a time.</param>
+    /// <param name="key">The key to write.</param>
+    /// <param name="text">The new value.</param>
     /// <param name="write">Makes the call.</param>
     public async Task PutAsync(string client, string key, string text, Func<Task> write)
     {
@@ -54,8 +54,8 @@ public sealed class KeyValueHistory(World world)
     }
 
     /// <summary>
-    /// Fails the run with an explanation if the history is not linearizable. A history that is too hard to judge is counted as
-    /// `history.unknown`.
+    /// Fails the run with an explanation if the history is not linearizable. A history that exceeds the search limits is counted as
+    /// <c>history.unknown</c>.
     /// </summary>
     public void Check() => HistoryJudge.Judge(world, new KeyValueModel(), Limits, _operations, "call");
 

@@ -1,22 +1,22 @@
 namespace SimGraph.Simulation.Linearizability;
 
-/// <summary>One call of one client, from its begin to its answer.</summary>
-/// <typeparam name="TAction">What was asked and what was answered, as the model understands it.</typeparam>
-/// <param name="Client">Who called; its operations follow each other, except that one without an answer never ends.</param>
-/// <param name="Action">What was asked and answered.</param>
-/// <param name="CalledAt">When it began. Any clock will do that orders calls and answers; in a file it is the line.</param>
-/// <param name="ReturnedAt">When it ended; <see cref="Never"/> if its outcome is unknown: it may take effect at any time from its begin
-/// on, or never.</param>
+/// <summary>One call of one client, from invocation to response.</summary>
+/// <typeparam name="TAction">The model's representation of a request and its response.</typeparam>
+/// <param name="Client">The calling client. Its operations are sequential, except that an operation without a response never ends.</param>
+/// <param name="Action">The request and its response.</param>
+/// <param name="CalledAt">The invocation time, on any clock that orders calls and responses. In a file it is the line number.</param>
+/// <param name="ReturnedAt">
+/// The response time, or <see cref="Never"/> if the outcome is unknown. Such an operation may take effect at any time after its invocation,
+/// or never.
+/// </param>
 internal sealed record Operation<TAction>(int Client, TAction Action, long CalledAt, long ReturnedAt)
 {
     /// <summary>The end of an operation whose outcome is unknown.</summary>
     public const long Never = long.MaxValue;
 
-    /// <summary>
-    /// Its place in the order in which the system says that it applied the writes; null if it says nothing. Only the witness uses it.
-    /// </summary>
+    /// <summary>The position in the commit order that the system reports; null if it reports none. Only the witness uses it.</summary>
     public ulong? Position { get; init; }
 
-    /// <summary>True if nobody knows its outcome.</summary>
+    /// <summary>True if the outcome is unknown.</summary>
     public bool IsPending => ReturnedAt == Never;
 }

@@ -1,12 +1,12 @@
 namespace SimGraph.Simulation.Linearizability;
 
-/// <summary>What is known of a history.</summary>
+/// <summary>The result of a linearizability check.</summary>
 internal enum Verdict
 {
-    /// <summary>There is an order of the operations, within real time, that explains every answer.</summary>
+    /// <summary>Some order of the operations respects real time and explains every response.</summary>
     Linearizable,
 
-    /// <summary>There is none.</summary>
+    /// <summary>No such order exists.</summary>
     NotLinearizable,
 
     /// <summary>A limit was reached before either was known.</summary>

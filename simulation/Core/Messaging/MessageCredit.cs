@@ -1,11 +1,12 @@
 namespace SimGraph.Simulation.Messaging;
 
 /// <summary>
-/// Counts what is in a queue with a high-water mark, as its writer knows it: in steps, it hears of what was taken only now and then.
+/// Tracks the fill level of a queue with a high-water mark, as its writer sees it. In stepped mode the writer learns of removed items only
+/// in batches.
 /// </summary>
 internal sealed class MessageCredit(int mark, bool inSteps)
 {
-    // Beyond it ZeroMQ's steps are as long as the mark is higher than this.
+    // Above this mark, ZeroMQ's step is the mark minus half of this constant, instead of half the mark.
     private const int StepMarkMax = 2048;
 
     private readonly int _step = !inSteps ? 1 : mark > StepMarkMax ? mark - (StepMarkMax / 2) : (mark + 1) / 2;

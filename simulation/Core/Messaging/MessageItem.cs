@@ -2,5 +2,5 @@ using SimGraph.Runtime.Messaging;
 
 namespace SimGraph.Simulation.Messaging;
 
-/// <summary>What goes over a connection between two sockets: a message, or a subscription (its topic is the only frame).</summary>
+/// <summary>The unit of transfer between two sockets: a message, or a subscription whose only frame is its topic.</summary>
 internal readonly record struct MessageItem(MessageItemKind Kind, Message Content);

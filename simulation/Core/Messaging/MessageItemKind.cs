@@ -1,6 +1,5 @@
 namespace SimGraph.Simulation.Messaging;
 
-/// <summary>Kinds of <see cref="MessageItem"/>.</summary>
 internal enum MessageItemKind : byte
 {
     Message = 0,

@@ -1,5 +1,5 @@
-// One connection between two sockets: greetings, then items in both directions until it breaks or is cut. What was given to the connection
-// when it breaks is lost, as the buffers of a kernel are.
+// One connection between two sockets: greetings, then items in both directions until it breaks or is cut. Data already written to the
+// connection is lost when it breaks, as in a kernel's buffers.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
@@ -14,13 +14,13 @@ namespace SimGraph.Simulation.Messaging;
 internal sealed class MessageLink(SimulatedMessageSocket socket, IConnection connection, MessagePipe pipe)
 #pragma warning restore CA1001
 {
-    // Items that fit are written at once, as the encoders of ZeroMQ do.
+    // Items are batched into writes of about this size, as in ZeroMQ's encoders.
     private const int BatchBytes = 8192;
 
     private readonly MessageStream _stream = new(connection, socket.Options.FrameBytesMax);
     private readonly CancellationTokenSource _broken = new();
 
-    /// <summary>Serves until the connection is gone, and closes it.</summary>
+    /// <summary>Serves the pipe until the connection ends, then closes the connection.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         ScopedTask? writer = null;
@@ -38,7 +38,7 @@ internal sealed class MessageLink(SimulatedMessageSocket socket, IConnection con
         }
         catch (NetworkException)
         {
-            // It broke.
+            // The connection broke.
         }
         catch (FormatException)
         {
@@ -67,7 +67,7 @@ internal sealed class MessageLink(SimulatedMessageSocket socket, IConnection con
         connection.Abort();
     }
 
-    /// <summary>The peer's identity; null if it is not a socket of the right pattern.</summary>
+    /// <summary>Returns the peer's identity; null if the peer is not a socket with a compatible pattern.</summary>
     private async Task<byte[]?> GreetAsync(CancellationToken cancellationToken)
     {
         if (socket.Behaviour.GreetingLimit == Timeout.InfiniteTimeSpan)
@@ -121,7 +121,7 @@ internal sealed class MessageLink(SimulatedMessageSocket socket, IConnection con
 
     private async Task WriteAsync(CancellationToken cancellationToken)
     {
-        int under = 0;
+        int batched = 0;
         try
         {
             while (true)
@@ -129,7 +129,7 @@ internal sealed class MessageLink(SimulatedMessageSocket socket, IConnection con
                 while (_stream.UnsentBytes < BatchBytes && pipe.TryTakeOutgoing(out MessageItem item))
                 {
                     _stream.Add(item);
-                    under += item.Kind == MessageItemKind.Message ? 1 : 0;
+                    batched += item.Kind == MessageItemKind.Message ? 1 : 0;
                 }
 
                 if (_stream.UnsentBytes == 0)
@@ -140,12 +140,12 @@ internal sealed class MessageLink(SimulatedMessageSocket socket, IConnection con
 
                 socket.RoomWasMade();
                 await _stream.SendAsync(cancellationToken);
-                under = 0;
+                batched = 0;
             }
         }
         catch (Exception exception) when (exception is NetworkException or OperationCanceledException or ObjectDisposedException)
         {
-            socket.Lost(socket.IsClosed ? MessageLoss.SocketClosed : MessageLoss.ConnectionBroke, under);
+            socket.Lost(socket.IsClosed ? MessageLoss.SocketClosed : MessageLoss.ConnectionBroke, batched);
             Cut();
         }
     }

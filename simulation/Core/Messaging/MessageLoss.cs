@@ -5,25 +5,25 @@ namespace SimGraph.Simulation.Messaging;
 /// </summary>
 internal enum MessageLoss
 {
-    /// <summary>A publisher dropped it for a subscriber that was at its mark.</summary>
+    /// <summary>A publisher dropped the message because the subscriber was at its high-water mark.</summary>
     SubscriberAtMark,
 
-    /// <summary>A publisher had a peer that has not subscribed to it, or not yet: the slow joiner.</summary>
+    /// <summary>A peer of the publisher had not subscribed to the topic, or not yet (the slow joiner).</summary>
     NotSubscribed,
 
-    /// <summary>A router dropped it for a peer that was at its mark.</summary>
+    /// <summary>A router dropped the message because the peer was at its high-water mark.</summary>
     PeerAtMark,
 
-    /// <summary>A router knew no peer of that identity.</summary>
+    /// <summary>A router had no peer with that identity.</summary>
     UnknownPeer,
 
-    /// <summary>It waited for a peer whose connection broke, on the side that binds.</summary>
+    /// <summary>The message was queued on the binding side for a peer whose connection broke.</summary>
     PeerLeft,
 
-    /// <summary>It was given to a connection that broke; it may have arrived.</summary>
+    /// <summary>The message was written to a connection that broke; it may have arrived.</summary>
     ConnectionBroke,
 
-    /// <summary>It was unsent when its socket was disposed.</summary>
+    /// <summary>The message was still unsent when its socket was disposed.</summary>
     SocketClosed,
 
     /// <summary>A frame was larger than the receiver allows; the connection was closed.</summary>

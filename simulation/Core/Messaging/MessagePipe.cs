@@ -4,36 +4,35 @@ using SimGraph.Runtime.Messaging;
 namespace SimGraph.Simulation.Messaging;
 
 /// <summary>
-/// What a socket holds for one peer. On the side that connects it outlives the connection; on the side that binds it lives as long as the
-/// connection, and then until what has arrived is received.
+/// A socket's queues and state for one peer. On the connecting side it outlives the connection. On the binding side it lasts until the
+/// connection has ended and all incoming messages have been received.
 /// </summary>
 internal sealed class MessagePipe(bool outlivesConnection, MessageCredit sending, MessageCredit receiving)
 {
     private readonly Queue<MessageItem> _outgoing = new();
     private readonly Queue<Message> _incoming = new();
 
-    /// <summary>True on the side that connects.</summary>
+    /// <summary>True on the connecting side.</summary>
     public bool OutlivesConnection => outlivesConnection;
 
-    /// <summary>The peer's identity, as a router names it.</summary>
+    /// <summary>The identity by which a router addresses the peer.</summary>
     public byte[] Identity { get; set; } = [];
 
-    /// <summary>What the peer subscribed to.</summary>
     public TopicSet Subscriptions { get; } = new();
 
-    /// <summary>True while a connection serves it.</summary>
+    /// <summary>True while a connection serves the pipe.</summary>
     public bool IsAttached { get; set; }
 
-    /// <summary>True once it takes nothing more in either direction.</summary>
+    /// <summary>True once the pipe accepts no more messages in either direction.</summary>
     public bool HasEnded { get; set; }
 
-    /// <summary>Ends the connection that serves it.</summary>
+    /// <summary>Aborts the connection that serves the pipe.</summary>
     public Action? Cut { get; set; }
 
-    /// <summary>Wakes whoever writes to the connection.</summary>
+    /// <summary>Wakes the task that writes to the connection.</summary>
     public AsyncSignal OutgoingReady { get; } = new();
 
-    /// <summary>Wakes whoever reads from the connection.</summary>
+    /// <summary>Wakes the task that reads from the connection.</summary>
     public AsyncSignal IncomingRoom { get; } = new();
 
     public bool HasSendRoom => !HasEnded && sending.HasRoom;
@@ -79,7 +78,7 @@ internal sealed class MessagePipe(bool outlivesConnection, MessageCredit sending
         return message;
     }
 
-    /// <summary>Forgets what is unsent, and says how much that was.</summary>
+    /// <summary>Discards the unsent items and returns their number.</summary>
     public int DropOutgoing()
     {
         int count = _outgoing.Count;

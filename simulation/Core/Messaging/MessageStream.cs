@@ -1,6 +1,6 @@
-// The bytes between two simulated sockets. Greeting: magic u32, pattern u8, length of the identity u8, identity. Item: kind u8, number of
-// frames u8, length of each frame u32, frames. Only the simulator speaks it. An item is handed out when its last byte has arrived: that is
-// what makes messages whole.
+// The wire format between two simulated sockets, used only by the simulator. Greeting: magic u32, pattern u8, identity length u8, identity.
+// Item: kind u8, frame count u8, length of each frame u32, frames. An item is delivered only after its last byte has arrived, which makes
+// messages atomic.
 
 using System.Buffers;
 using System.Buffers.Binary;
@@ -20,7 +20,6 @@ internal sealed class MessageStream(IConnection connection, int frameBytesMax)
     private int _start;
     private int _end;
 
-    /// <summary>Bytes that were added and not yet sent.</summary>
     public int UnsentBytes => _unsent.WrittenCount;
 
     public void AddGreeting(MessageSocketKind kind, ReadOnlySpan<byte> identity)
@@ -58,7 +57,7 @@ internal sealed class MessageStream(IConnection connection, int frameBytesMax)
         _unsent.ResetWrittenCount();
     }
 
-    /// <summary>The peer's pattern and identity; null when it is no such socket, or left.</summary>
+    /// <summary>Reads the peer's pattern and identity; null if the peer is not a message socket, or has disconnected.</summary>
     public async Task<(MessageSocketKind Kind, byte[] Identity)?> ReadGreetingAsync(CancellationToken cancellationToken)
     {
         if (!await FillAsync(GreetingHeadBytes, cancellationToken)
@@ -79,8 +78,8 @@ internal sealed class MessageStream(IConnection connection, int frameBytesMax)
         return (kind, identity);
     }
 
-    /// <summary>The next item; null when the peer left.</summary>
-    /// <exception cref="FormatException">A frame is too large, or it is no item.</exception>
+    /// <summary>Reads the next item; null if the peer has disconnected or the item is malformed.</summary>
+    /// <exception cref="FormatException">A frame is too large.</exception>
     /// <exception cref="NetworkException">The connection is broken.</exception>
     public async Task<MessageItem?> ReadAsync(CancellationToken cancellationToken)
     {
@@ -130,7 +129,7 @@ internal sealed class MessageStream(IConnection connection, int frameBytesMax)
     private uint LengthOf(int frame) =>
         BinaryPrimitives.ReadUInt32LittleEndian(_buffer.AsSpan(_start + ItemHeadBytes + (sizeof(uint) * frame)));
 
-    /// <summary>Reads until so many bytes are there. False when the stream ends before.</summary>
+    /// <summary>Reads until the buffer holds this many bytes. Returns false if the stream ends first.</summary>
     private async Task<bool> FillAsync(int count, CancellationToken cancellationToken)
     {
         while (_end - _start < count)

@@ -1,21 +1,22 @@
 namespace SimGraph.Simulation.Messaging;
 
-/// <summary>What simulated message sockets do as NetMQ does, where a program may rely on something better.</summary>
+/// <summary>
+/// Selects the NetMQ quirks that simulated message sockets reproduce, since a program may wrongly rely on better behaviour.
+/// </summary>
 public sealed record MessagingOptions
 {
-    /// <summary>Like NetMQ.</summary>
+    /// <summary>Options that match NetMQ's behaviour.</summary>
     public static MessagingOptions Faithful { get; } = new() { GreetingLimit = Timeout.InfiniteTimeSpan, FreesSpaceInSteps = true };
 
     /// <summary>
-    /// How long a connection may take to greet before it is closed; <see cref="Timeout.InfiniteTimeSpan"/> as with NetMQ, which keeps a
-    /// peer that never does. Default 10 s.
+    /// How long a peer may take to send its greeting before the connection is closed. <see cref="Timeout.InfiniteTimeSpan"/> matches NetMQ,
+    /// which keeps a peer that never greets. Default 10 s.
     /// </summary>
     public TimeSpan GreetingLimit { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Whether a socket at its high-water mark stays full until half of the mark has been taken, and then has room for so many at once.
-    /// Default false: each message
-    /// that is taken makes room for one.
+    /// Whether a socket at its high-water mark stays full until half that many messages have been removed, and then frees their space all
+    /// at once. Default false: each removed message makes room for one more.
     /// </summary>
     public bool FreesSpaceInSteps { get; init; }
 

@@ -1,5 +1,5 @@
-// Which peer a message goes to, and whose message is next: the routing of the patterns. Pipes are in the order in which they came; turns
-// go round.
+// Implements the routing of the socket patterns: which peer a message goes to, and which peer's message is received next. Pipes are kept in
+// creation order and served round-robin.
 
 using SimGraph.Runtime.Messaging;
 
@@ -18,7 +18,7 @@ internal sealed class PipeSet(MessageSocketKind kind, Action<MessageLoss, int> l
     public void Add(MessagePipe pipe) => _pipes.Add(pipe);
 
     /// <summary>
-    /// A connection serves the pipe from now on. A router learns or gives its name; an older peer of that name is cut off.
+    /// Attaches a pipe to its connection. A router records or assigns the peer's identity, and disconnects an older peer with the same one.
     /// </summary>
     public void Attach(MessagePipe pipe, byte[] identity)
     {
@@ -43,7 +43,7 @@ internal sealed class PipeSet(MessageSocketKind kind, Action<MessageLoss, int> l
         pipe.Identity = identity;
     }
 
-    /// <summary>The connection that served the pipe is gone.</summary>
+    /// <summary>Detaches a pipe whose connection has ended.</summary>
     public void Detach(MessagePipe pipe)
     {
         pipe.IsAttached = false;
@@ -62,7 +62,7 @@ internal sealed class PipeSet(MessageSocketKind kind, Action<MessageLoss, int> l
         _ => SendInTurn(message),
     };
 
-    /// <summary>The next message, of the peers in turn.</summary>
+    /// <summary>Receives the next message, round-robin over the peers.</summary>
     public Message? TryReceive()
     {
         for (int i = 0; i < _pipes.Count; i++)
@@ -83,7 +83,7 @@ internal sealed class PipeSet(MessageSocketKind kind, Action<MessageLoss, int> l
         return null;
     }
 
-    /// <summary>The socket is disposed: what is unsent is lost.</summary>
+    /// <summary>Closes all pipes when the socket is disposed. Unsent messages are lost.</summary>
     public void Close()
     {
         foreach (MessagePipe pipe in _pipes)

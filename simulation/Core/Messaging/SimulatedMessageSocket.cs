@@ -1,6 +1,6 @@
-// The simulated twin of a ZeroMQ socket. It is built on the simulated network's connections, as ZeroMQ is on TCP: so latency, partitions,
-// resets in the middle of a message, clogs, pauses and crashes reach it the way they reach the real one, and nothing about them is
-// modelled twice. Its tasks are the process's own, in the ledger with the socket until DisposeAsync has ended them.
+// The simulated counterpart of a ZeroMQ socket. It is built on the simulated network's connections, as ZeroMQ is built on TCP. Latency,
+// partitions, resets in the middle of a message, clogs, pauses and crashes therefore affect it as they affect a real socket, and are not
+// modelled twice. Its tasks belong to the process, and stay in the ledger with the socket until DisposeAsync has ended them.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
@@ -27,7 +27,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
     private readonly AsyncSignal _readable = new();
     private readonly AsyncSignal _room = new();
     private int _endpoints;
-    private bool _isStruckOut;
+    private bool _isRemovedFromLedger;
 
     public SimulatedMessageSocket(
         Incarnation process, IPlatform platform, int number, MessageSocketKind kind, MessageSocketOptions options)
@@ -49,13 +49,12 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
 
     public TimeProvider Clock { get; }
 
-    /// <summary>What differs between NetMQ and its twin.</summary>
+    /// <summary>The NetMQ quirks that the socket reproduces.</summary>
     public MessagingOptions Behaviour => _process.World.Network.Options.Messaging;
 
-    /// <summary>True once its disposal has begun.</summary>
+    /// <summary>True once disposal has begun.</summary>
     public bool IsClosed { get; private set; }
 
-    /// <summary>Owns the socket's tasks.</summary>
     public TaskScope Scope { get; }
 
     public async ValueTask<NetworkAddress> BindAsync(NetworkAddress address, CancellationToken cancellationToken)
@@ -134,7 +133,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         ThrowIfClosed();
         if (_topics.Add(topic.ToArray()))
         {
-            TellPublishers(MessageItemKind.Subscribe, topic);
+            NotifyPublishers(MessageItemKind.Subscribe, topic);
         }
 
         return ValueTask.CompletedTask;
@@ -146,7 +145,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         ThrowIfClosed();
         if (_topics.Remove(topic.Span))
         {
-            TellPublishers(MessageItemKind.Unsubscribe, topic);
+            NotifyPublishers(MessageItemKind.Unsubscribe, topic);
         }
 
         return ValueTask.CompletedTask;
@@ -163,14 +162,14 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         }
 
         await Scope.StopAsync(StopLimit);
-        if (!_isStruckOut)
+        if (!_isRemovedFromLedger)
         {
-            _isStruckOut = true;
+            _isRemovedFromLedger = true;
             _process.Ledger.Remove(_entry);
         }
     }
 
-    /// <summary>A connection serves a pipe from now on.</summary>
+    /// <summary>Attaches a pipe to its connection.</summary>
     public void Attach(MessagePipe pipe, byte[] identity, Action cut)
     {
         if (IsClosed)
@@ -197,13 +196,12 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         _room.Set();
     }
 
-    /// <summary>That connection is gone.</summary>
     public void Detach(MessagePipe pipe) => _pipes.Detach(pipe);
 
-    /// <summary>A whole message has arrived.</summary>
+    /// <summary>Called when a complete message has arrived.</summary>
     public void Arrived(MessagePipe pipe, Message message)
     {
-        // What was unsubscribed meanwhile is still under way.
+        // Messages for a topic can still be in transit after it was unsubscribed.
         if (!pipe.HasEnded && (Kind != MessageSocketKind.Subscriber || _topics.Matches(message[0].Span)))
         {
             pipe.Arrived(message);
@@ -211,7 +209,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         }
     }
 
-    /// <summary>Something was taken from the outgoing messages of a pipe.</summary>
+    /// <summary>Called when outgoing messages have been taken from a pipe.</summary>
     public void RoomWasMade() => _room.Set();
 
     public void Lost(MessageLoss loss, int messages)
@@ -315,7 +313,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         }
     }
 
-    private void TellPublishers(MessageItemKind kind, ReadOnlyMemory<byte> topic)
+    private void NotifyPublishers(MessageItemKind kind, ReadOnlyMemory<byte> topic)
     {
         foreach (MessagePipe pipe in _pipes.All)
         {

@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Messaging;
 
-/// <summary>Topics with the number of times each was subscribed to. Few: looked through one by one.</summary>
+/// <summary>Topics with their subscription counts. There are few, so lookups are linear.</summary>
 internal sealed class TopicSet
 {
     private readonly List<(ReadOnlyMemory<byte> Topic, int Count)> _topics = [];
@@ -17,7 +17,7 @@ internal sealed class TopicSet
         }
     }
 
-    /// <summary>True when it is the first of its topic.</summary>
+    /// <summary>Returns true for the first subscription to a topic.</summary>
     public bool Add(ReadOnlyMemory<byte> topic)
     {
         int at = Find(topic.Span);
@@ -31,7 +31,7 @@ internal sealed class TopicSet
         return false;
     }
 
-    /// <summary>True when it was the last of its topic.</summary>
+    /// <summary>Returns true if the last subscription to a topic was removed.</summary>
     public bool Remove(ReadOnlySpan<byte> topic)
     {
         int at = Find(topic);
@@ -50,7 +50,7 @@ internal sealed class TopicSet
         return true;
     }
 
-    /// <summary>Whether a message with this first frame is wanted.</summary>
+    /// <summary>Whether any topic is a prefix of a message's first frame.</summary>
     public bool Matches(ReadOnlySpan<byte> frame)
     {
         foreach ((ReadOnlyMemory<byte> topic, _) in _topics)

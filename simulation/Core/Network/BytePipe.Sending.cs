@@ -3,18 +3,18 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Network;
 
-/// <content>What the sender puts on its way, and the faults that it meets.</content>
+/// <content>The sending side, and the faults injected into it.</content>
 internal sealed partial class BytePipe
 {
-    private const int PiecesMax = 8;
-    private const int PieceBytesMax = 16;
+    private const int SegmentsMax = 8;
+    private const int SegmentBytesMax = 16;
 
-    /// <summary>Takes as many bytes as there is room for, sends them, and says how many those were.</summary>
+    /// <summary>Sends as many bytes as fit in the window, and returns their number.</summary>
     public int Send(ReadOnlySpan<byte> bytes)
     {
         if (_isBroken)
         {
-            // The news that the connection is reset is still on its way to the sender.
+            // The reset has not reached the sender yet, so the write appears to succeed.
             return bytes.Length;
         }
 
@@ -38,14 +38,14 @@ internal sealed partial class BytePipe
         return length;
     }
 
-    /// <summary>Sends the last step of the handshake; it may be the last that arrives.</summary>
+    /// <summary>Sends the last step of the handshake, optionally muting everything after it.</summary>
     public void SendEstablished(bool andNothingMore)
     {
         _isMute = andNothingMore;
         Launch(FlightKind.Established, 0, 0);
     }
 
-    /// <summary>Sends the end of the stream, which arrives after every byte of it: not when some were dropped on their way.</summary>
+    /// <summary>Sends the end of the stream, which arrives after all its bytes. It is not sent if bytes were dropped.</summary>
     public void SendEnd()
     {
         if (!_isBroken)
@@ -55,8 +55,8 @@ internal sealed partial class BytePipe
     }
 
     /// <summary>
-    /// Sends a reset: what has not arrived when it does is lost. From the sender's kernel it is the last that it sends; from something
-    /// between the two, the sender knows nothing of it.
+    /// Sends a reset. Data that has not arrived before it is lost. A reset from the sender's kernel is the last thing that the sender
+    /// sends; a reset from a middlebox goes unnoticed by the sender.
     /// </summary>
     public void SendReset(bool bySender = true)
     {
@@ -98,19 +98,19 @@ internal sealed partial class BytePipe
         switch (fault)
         {
             case NetworkFault.Segmentation:
-                SendInPieces(chunk);
+                SendInSegments(chunk);
                 break;
             case NetworkFault.Stall:
                 SendChunk(chunk, faults.Duration(machine, faults.Options.StallMin, faults.Options.StallMax));
                 break;
             case NetworkFault.Reset:
                 SendPrefix(chunk);
-                Break(tellReceiver: true, tellSender: true);
+                Break(resetReceiver: true, resetSender: true);
                 break;
             case NetworkFault.HalfOpen:
                 SendPrefix(chunk);
-                bool tellSender = faults.Amount(machine, 2) == 0;
-                Break(tellReceiver: !tellSender, tellSender);
+                bool resetSender = faults.Amount(machine, 2) == 0;
+                Break(resetReceiver: !resetSender, resetSender);
                 break;
             case NetworkFault.Silence:
                 _isSilent = true;
@@ -123,11 +123,11 @@ internal sealed partial class BytePipe
         }
     }
 
-    private void SendInPieces(ReadOnlySpan<byte> chunk)
+    private void SendInSegments(ReadOnlySpan<byte> chunk)
     {
-        for (int pieces = 1; pieces < PiecesMax && chunk.Length > 1; pieces++)
+        for (int segments = 1; segments < SegmentsMax && chunk.Length > 1; segments++)
         {
-            int length = 1 + _network.Faults.Amount(_sender.Host.Machine, Math.Min(PieceBytesMax, chunk.Length - 1));
+            int length = 1 + _network.Faults.Amount(_sender.Host.Machine, Math.Min(SegmentBytesMax, chunk.Length - 1));
             SendChunk(chunk[..length], 0);
             chunk = chunk[length..];
         }
@@ -144,15 +144,15 @@ internal sealed partial class BytePipe
         }
     }
 
-    /// <summary>Something between the two drops the connection, and tells one end or both by a reset.</summary>
-    private void Break(bool tellReceiver, bool tellSender)
+    /// <summary>Simulates a middlebox that drops the connection and sends a reset to one or both ends.</summary>
+    private void Break(bool resetReceiver, bool resetSender)
     {
-        if (tellReceiver)
+        if (resetReceiver)
         {
             Launch(FlightKind.Reset, 0, 0);
         }
 
-        if (tellSender)
+        if (resetSender)
         {
             _isBroken = true;
             _receiver.Outgoing.SendReset(bySender: false);

@@ -1,10 +1,10 @@
-// One direction of a connection: the bytes that were sent and not yet read, and when what is on its way arrives. One event at a time waits
-// in the scheduler, for the first arrival; so a chunk costs one event, and nothing is allocated for it. Order within a direction is kept,
-// as TCP keeps it: what is late makes everything after it late.
+// One direction of a connection: the bytes that were sent but not yet read, and the arrival times of those in transit. Only the earliest
+// arrival is scheduled at any time, so a chunk costs one event and no allocation. As in TCP, order is preserved within a direction: a late
+// chunk delays everything after it.
 //
-// What cannot be delivered (the link is cut, the machine is off) is held, as a sender's retransmissions hold it, until a heal or until the
-// sender gives up. A reset is not retransmitted: if it cannot be delivered it is lost, and the peer lives on in the belief that the
-// connection does too.
+// Data that cannot be delivered (the link is cut, the machine is off) is held, as if being retransmitted, until a heal or the sender's
+// retransmission timeout. A reset is not retransmitted: if it cannot be delivered it is lost, and the peer still considers the connection
+// open.
 
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
@@ -24,7 +24,7 @@ internal sealed partial class BytePipe : ScheduledEvent
     private readonly FlightQueue _flights = new();
     private readonly int _powerLosses;
     private CreditEvent? _credit;
-    private GiveUpTimer? _giveUp;
+    private RetransmitTimer? _retransmitTimer;
     private long _lastArrival;
     private long _heldSince;
     private int _creditWithheld;
@@ -49,19 +49,19 @@ internal sealed partial class BytePipe : ScheduledEvent
     /// <summary>Bytes that have arrived and can be read.</summary>
     public int Readable { get; private set; }
 
-    /// <summary>True when the sender's completion has arrived: after the readable bytes the stream ends.</summary>
+    /// <summary>True once the end of the stream has arrived. It follows the readable bytes.</summary>
     public bool HasEnded { get; private set; }
 
-    /// <summary>True when nobody retransmits: the sending end is gone without an orderly close, or its machine lost power since.</summary>
+    /// <summary>True if retransmission has stopped: the sender ended without an orderly close, or its machine lost power.</summary>
     private bool IsSenderGone => _isSenderGone || _sender.Host.PowerLosses != _powerLosses;
 
     private NetworkLink AcknowledgementLink => _receiver.Outgoing._link;
 
-    /// <summary>Nobody retransmits any more: what is on the wire arrives if it can, what is held is lost.</summary>
+    /// <summary>Stops retransmission. Data in transit may still arrive, but held data is lost.</summary>
     public void SenderVanished()
     {
         _isSenderGone = true;
-        StopGivingUp();
+        StopRetransmitTimer();
         if (_isHeld)
         {
             _isHeld = false;
@@ -69,7 +69,6 @@ internal sealed partial class BytePipe : ScheduledEvent
         }
     }
 
-    /// <summary>Hands out bytes that have arrived.</summary>
     public int Read(Memory<byte> target)
     {
         int length = _network.Faults.OfRead(_receiver.Host.Machine, Math.Min(target.Length, Readable));
@@ -88,7 +87,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         return length;
     }
 
-    /// <summary>What stood in the way may be gone: the sender's next retransmission finds out.</summary>
+    /// <summary>Retries delivery at the sender's next retransmission, after an obstacle may have been removed.</summary>
     public void Resume()
     {
         if (!_isHeld)
@@ -111,14 +110,14 @@ internal sealed partial class BytePipe : ScheduledEvent
         }
     }
 
-    /// <summary>Acknowledgements pass again: the sender learns what has arrived and been read.</summary>
+    /// <summary>Lets acknowledgements through again, so that the sender learns which bytes have arrived and been read.</summary>
     public void ResumeAcknowledgements()
     {
         _isUnacknowledged = false;
         _creditWithheld = 0;
         if (!_isHeld)
         {
-            StopGivingUp();
+            StopRetransmitTimer();
         }
 
         if (_sender.IsWriteWaiting)
@@ -127,7 +126,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         }
     }
 
-    /// <summary>The sender has retransmitted for long enough.</summary>
+    /// <summary>Resets the sender when its retransmission timeout expires.</summary>
     public void GiveUp()
     {
         if (IsSenderGone || !(_isHeld || _isUnacknowledged))
@@ -140,7 +139,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         _sender.WasReset("the peer has not acknowledged anything for too long");
     }
 
-    /// <summary>Room may have become free for a writer that waits.</summary>
+    /// <summary>Retries a blocked write, because the window may have opened.</summary>
     public void GrantCredit() => _sender.ContinueWrite();
 
     protected internal override void Fire()
@@ -158,7 +157,7 @@ internal sealed partial class BytePipe : ScheduledEvent
             Deliver(in flight);
         }
 
-        // Once for all that arrived together.
+        // Wake the reader once for all data that arrived together.
         _receiver.ContinueRead();
         if (_flights.Count > 0 && !_isHeld && !IsScheduled)
         {
@@ -179,7 +178,7 @@ internal sealed partial class BytePipe : ScheduledEvent
 
         _isHeld = true;
         _heldSince = _scheduler.NowTicks;
-        StartGivingUp();
+        StartRetransmitTimer();
         if (_isSilent)
         {
             return;
@@ -210,7 +209,7 @@ internal sealed partial class BytePipe : ScheduledEvent
 
         if (!_receiver.IsOpen)
         {
-            DeliverToNobody(in flight);
+            DeliverToClosedEnd(in flight);
             return;
         }
 
@@ -233,16 +232,17 @@ internal sealed partial class BytePipe : ScheduledEvent
         {
             WithholdAcknowledgements();
         }
-        else if (_giveUp is not null)
+        else if (_retransmitTimer is not null)
         {
-            StopGivingUp();
+            StopRetransmitTimer();
         }
     }
 
     /// <summary>
-    /// The kernel of the receiver knows no such connection, and says so. An end for an end that was closed in order is nothing.
+    /// The receiver's kernel has no such connection and replies with a reset. The end of the stream is ignored if the receiver was closed
+    /// in an orderly way.
     /// </summary>
-    private void DeliverToNobody(in Flight flight)
+    private void DeliverToClosedEnd(in Flight flight)
     {
         if (flight.Kind == FlightKind.End && _receiver.WasClosedInOrder)
         {
@@ -254,9 +254,9 @@ internal sealed partial class BytePipe : ScheduledEvent
         _receiver.Outgoing.SendReset();
         if (_receiver.Outgoing._isSilent)
         {
-            // The reset is lost, so the sender retransmits until it gives up.
+            // The reset is lost, so the sender retransmits until it times out.
             _isUnacknowledged = true;
-            StartGivingUp();
+            StartRetransmitTimer();
         }
     }
 
@@ -276,7 +276,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         {
             _isUnacknowledged = true;
             AcknowledgementLink.HoldAcknowledgements(this);
-            StartGivingUp();
+            StartRetransmitTimer();
         }
     }
 
@@ -289,27 +289,27 @@ internal sealed partial class BytePipe : ScheduledEvent
         }
     }
 
-    private void StartGivingUp()
+    private void StartRetransmitTimer()
     {
         if (IsSenderGone)
         {
             return;
         }
 
-        _giveUp ??= new GiveUpTimer(this);
-        if (!_giveUp.IsScheduled)
+        _retransmitTimer ??= new RetransmitTimer(this);
+        if (!_retransmitTimer.IsScheduled)
         {
             NetworkFaultOptions options = _network.Faults.Options;
             _scheduler.Schedule(
-                _giveUp, _network.Faults.Duration(_sender.Host.Machine, options.RetransmitLimitMin, options.RetransmitLimitMax));
+                _retransmitTimer, _network.Faults.Duration(_sender.Host.Machine, options.RetransmitLimitMin, options.RetransmitLimitMax));
         }
     }
 
-    private void StopGivingUp()
+    private void StopRetransmitTimer()
     {
-        if (_giveUp is not null)
+        if (_retransmitTimer is not null)
         {
-            _scheduler.Cancel(_giveUp);
+            _scheduler.Cancel(_retransmitTimer);
         }
     }
 
@@ -318,7 +318,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         protected internal override void Fire() => pipe.GrantCredit();
     }
 
-    private sealed class GiveUpTimer(BytePipe pipe) : ScheduledEvent
+    private sealed class RetransmitTimer(BytePipe pipe) : ScheduledEvent
     {
         protected internal override void Fire() => pipe.GiveUp();
     }

@@ -38,7 +38,7 @@ internal sealed class ByteRing(int capacityMax)
         _start = Count == 0 ? 0 : (_start + target.Length) & (_bytes.Length - 1);
     }
 
-    /// <summary>Takes back what was written last.</summary>
+    /// <summary>Discards the most recently written bytes.</summary>
     public void DropLast(int count)
     {
         Invariant.Check(count <= Count, "no more is taken back than was written");

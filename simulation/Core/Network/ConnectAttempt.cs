@@ -1,6 +1,6 @@
-// A connect under way: the handshake as a TCP user sees it. The request travels, the answer travels back; a request that meets a cut link,
-// a machine that is off or a full backlog is not answered, and is sent again after 1, 2, 4 ... seconds, until the kernel gives up after
-// about two minutes, as Linux does.
+// The handshake of a connect, as a TCP user sees it: the request travels to the server and the response travels back. A request that meets
+// a cut link, a machine that is off or a full backlog gets no response. It is retried after 1, 2, 4 ... seconds until the kernel times out
+// after about two minutes, as on Linux.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -9,8 +9,8 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Network;
 
-/// <summary>One call of connect that waits.</summary>
-#pragma warning disable CA1001 // The end belongs to the process that gets it, and to the host until then.
+/// <summary>One connect call in progress.</summary>
+#pragma warning disable CA1001 // The host owns the connection end until it is handed to the process.
 internal sealed class ConnectAttempt : ScheduledEvent
 #pragma warning restore CA1001
 {
@@ -79,13 +79,13 @@ internal sealed class ConnectAttempt : ScheduledEvent
         return _connecting.ResultAsync();
     }
 
-    /// <summary>The process that connects has ended.</summary>
+    /// <summary>Called when the connecting process has ended.</summary>
     public void Abandon(bool silently)
     {
         _network.World.Scheduler.Cancel(this);
         _client.Remove(this);
 
-        // An end that exists already is closed with the others of this machine.
+        // If the connection end already exists, it is closed with the machine's other connections.
         if (!silently)
         {
             _clientEnd?.Abort();
@@ -117,7 +117,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
 
     private void SendRequest() => After(_there.ArrivalOf(0) - _network.World.Scheduler.NowTicks);
 
-    /// <summary>Nothing came back: sends again after a time that doubles.</summary>
+    /// <summary>Retries with exponential backoff after a request got no response.</summary>
     private void SendAgain()
     {
         if (++_requests >= RequestsMax)

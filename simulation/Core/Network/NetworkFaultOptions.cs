@@ -3,15 +3,15 @@ using System.Runtime.CompilerServices;
 namespace SimGraph.Simulation.Network;
 
 /// <summary>
-/// How often each fault of the network happens by chance, in parts per million, and how bad it is. docs/fault-model.md says what each one
-/// stands for.
+/// The probability of each random network fault, in parts per million, and its severity. docs/fault-model.md describes the real failure
+/// that each one models.
 /// </summary>
 public sealed record NetworkFaultOptions
 {
-    /// <summary>Nothing goes wrong by chance. What scenarios do, such as partitions, still does.</summary>
+    /// <summary>No random faults. Faults that a scenario injects, such as partitions, still apply.</summary>
     public static NetworkFaultOptions None { get; } = new();
 
-    /// <summary>Every kind, rarely: a cluster makes progress most of the time.</summary>
+    /// <summary>Many kinds of fault at low rates: a cluster makes progress most of the time.</summary>
     public static NetworkFaultOptions Lite { get; } = new()
     {
         ConnectRefusedPartsPerMillion = 10_000,
@@ -26,7 +26,7 @@ public sealed record NetworkFaultOptions
         SegmentationPartsPerMillion = 5_000,
     };
 
-    /// <summary>Every kind, often.</summary>
+    /// <summary>The same kinds of fault as <see cref="Lite"/>, at high rates.</summary>
     public static NetworkFaultOptions Brutal { get; } = new()
     {
         ConnectRefusedPartsPerMillion = 100_000,
@@ -41,45 +41,49 @@ public sealed record NetworkFaultOptions
         SegmentationPartsPerMillion = 50_000,
     };
 
-    /// <summary>Per connect: refused although somebody listens.</summary>
+    /// <summary>Per connect: the connection is refused although a listener exists.</summary>
     public int ConnectRefusedPartsPerMillion { get; init; }
 
-    /// <summary>Per connect: never answered.</summary>
+    /// <summary>Per connect: the request gets no response.</summary>
     public int ConnectHangPartsPerMillion { get; init; }
 
     /// <summary>
-    /// Per connect: it succeeds, and nothing that this end sends ever arrives: a peer that never completes the handshake of any protocol.
+    /// Per connect: the connection succeeds, but no data from the client ever arrives. This models a peer that never completes a protocol's
+    /// handshake.
     /// </summary>
     public int MutePartsPerMillion { get; init; }
 
-    /// <summary>Per chunk: a loss as a TCP user sees it; the direction delivers nothing for a time between the two limits below.</summary>
+    /// <summary>
+    /// Per chunk: packet loss as a TCP user sees it. The direction delivers nothing for a time between <see cref="StallMin"/> and <see
+    /// cref="StallMax"/>.
+    /// </summary>
     public int StallPartsPerMillion { get; init; }
 
-    /// <summary>Per chunk: a prefix of it arrives, then both ends are reset.</summary>
+    /// <summary>Per chunk: a prefix of the chunk arrives, then both ends are reset.</summary>
     public int ResetPartsPerMillion { get; init; }
 
-    /// <summary>Per chunk: a prefix of it arrives, then one end is reset and the other is told nothing.</summary>
+    /// <summary>Per chunk: a prefix of the chunk arrives, then one end is reset and the other is not notified.</summary>
     public int HalfOpenPartsPerMillion { get; init; }
 
     /// <summary>
-    /// Per chunk: it and all that follow in this direction of the connection vanish. The writer is reset when it gives up; the reader sees
-    /// silence.
+    /// Per chunk: this chunk and all later ones in the same direction are lost. The writer is reset when its retransmissions time out; the
+    /// reader receives nothing.
     /// </summary>
     public int SilencePartsPerMillion { get; init; }
 
-    /// <summary>Per chunk: the link becomes slow to deliver, by the clog's latency, for a time.</summary>
+    /// <summary>Per chunk: the link's latency temporarily increases by <see cref="ClogLatency"/>.</summary>
     public int ClogPartsPerMillion { get; init; }
 
-    /// <summary>Per chunk: the link's bandwidth falls for a time.</summary>
+    /// <summary>Per chunk: the link's bandwidth temporarily drops.</summary>
     public int SlowLinkPartsPerMillion { get; init; }
 
-    /// <summary>Per read: fewer bytes are handed out than have arrived.</summary>
+    /// <summary>Per read: fewer bytes are returned than are available.</summary>
     public int PartialReadPartsPerMillion { get; init; }
 
-    /// <summary>Per chunk: it travels in tiny pieces that arrive one after the other.</summary>
+    /// <summary>Per chunk: the chunk is split into tiny segments that arrive separately.</summary>
     public int SegmentationPartsPerMillion { get; init; }
 
-    /// <summary>Shortest stall. Default 200 ms, the least retransmission time-out of Linux.</summary>
+    /// <summary>Shortest stall. Default 200 ms, the minimum retransmission timeout on Linux.</summary>
     public TimeSpan StallMin { get; init; } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Longest stall. Default 5 s.</summary>
@@ -97,13 +101,13 @@ public sealed record NetworkFaultOptions
     /// <summary>Longest clog or slow phase of a link. Default 10 s.</summary>
     public TimeSpan DegradedMax { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Shortest time after which a sender whose bytes are not acknowledged gives the connection up. Default 10 s.</summary>
+    /// <summary>Shortest time after which a sender with unacknowledged bytes drops the connection. Default 10 s.</summary>
     public TimeSpan RetransmitLimitMin { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Longest such time. Default 120 s.</summary>
+    /// <summary>Longest time after which a sender with unacknowledged bytes drops the connection. Default 120 s.</summary>
     public TimeSpan RetransmitLimitMax { get; init; } = TimeSpan.FromSeconds(120);
 
-    /// <summary>Longest time between a heal and the retransmission that notices it. Default 3 s.</summary>
+    /// <summary>Longest time between a heal and the next retransmission. Default 3 s.</summary>
     public TimeSpan RetransmitWaitMax { get; init; } = TimeSpan.FromSeconds(3);
 
     /// <summary>Sum of the rates of faults that are drawn once for each chunk.</summary>
@@ -114,10 +118,9 @@ public sealed record NetworkFaultOptions
     internal int PerConnectPartsPerMillion => ConnectRefusedPartsPerMillion + ConnectHangPartsPerMillion + MutePartsPerMillion;
 
     /// <summary>
-    /// The same faults, and a sender that gives up as late as Linux does by default (tcp_retries2 = 15, no TCP_USER_TIMEOUT): 924.6 s
-    /// after the first loss at the
-    /// earliest, later the slower the path is. A program that waits for it to learn that a peer is gone then waits for a quarter of an
-    /// hour.
+    /// Returns these options with the default retransmission timeout of Linux (tcp_retries2 = 15, no TCP_USER_TIMEOUT): at least 924.6 s
+    /// after the first loss, and longer on slow paths. A program that relies on this timeout to detect a dead peer then waits for a quarter
+    /// of an hour.
     /// </summary>
     public NetworkFaultOptions WithLinuxRetransmission() => this with
     {
@@ -127,8 +130,7 @@ public sealed record NetworkFaultOptions
     };
 
     /// <summary>Checks the ranges.</summary>
-    /// <exception cref="ArgumentException">A value is out of its range, or rates that exclude each other add up to more than a
-    /// million.</exception>
+    /// <exception cref="ArgumentException">A value is out of range, or mutually exclusive rates add up to more than a million.</exception>
     public void Validate()
     {
         CheckRate(ConnectRefusedPartsPerMillion);

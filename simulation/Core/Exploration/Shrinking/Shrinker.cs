@@ -1,7 +1,7 @@
-// Makes a failing run smaller: takes the first of its smaller neighbours that still fails in the same way, and goes on from there, until
-// none does (delta debugging, Zeller and Hildebrandt 2002, over plans instead of lines). Candidates are tried in a fixed order and the
-// first good one in that order wins, whatever thread is done first: the result does not depend on the number of threads, unless the time
-// runs out.
+// Makes a failing run smaller: it takes the first smaller variant that still fails in the same way, and repeats from there until none does
+// (delta debugging, Zeller and Hildebrandt 2002, over plans instead of lines). Candidates have a fixed order, and the first successful one
+// in that order wins, whichever thread finishes first. The result therefore does not depend on the number of threads, unless the time runs
+// out.
 
 using System.Collections.Immutable;
 using System.Diagnostics;
@@ -10,7 +10,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>Shrinks one failure. Runs once.</summary>
+/// <summary>Shrinks one failure. An instance runs only once.</summary>
 public sealed class Shrinker
 {
     private const int StepsFactor = 2;
@@ -30,9 +30,9 @@ public sealed class Shrinker
     private long _candidates;
     private long _accepted;
 
-    /// <param name="scenario">What the case is a run of.</param>
+    /// <param name="scenario">The scenario that the case belongs to.</param>
     /// <param name="failing">The run that fails.</param>
-    /// <param name="options">Validated here.</param>
+    /// <param name="options">The search limits, which are validated here.</param>
     public Shrinker(IPlannedScenario scenario, FailingCase failing, ShrinkOptions options)
     {
         ArgumentNullException.ThrowIfNull(scenario);
@@ -44,15 +44,18 @@ public sealed class Shrinker
         _smallest = failing;
     }
 
-    /// <summary>Told of every smaller case, on the calling thread: how it fails, cases tried, cases accepted.</summary>
+    /// <summary>
+    /// Called on the calling thread for every smaller case, with its outcome and the numbers of tried and accepted cases.
+    /// </summary>
     public Action<ScenarioOutcome, long, long>? Progress { get; init; }
 
-    private bool IsOver => _clock.Elapsed >= _options.Time;
+    private bool IsTimeUp => _clock.Elapsed >= _options.Time;
 
     private long FaultsMax => FaultsOf(_isFixing ? _last! : _first!);
 
     /// <summary>
-    /// Shrinks, on the calling thread and others, until nothing is left to try or the time is up. Cancelling ends it with what it has.
+    /// Shrinks, on the calling thread and others, until no candidates remain or the time is up. Cancellation returns the smallest case so
+    /// far.
     /// </summary>
     /// <returns>Null when the case does not fail.</returns>
     public ShrinkReport? Run(CancellationToken cancellation)
@@ -74,20 +77,20 @@ public sealed class Shrinker
         _fewestSteps = _first.Result.Steps;
         TryAll(Small, cancellation);
         bool isFinished = false;
-        while (!isFinished && !IsOver && !cancellation.IsCancellationRequested)
+        while (!isFinished && !IsTimeUp && !cancellation.IsCancellationRequested)
         {
             isFinished = !TryRound(cancellation);
         }
 
-        // Once, and last: a rounder number may be a larger one, so it could go on for ever with the passes before.
+        // Runs once, at the end: rounding can make a number larger, so alternating with the earlier passes might never terminate.
         TryAll(Readable, cancellation);
 
         return new ShrinkReport(
             _smallest, _first, _last, _candidates, _accepted, _clock.Elapsed,
-            isFinished && !IsOver && !cancellation.IsCancellationRequested);
+            isFinished && !IsTimeUp && !cancellation.IsCancellationRequested);
     }
 
-    /// <summary>Tries everything once, one kind of edit after the other. False when nothing got smaller.</summary>
+    /// <summary>Runs each pass once. Returns false if nothing got smaller.</summary>
     private bool TryRound(CancellationToken cancellation)
     {
         long before = _accepted;
@@ -97,7 +100,7 @@ public sealed class Shrinker
             TryAll(pass, cancellation);
         }
 
-        // An answer that is always the same may cause faults of its own: a fixed site must not add any to the smallest run so far.
+        // A constant answer can cause faults itself, so fixing a site must not add faults to the smallest run so far.
         _isFixing = true;
         TryAll(Fixed, cancellation);
         _isFixing = false;
@@ -107,12 +110,12 @@ public sealed class Shrinker
     private void TryAll(Func<IEnumerable<(string Key, FailingCase Case)>> pass, CancellationToken cancellation)
     {
         var tried = new HashSet<string>(StringComparer.Ordinal);
-        while (!IsOver && !cancellation.IsCancellationRequested && TryNext(pass, tried, cancellation))
+        while (!IsTimeUp && !cancellation.IsCancellationRequested && TryNext(pass, tried, cancellation))
         {
         }
     }
 
-    /// <summary>Takes the first smaller neighbour that fails in the same way and has not been tried in this pass.</summary>
+    /// <summary>Accepts the first smaller variant that fails in the same way and has not been tried in this pass.</summary>
     private bool TryNext(Func<IEnumerable<(string Key, FailingCase Case)>> pass, HashSet<string> tried, CancellationToken cancellation)
     {
         var batch = new List<(string Key, FailingCase Case)>();
@@ -131,7 +134,7 @@ public sealed class Shrinker
                     return true;
                 }
 
-                if (IsOver || cancellation.IsCancellationRequested)
+                if (IsTimeUp || cancellation.IsCancellationRequested)
                 {
                     return false;
                 }
@@ -167,7 +170,7 @@ public sealed class Shrinker
         return false;
     }
 
-    /// <summary>Small worlds, each with several seeds: a run of the whole plan takes as long as many of these.</summary>
+    /// <summary>Much smaller plans, each with several seeds. One run of the full plan takes as long as many of these.</summary>
     private IEnumerable<(string Key, FailingCase Case)> Small() => WithSeeds(PlanEdits.ToFraction(_smallest.Plan), SmallSeedsMax);
 
     private IEnumerable<(string Key, FailingCase Case)> Less() => Edited(PlanEdits.ToLess(_smallest.Plan));
@@ -179,7 +182,7 @@ public sealed class Shrinker
     private IEnumerable<(string Key, FailingCase Case)> Edited(IEnumerable<PlanEdit> edits) =>
         edits.Select(edit => (edit.Key, _smallest with { Plan = edit.Plan }));
 
-    /// <summary>Sites of choices with one answer each: all that are open, the halves, down to each alone.</summary>
+    /// <summary>Fixes choice sites to constant answers: all remaining sites, then halves, and so on down to single sites.</summary>
     private IEnumerable<(string Key, FailingCase Case)> Fixed()
     {
         string[] open = OpenSites();
@@ -199,7 +202,7 @@ public sealed class Shrinker
     }
 
     /// <summary>
-    /// Plans in which less happens, with other seeds: what one seed shows in its thousandth operation, another may show in its first.
+    /// Reduced plans with other seeds: a failure that one seed hits in its thousandth operation, another may hit in its first.
     /// </summary>
     private IEnumerable<(string Key, FailingCase Case)> Reseeded() => WithSeeds(PlanEdits.ToLess(_smallest.Plan), SeedsMax);
 

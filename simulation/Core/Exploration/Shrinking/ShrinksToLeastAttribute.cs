@@ -1,12 +1,12 @@
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
 /// <summary>
-/// Marks a number or time of a plan that is the better the smaller it is, such as the number of machines. Others are the better the nearer
-/// they are to their default.
+/// Marks a number or time in a plan that shrinks towards a minimum, such as the number of machines. Unmarked values shrink towards their
+/// default.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class ShrinksToLeastAttribute(long least = 0) : Attribute
 {
-    /// <summary>The smallest number that makes sense; for a time, in milliseconds.</summary>
+    /// <summary>The smallest valid value; in milliseconds for a time.</summary>
     public long Least => least;
 }

@@ -3,12 +3,12 @@ using System.Reflection;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>Names types as C# code does that imports their namespaces. Where a short name is taken, the whole one is written.</summary>
+/// <summary>Formats type names for C# code that imports their namespaces. An ambiguous name is fully qualified.</summary>
 internal sealed class TypeNames
 {
     private readonly SortedDictionary<string, Assembly> _namespaces = new(StringComparer.Ordinal);
 
-    /// <param name="imported">Types of the namespaces that the code imports in any case.</param>
+    /// <param name="imported">Types from the namespaces that the code always imports.</param>
     public TypeNames(params Type[] imported)
     {
         foreach (Type type in imported)
@@ -17,10 +17,9 @@ internal sealed class TypeNames
         }
     }
 
-    /// <summary>The namespaces to import.</summary>
     public IEnumerable<string> Namespaces => _namespaces.Keys;
 
-    /// <summary>The name of a type that is no pointer and no parameter.</summary>
+    /// <summary>Returns the name of a type, which must not be a pointer or a type parameter.</summary>
     public string NameOf(Type type)
     {
         if (type.GetElementType() is { } item)
@@ -33,10 +32,10 @@ internal sealed class TypeNames
         return $"{PrefixOf(type)}{name}";
     }
 
-    /// <summary>The types that a type is declared in, from the outside, and itself.</summary>
+    /// <summary>The enclosing types, outermost first, followed by the type itself.</summary>
     private static IEnumerable<Type> Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer).Append(type) : [type];
 
-    /// <summary>A nested type has the arguments of the types around it, and then its own.</summary>
+    /// <summary>A nested type lists the type arguments of its enclosing types before its own.</summary>
     private string OwnName(Type part, Queue<Type> arguments)
     {
         string[] name = part.Name.Split('`');

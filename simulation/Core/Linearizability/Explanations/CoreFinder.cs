@@ -1,13 +1,13 @@
-// Makes a broken history small, by steps that keep what it shows true of the whole. Each step takes a history to one that is linearizable
-// if the first one is:
+// Minimizes a non-linearizable history with reductions that keep the conclusion valid for the full history. Each reduction maps a
+// linearizable history to a linearizable one:
 //
-//   leave out reads;
-//   leave out writes that nothing which stays observes (the model says so);
-//   let a write take effect at any time or never, whatever was answered to it.
+//   remove reads;
+//   remove writes that, according to the model, no remaining operation observes;
+//   let a write take effect at any time or never, regardless of its response.
 //
-// A step is taken if the rest is still not linearizable. So what remains contradicts itself whatever the others did. Most operations have
-// nothing to do with the contradiction, so all are tried at first, then halves, then quarters, and single ones at the end (as in Zeller
-// and Hildebrandt, "Simplifying and isolating failure-inducing input", 2002).
+// A reduction is kept if the result is still not linearizable, so the remaining operations contradict each other regardless of the removed
+// ones. Most operations are irrelevant, so all are tried first, then halves, then quarters, and finally single operations (as in Zeller and
+// Hildebrandt, "Simplifying and isolating failure-inducing input", 2002).
 
 using SimGraph.Simulation.Linearizability.Search;
 
@@ -20,18 +20,18 @@ internal sealed class CoreFinder<TState, TAction>(
     where TAction : IEquatable<TAction>
 {
     /// <summary>
-    /// For one attempt: most are decided within a few hundred steps, and those that are not may be unnecessary when the others have been
-    /// made.
+    /// The initial budget of one attempt. Most attempts are decided within a few hundred steps, and the rest may become unnecessary once
+    /// those have succeeded.
     /// </summary>
     private const long FirstStepsPerAttempt = 2_000;
 
-    /// <summary>A search that never goes back takes one or two.</summary>
+    /// <summary>A search without backtracking takes one or two steps per operation.</summary>
     private const long StepsPerOperation = 4;
 
     private const long Growth = 10;
     private const long StepsPerAttemptMax = 200_000;
 
-    /// <summary>Questions to the model that take about as long as a step of a search.</summary>
+    /// <summary>The number of model queries that cost about as much as one search step.</summary>
     private const int QuestionsPerStep = 4;
 
     private List<Kept<TAction>> _rest = [];
@@ -39,11 +39,11 @@ internal sealed class CoreFinder<TState, TAction>(
     private bool _isDecided;
 
     /// <summary>
-    /// True if the rest would be linearizable without any one of its operations; false if the budget ended before that was known.
+    /// True if removing any one remaining operation makes the history linearizable; false if the budget ran out before that was known.
     /// </summary>
     public bool IsSmallest { get; private set; }
 
-    /// <param name="operations">A history that is not linearizable, in the order of the calls; the broken operation stays in it.</param>
+    /// <param name="operations">A non-linearizable history in call order. The broken operation is never removed.</param>
     public List<Kept<TAction>> Reduce(IEnumerable<Operation<TAction>> operations)
     {
         _rest = [.. operations.Select(static operation => new Kept<TAction>(operation, operation))];
@@ -69,7 +69,7 @@ internal sealed class CoreFinder<TState, TAction>(
         return _rest;
     }
 
-    /// <summary>Tries to leave out so many operations at once, the oldest first; true if that succeeded somewhere.</summary>
+    /// <summary>Tries to remove chunks of the given size, oldest first. Returns true if any chunk was removed.</summary>
     private bool LeaveOut(int size)
     {
         bool isSmaller = false;
@@ -92,7 +92,7 @@ internal sealed class CoreFinder<TState, TAction>(
         return isSmaller;
     }
 
-    /// <summary>The rest without those from start to end that nothing which stays would miss.</summary>
+    /// <summary>Removes the operations from start to end that no remaining operation observes.</summary>
     private List<Kept<TAction>> Without(int start, int end)
     {
         bool[] leaves = new bool[_rest.Count];
@@ -136,7 +136,7 @@ internal sealed class CoreFinder<TState, TAction>(
         return [.. _rest.Where((_, i) => !leaves[i])];
     }
 
-    /// <summary>Tries to let each write take effect at any time; true if that succeeded with one.</summary>
+    /// <summary>Tries to let each write take effect at any time. Returns true if that worked for any write.</summary>
     private bool FreeWrites()
     {
         bool isFreer = false;

@@ -2,21 +2,21 @@ using SimGraph.Simulation.Linearizability.Search;
 
 namespace SimGraph.Simulation.Linearizability.Explanations;
 
-/// <summary>Finds the point where a partition breaks and a small part of it that breaks as well.</summary>
-/// <param name="model">What the operations mean.</param>
-/// <param name="partition">One that is not linearizable.</param>
-/// <param name="budget">Limits how long it may take. When it ends, the explanation is true but longer than it could be.</param>
+/// <summary>Finds the point at which a partition stops being linearizable, and a small subset that is not linearizable either.</summary>
+/// <param name="model">The semantics of the operations.</param>
+/// <param name="partition">A non-linearizable partition.</param>
+/// <param name="budget">Limits the work. If it runs out, the explanation is correct but not minimal.</param>
 internal sealed class Explainer<TState, TAction>(
     ISequentialModel<TState, TAction> model, Partition<TState, TAction> partition, SearchBudget budget)
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
 {
-    /// <summary>No single search may take more than this part of the budget, so that something is left for the others.</summary>
+    /// <summary>A single search may use at most the budget divided by this, to leave enough for the others.</summary>
     private const long PartOfBudget = 8;
 
     private readonly long _stepsPerSearch = budget.StepsMax / PartOfBudget;
 
-    /// <param name="blocked">The last answer that the search did not get past: what was answered before it can be explained.</param>
+    /// <param name="blocked">The furthest response at which the search got stuck. All earlier responses can be linearized.</param>
     public Explanation<TState, TAction> Explain(Operation<TAction> blocked)
     {
         Operation<TAction>[] answered = [.. partition.Operations.Where(static operation => !operation.IsPending)];
@@ -25,7 +25,7 @@ internal sealed class Explainer<TState, TAction>(
         int? first = FirstBreak(answered, reached);
         Operation<TAction> broken = answered[first ?? reached];
 
-        // If the first break was not found in time, the search for the verdict still shows that those called before the blocked answer
+        // Even if the first break was not found in time, the original search shows that the operations called before the blocked response
         // contradict each other.
         IEnumerable<Operation<TAction>> contradiction = first is null
             ? partition.Operations.Where(operation => operation.CalledAt <= blocked.ReturnedAt)
@@ -50,9 +50,9 @@ internal sealed class Explainer<TState, TAction>(
     }
 
     /// <summary>
-    /// The first answer that cannot be, whatever is answered later; null if that is not found in time. Usually it is the one that the
-    /// search did not get past, and otherwise a later one: the operations that were under way could still have been answered so that all
-    /// is well.
+    /// Finds the first response that is impossible regardless of later responses; null if the budget runs out. Usually it is the response
+    /// at which the search got stuck. It is a later one if the operations in progress at that point could still have returned results that
+    /// make the history linearizable.
     /// </summary>
     private int? FirstBreak(Operation<TAction>[] answered, int reached)
     {
@@ -79,7 +79,7 @@ internal sealed class Explainer<TState, TAction>(
         return high;
     }
 
-    /// <summary>The history as it was at a time: what is under way has no answer yet (linearizability is prefix-closed).</summary>
+    /// <summary>The history up to a time, with the operations in progress left pending (linearizability is prefix-closed).</summary>
     private List<Operation<TAction>> Until(IEnumerable<Operation<TAction>> operations, long time)
     {
         var until = new List<Operation<TAction>>();

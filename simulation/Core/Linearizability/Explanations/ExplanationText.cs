@@ -3,16 +3,16 @@ using System.Text;
 
 namespace SimGraph.Simulation.Linearizability.Explanations;
 
-/// <summary>An explanation in words, short enough for a terminal.</summary>
+/// <summary>Formats an explanation as text that is short enough for a terminal.</summary>
 internal static class ExplanationText
 {
     private const int OperationsShown = 16;
     private const int OrderShown = 8;
     private const int OthersShown = 8;
 
-    /// <param name="explanation">What is to be said.</param>
+    /// <param name="explanation">The explanation to format.</param>
     /// <param name="model">Describes actions and states.</param>
-    /// <param name="unit">What times are counted in, such as "line".</param>
+    /// <param name="unit">The unit of time, such as "line".</param>
     public static string Write<TState, TAction>(
         Explanation<TState, TAction> explanation, ISequentialModel<TState, TAction> model, string unit)
         where TState : IEquatable<TState>
@@ -42,7 +42,7 @@ internal static class ExplanationText
         return text.ToString().TrimEnd('\n');
     }
 
-    /// <summary>What was asked by those that resolve nothing; equal ones together.</summary>
+    /// <summary>Describes the requests of the operations that cannot resolve the contradiction, grouping duplicates.</summary>
     public static IReadOnlyList<string> Asked<TState, TAction>(
         Explanation<TState, TAction> explanation, ISequentialModel<TState, TAction> model)
         where TState : IEquatable<TState>

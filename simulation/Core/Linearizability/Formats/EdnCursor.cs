@@ -1,5 +1,5 @@
-// The part of EDN that histories are written in: nil, whole numbers, texts, keywords, vectors and maps. Everything else (symbols, other
-// numbers, tagged values) is read as the text that it is, since no model asks for it.
+// Parses the subset of EDN that histories use: nil, integers, strings, keywords, vectors and maps. Anything else (symbols, other numbers,
+// tagged values) is read as plain text, since no model needs it.
 
 using System.Buffers;
 using System.Globalization;
@@ -16,7 +16,7 @@ internal ref struct EdnCursor(int line, ReadOnlySpan<char> text)
     private ReadOnlySpan<char> _rest = text;
     private int _depth;
 
-    /// <summary>True when nothing but blanks is left. Commas are blanks.</summary>
+    /// <summary>True if only whitespace is left. Commas count as whitespace.</summary>
     public bool IsAtEnd
     {
         get
@@ -26,7 +26,7 @@ internal ref struct EdnCursor(int line, ReadOnlySpan<char> text)
         }
     }
 
-    /// <summary>Takes this if it comes next.</summary>
+    /// <summary>Consumes the character if it comes next.</summary>
     public bool TryTake(char letter)
     {
         if (IsAtEnd || _rest[0] != letter)
@@ -39,7 +39,7 @@ internal ref struct EdnCursor(int line, ReadOnlySpan<char> text)
     }
 
     /// <summary>
-    /// The next value: null, a long, a string, a list, a dictionary with the names of keywords as keys, or an <see cref="EdnWord"/>.
+    /// Reads the next value: null, a long, a string, a list, a dictionary keyed by keyword names, or an <see cref="EdnWord"/>.
     /// </summary>
     public object? Value()
     {

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace SimGraph.Simulation.Linearizability.Formats;
 
-/// <summary>Puts calls and answers together, line by line. The line is the time.</summary>
+/// <summary>Pairs calls with their responses, line by line. The line number serves as the time.</summary>
 internal sealed class HistoryBuilder<TAction>
 {
-    /// <summary>Far more than a check can judge; a larger file is a mistake.</summary>
+    /// <summary>Far more than a check can handle; a larger file is treated as an error.</summary>
     private const int OperationsMax = 4_000_000;
 
     private readonly Dictionary<int, int> _open = [];
@@ -14,10 +14,10 @@ internal sealed class HistoryBuilder<TAction>
     /// <summary>True before the first call.</summary>
     public bool IsEmpty => _operations.Count == 0;
 
-    /// <summary>A client begins something.</summary>
-    /// <param name="line">The line.</param>
+    /// <summary>Records the start of an operation.</summary>
+    /// <param name="line">The line number.</param>
     /// <param name="client">The client.</param>
-    /// <param name="action">What it asks for, of unknown outcome.</param>
+    /// <param name="action">The request, with an unknown outcome.</param>
     public void Call(int line, int client, TAction action)
     {
         if (_open.TryGetValue(client, out int before))
@@ -36,10 +36,10 @@ internal sealed class HistoryBuilder<TAction>
         _operations.Add(new Operation<TAction>(client, action, line, Operation<TAction>.Never));
     }
 
-    /// <summary>It was answered.</summary>
-    /// <param name="line">The line.</param>
+    /// <summary>Records the response to a client's open operation.</summary>
+    /// <param name="line">The line number.</param>
     /// <param name="client">The client.</param>
-    /// <param name="answered">Makes what was asked into what was asked and answered.</param>
+    /// <param name="answered">Adds the response to the recorded request.</param>
     public void Return(int line, int client, Func<TAction, TAction> answered)
     {
         int number = Close(line, client);
@@ -47,18 +47,18 @@ internal sealed class HistoryBuilder<TAction>
         _operations[number] = operation with { Action = answered(operation.Action), ReturnedAt = line };
     }
 
-    /// <summary>It certainly did not happen.</summary>
+    /// <summary>Drops a client's open operation, which definitely did not take effect.</summary>
     public void Drop(int line, int client) => _operations[Close(line, client)] = null;
 
-    /// <summary>Nobody knows what became of it; the client may go on.</summary>
+    /// <summary>Leaves the outcome of a client's open operation unknown. The client may start another operation.</summary>
     public void GiveUp(int line, int client) => Close(line, client);
 
-    /// <summary>What the client asked for and has not got an answer to.</summary>
+    /// <summary>Returns the request of a client's open operation.</summary>
     public TAction Asked(int line, int client) =>
         _open.TryGetValue(client, out int number) ? _operations[number]!.Action : throw NothingOpen(line, client);
 
     /// <summary>
-    /// All operations that may have happened, in the order of their calls. A read without an answer says nothing, and is left out.
+    /// Returns all operations that may have taken effect, in call order. Reads without a response carry no information and are omitted.
     /// </summary>
     public IReadOnlyList<Operation<TAction>> Build(Func<TAction, bool> isRead) =>
         [.. _operations.OfType<Operation<TAction>>().Where(operation => !operation.IsPending || !isRead(operation.Action))];

@@ -1,13 +1,11 @@
 namespace SimGraph.Simulation.Linearizability.Formats;
 
-/// <summary>A history cannot be read.</summary>
-/// <param name="line">The line, from 1.</param>
-/// <param name="problem">What is wrong with it.</param>
+/// <summary>A history cannot be parsed. Line numbers start at 1.</summary>
+/// <param name="line">The line number.</param>
+/// <param name="problem">A description of the error.</param>
 internal sealed class HistoryFormatException(int line, string problem) : Exception($"line {line}: {problem}")
 {
-    /// <summary>The line, from 1.</summary>
     public int Line { get; } = line;
 
-    /// <summary>What is wrong with it.</summary>
     public string Problem { get; } = problem;
 }

@@ -1,13 +1,13 @@
 namespace SimGraph.Simulation.Linearizability.Formats;
 
-/// <summary>One line of a history of Jepsen.</summary>
-/// <param name="Line">Its number, from 1.</param>
-/// <param name="Client">The process.</param>
+/// <summary>One line of a Jepsen history.</summary>
+/// <param name="Line">The line number, from 1.</param>
+/// <param name="Client">The Jepsen process.</param>
 /// <param name="Type">:invoke, :ok, :fail or :info.</param>
-/// <param name="Function">What was called, with its colon.</param>
-/// <param name="Key">The member :key; null if there is none.</param>
-/// <param name="Value">What the call was given or returned.</param>
-/// <param name="IsMap">False for a line of a log, whose value may be the name of an error.</param>
+/// <param name="Function">The function keyword, including its colon.</param>
+/// <param name="Key">The :key entry; null if there is none.</param>
+/// <param name="Value">The argument or result of the call.</param>
+/// <param name="IsMap">False for a log line, whose value may be an error name.</param>
 internal sealed record JepsenEvent(int Line, int Client, string Type, string Function, object? Key, object? Value, bool IsMap)
 {
     public bool IsInvocation => Type == ":invoke";

@@ -1,21 +1,21 @@
-// What Jepsen writes, one event a line. A map of history.edn, whose members are in any order:
+// Jepsen writes one event per line. A line is either a map from history.edn, with its entries in any order:
 //
 //   {:index 0, :time 3291485, :process 0, :type :invoke, :f :write, :value 1}
 //
-// or a line of its log, in which time and thread may come first:
+// or a log line, which may start with the time and the thread:
 //
 //   INFO  jepsen.util - 3    :invoke :cas    [3 0]
 //   2023-11-08 20:02:38,144{GMT}	INFO	[jepsen worker 3] jepsen.util: 3	:invoke	:cas	[3 0]
 
 namespace SimGraph.Simulation.Linearizability.Formats;
 
-/// <summary>Reads events of Jepsen. Those of the nemesis are skipped.</summary>
+/// <summary>Reads Jepsen events, skipping those of the nemesis.</summary>
 internal static class JepsenHistory
 {
     private const string Nemesis = ":nemesis";
     private const string Logger = "jepsen.util";
 
-    /// <exception cref="HistoryFormatException">A line cannot be understood, or there is no event.</exception>
+    /// <exception cref="HistoryFormatException">A line cannot be parsed, or there are no events.</exception>
     public static IEnumerable<JepsenEvent> Read(IEnumerable<string> lines)
     {
         int number = 0;

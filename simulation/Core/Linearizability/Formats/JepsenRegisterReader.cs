@@ -1,8 +1,9 @@
 // Registers with :read, :write and :cas. In histories of many registers (jepsen.independent) each value is a pair of the register's key
 // and its value.
 //
-// In a log of Jepsen's test of etcd, and as in Porcupine's test of the same logs, :fail of a compare-and-set with its arguments is an
-// answer ("another value is there"); every other :fail did not happen. After :info the outcome is unknown for ever.
+// In the logs of Jepsen's etcd test, and as in Porcupine's test of the same logs, a :fail of a compare-and-set with its arguments is a
+// response (the register holds another value). Any other :fail means that the operation did not happen. After :info the outcome stays
+// unknown.
 
 using SimGraph.Simulation.Linearizability.Models;
 

@@ -2,13 +2,13 @@
 //
 //   {:process 0, :type :invoke, :f :append, :key "4", :value "x 0 1 y"}
 //
-// A get is invoked with nil, and of a key that was never written it is answered with "".
+// A get is invoked with nil, and returns "" for a key that was never written.
 
 using SimGraph.Simulation.Linearizability.Models;
 
 namespace SimGraph.Simulation.Linearizability.Formats;
 
-/// <summary>Reads histories of keys with texts.</summary>
+/// <summary>Reads histories of a key-value store with string values.</summary>
 internal static class KeyValueReader
 {
     public static IReadOnlyList<Operation<KeyValueAction>> Read(IEnumerable<string> lines)

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace SimGraph.Simulation.Linearizability.Formats;
 
-/// <summary>Reads one line of a history from left to right, and says where it does not understand it.</summary>
+/// <summary>Parses one line of a history from left to right, and reports errors with the line number.</summary>
 internal ref struct LineCursor(int line, ReadOnlySpan<char> text)
 {
     private const int ShownMax = 40;
@@ -12,7 +12,7 @@ internal ref struct LineCursor(int line, ReadOnlySpan<char> text)
 
     public readonly bool IsAtEnd => _rest.TrimStart().IsEmpty;
 
-    /// <summary>The next word, up to a blank; empty at the end.</summary>
+    /// <summary>Reads the next word, up to whitespace; empty at the end of the line.</summary>
     public ReadOnlySpan<char> Word()
     {
         _rest = _rest.TrimStart();
@@ -22,14 +22,14 @@ internal ref struct LineCursor(int line, ReadOnlySpan<char> text)
         return word;
     }
 
-    /// <summary>The next word, which must be there.</summary>
+    /// <summary>Reads a required word.</summary>
     public ReadOnlySpan<char> Word(string what)
     {
         ReadOnlySpan<char> word = Word();
         return word.IsEmpty ? throw Wrong($"{what} is missing") : word;
     }
 
-    /// <summary>Skips blanks and this if it is there.</summary>
+    /// <summary>Consumes leading whitespace and the given text, if that text comes next.</summary>
     public bool TryTake(string what)
     {
         ReadOnlySpan<char> rest = _rest.TrimStart();
@@ -42,7 +42,6 @@ internal ref struct LineCursor(int line, ReadOnlySpan<char> text)
         return true;
     }
 
-    /// <summary>A whole number.</summary>
     public long Number(string what)
     {
         ReadOnlySpan<char> digits = Digits();
@@ -51,14 +50,14 @@ internal ref struct LineCursor(int line, ReadOnlySpan<char> text)
             : throw Wrong($"{what} is no whole number: '{Shorten(digits.IsEmpty ? _rest : digits)}'");
     }
 
-    /// <summary>The number of a client, from 0.</summary>
+    /// <summary>Reads a zero-based client number.</summary>
     public int Client()
     {
         long number = Number("the client");
         return number is >= 0 and <= int.MaxValue ? (int)number : throw Wrong($"there is no client {number}");
     }
 
-    /// <summary>Nothing may follow.</summary>
+    /// <summary>Checks that the rest of the line is empty.</summary>
     public readonly void End()
     {
         if (!IsAtEnd)

@@ -1,8 +1,8 @@
 namespace SimGraph.Simulation.Linearizability.Models;
 
 /// <summary>An operation on a key.</summary>
-/// <param name="Kind">What it does.</param>
+/// <param name="Kind">The kind of operation.</param>
 /// <param name="Key">The key.</param>
-/// <param name="Text">What was read, is to be put or appended.</param>
-/// <param name="Outcome">How it ended; nothing is ever refused.</param>
+/// <param name="Text">The value that was read, put or appended.</param>
+/// <param name="Outcome">The outcome, which is never a refusal.</param>
 internal sealed record KeyValueAction(KeyValueActionKind Kind, string Key, string Text, Outcome Outcome);

@@ -1,14 +1,12 @@
 namespace SimGraph.Simulation.Linearizability.Models;
 
-/// <summary>What can be done to a key.</summary>
+/// <summary>The operations of a key-value store.</summary>
 internal enum KeyValueActionKind
 {
-    /// <summary>Reads the text of a key; empty if there is none.</summary>
+    /// <summary>Reads the value; empty if the key was never written.</summary>
     Get,
 
-    /// <summary>Replaces the text.</summary>
     Put,
 
-    /// <summary>Adds to the end of the text.</summary>
     Append,
 }

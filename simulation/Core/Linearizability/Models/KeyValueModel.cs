@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Linearizability.Models;
 
-/// <summary>Keys with texts: get, put, append. Every key is a partition.</summary>
+/// <summary>A store of string values with get, put and append. Each key is a partition.</summary>
 internal sealed class KeyValueModel : ISequentialModel<KeyValueState, KeyValueAction>
 {
     private const int ShownMax = 48;
@@ -45,6 +45,6 @@ internal sealed class KeyValueModel : ISequentialModel<KeyValueState, KeyValueAc
 
     public string DescribeState(KeyValueState state) => Shorten(state.Text);
 
-    /// <summary>The end of a long text says most: appends go there.</summary>
+    /// <summary>Keeps the end of a long value, because appends make it the most informative part.</summary>
     private static string Shorten(string text) => text.Length <= ShownMax ? $"\"{text}\"" : $"\"…{text[^ShownMax..]}\"";
 }

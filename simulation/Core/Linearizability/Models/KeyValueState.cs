@@ -1,8 +1,8 @@
 namespace SimGraph.Simulation.Linearizability.Models;
 
 /// <summary>
-/// The text of a key, kept as the pieces that it was put together from: a search appends a few letters to a long text a million times,
-/// and each result takes the room of what was appended only.
+/// The value of a key, stored as a linked list of appended chunks. A search appends a few characters to a long string millions of times,
+/// and this way each result needs memory only for the appended part.
 /// </summary>
 internal sealed class KeyValueState : IEquatable<KeyValueState>
 {
@@ -30,7 +30,7 @@ internal sealed class KeyValueState : IEquatable<KeyValueState>
 
     public int Length { get; }
 
-    /// <summary>Equal for equal texts, whatever their pieces.</summary>
+    /// <summary>Depends only on the text, not on how it is split into chunks.</summary>
     public ulong Hash { get; }
 
     public string Text => string.Create(Length, this, static (text, state) =>
@@ -45,7 +45,7 @@ internal sealed class KeyValueState : IEquatable<KeyValueState>
 
     public KeyValueState Append(string text) => new(this, text);
 
-    /// <summary>True if this is the text. The end is compared first: there the texts of one key differ.</summary>
+    /// <summary>Compares the value with a text, starting at the end, where the values of one key usually differ.</summary>
     public bool Is(ReadOnlySpan<char> text)
     {
         if (text.Length != Length)

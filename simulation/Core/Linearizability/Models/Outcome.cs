@@ -1,14 +1,13 @@
 namespace SimGraph.Simulation.Linearizability.Models;
 
-/// <summary>How a request ended, as its client knows it. One that certainly did not happen is no operation at all.</summary>
+/// <summary>The outcome of a request, as its client sees it. A request that definitely did not happen is not recorded.</summary>
 internal enum Outcome
 {
-    /// <summary>Done.</summary>
     Done,
 
-    /// <summary>Answered: it could not be done in the state that was there, and changed nothing.</summary>
+    /// <summary>The request was rejected in the current state, and changed nothing.</summary>
     Refused,
 
-    /// <summary>No answer: it may have been done, may be done later, or never.</summary>
+    /// <summary>There was no response: the request may have taken effect, may do so later, or never.</summary>
     Unknown,
 }

@@ -1,13 +1,13 @@
 namespace SimGraph.Simulation.Linearizability.Models;
 
 /// <summary>An operation on a register.</summary>
-/// <param name="Kind">What it does.</param>
-/// <param name="Value">What was read, or is to be written.</param>
-/// <param name="Expected">What must be there for a compare-and-set.</param>
-/// <param name="Outcome">How it ended.</param>
+/// <param name="Kind">The kind of operation.</param>
+/// <param name="Value">The value that was read, or is to be written.</param>
+/// <param name="Expected">The expected value of a compare-and-set.</param>
+/// <param name="Outcome">The outcome that the client saw.</param>
 internal sealed record RegisterAction(RegisterActionKind Kind, long? Value, long? Expected, Outcome Outcome)
 {
-    /// <summary>Which register; null where there is only one.</summary>
+    /// <summary>The register's key; null if there is only one register.</summary>
     public string? Key { get; init; }
 
     public static RegisterAction Read(long? seen) => new(RegisterActionKind.Read, seen, null, Outcome.Done);

@@ -1,4 +1,4 @@
 namespace SimGraph.Simulation.Linearizability.Models;
 
-/// <summary>What a register holds; null before the first write.</summary>
+/// <summary>The value of a register; null before the first write.</summary>
 internal readonly record struct RegisterState(long? Value);

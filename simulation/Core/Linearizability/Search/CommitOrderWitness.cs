@@ -1,14 +1,14 @@
-// The fast way to "linearizable": the system says in which order it applied the writes (a simulation sees the log), so only the reads
-// have to be placed. Each read goes to the first state that gives its answer and that is not before anything which ended before the read
-// began; that is the best place for all reads after it. Linear in the length of the history, as a read's answer is at most as far away as
-// writes overlap with it. It proves, and never refutes: when it fails, a search decides.
+// The fast path to "linearizable": the system reports the order in which it applied the writes (a simulation can see the log), so only the
+// reads have to be placed. Each read goes to the earliest state that yields its result and does not precede any operation that ended before
+// the read began; that position leaves the most room for later reads. The cost is linear in the history's length, because a read scans only
+// past the writes that overlap it. The witness can prove linearizability but never refute it: if it fails, a search decides.
 
 namespace SimGraph.Simulation.Linearizability.Search;
 
-/// <summary>Tries the order that the system claims.</summary>
+/// <summary>Checks a partition against the commit order that the system reports.</summary>
 internal static class CommitOrderWitness
 {
-    /// <summary>True if the positions are an order that explains every answer within real time.</summary>
+    /// <summary>True if the commit order explains every response and respects real time.</summary>
     public static bool Explains<TState, TAction>(ISequentialModel<TState, TAction> model, Partition<TState, TAction> partition)
         where TState : IEquatable<TState>
         where TAction : IEquatable<TAction>
@@ -35,7 +35,7 @@ internal static class CommitOrderWitness
         return RespectsRealTime(model, operations, places, states);
     }
 
-    /// <summary>The writes that have a position, in that order; false if one that was answered has none.</summary>
+    /// <summary>Sorts the writes that have a position. Returns false if a completed write has none.</summary>
     private static bool TryOrder<TState, TAction>(
         ISequentialModel<TState, TAction> model, IReadOnlyList<Operation<TAction>> operations, out int[] writes)
         where TState : IEquatable<TState>
@@ -70,8 +70,8 @@ internal static class CommitOrderWitness
         => operation.Position is not null && !model.IsRead(operation.Action);
 
     /// <summary>
-    /// Goes through calls and answers in time. Whatever has ended is before whatever begins; a write that produces state n is before one
-    /// that produces a later one.
+    /// Walks through calls and responses in time order, and checks that each operation is placed after all operations that ended before it
+    /// began. The place of a write is the index of the state that it produces.
     /// </summary>
     private static bool RespectsRealTime<TState, TAction>(
         ISequentialModel<TState, TAction> model, IReadOnlyList<Operation<TAction>> operations, int[] places, List<TState> states)

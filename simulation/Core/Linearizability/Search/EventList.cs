@@ -1,12 +1,12 @@
 namespace SimGraph.Simulation.Linearizability.Search;
 
 /// <summary>
-/// Calls and answers of a history in real time, as a doubly linked list from which an operation is lifted when it gets its place in the
-/// order, and into which it is put back in the reverse order (Wing and Gong, 1993). Operations of unknown outcome have a call only.
+/// The calls and responses of a history in time order, as a doubly linked list. An operation is lifted out when it is linearized, and
+/// restored in reverse order on backtracking (Wing and Gong, 1993). Operations with an unknown outcome have only a call.
 /// </summary>
 internal sealed class EventList
 {
-    /// <summary>The place before the first event, and the one behind the last.</summary>
+    /// <summary>The sentinel before the first event and after the last.</summary>
     public const int Head = 0;
 
     private readonly int[] _next;
@@ -14,7 +14,7 @@ internal sealed class EventList
     private readonly int[] _events;
     private readonly int[] _places;
 
-    /// <param name="operations">How many.</param>
+    /// <param name="operations">The number of operations.</param>
     /// <param name="events">See <see cref="EventOrder"/>.</param>
     public EventList(int operations, int[] events)
     {
@@ -32,7 +32,7 @@ internal sealed class EventList
         _previous[Head] = events.Length;
     }
 
-    /// <summary>The event after this one; <see cref="Head"/> behind the last.</summary>
+    /// <summary>Returns the next event; <see cref="Head"/> after the last.</summary>
     public int After(int place) => _next[place];
 
     public bool IsCall(int place) => EventOrder.IsCall(_events[place - 1]);
@@ -41,7 +41,6 @@ internal sealed class EventList
 
     public int CallOf(int operation) => _places[2 * operation];
 
-    /// <summary>Takes an operation out.</summary>
     public void Lift(int operation)
     {
         Unlink(_places[2 * operation]);
@@ -52,7 +51,7 @@ internal sealed class EventList
         }
     }
 
-    /// <summary>Puts the operation back that was taken out last.</summary>
+    /// <summary>Restores the most recently lifted operation.</summary>
     public void Restore(int operation)
     {
         int answer = _places[(2 * operation) + 1];

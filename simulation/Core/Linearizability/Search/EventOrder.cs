@@ -1,9 +1,11 @@
 namespace SimGraph.Simulation.Linearizability.Search;
 
-/// <summary>Calls and answers of a history in real time. An event is a number: twice the operation, plus one for its answer.</summary>
+/// <summary>Orders calls and responses by time. An event is encoded as twice the operation's index, plus one for a response.</summary>
 internal static class EventOrder
 {
-    /// <summary>At the same time, calls come first: then the two overlap. Operations of unknown outcome have a call only.</summary>
+    /// <summary>
+    /// Calls sort before simultaneous responses, so the operations overlap. Operations with an unknown outcome have only a call.
+    /// </summary>
     public static int[] Of<TAction>(IReadOnlyList<Operation<TAction>> operations)
     {
         long[] times = new long[2 * operations.Count];

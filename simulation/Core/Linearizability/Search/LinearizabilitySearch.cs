@@ -1,17 +1,17 @@
-// The search of Wing and Gong ("Testing and verifying concurrent objects", 1993) with Lowe's memory, as Horn and Kroening ("Faster
-// linearizability checking via P-compositionality", 2015) apply it to each partition: take an operation that nothing unordered precedes
-// in real time, apply it if the model permits, go on; at an answer whose operation found no place, go back.
+// The search of Wing and Gong ("Testing and verifying concurrent objects", 1993) with Lowe's memoization, applied to each partition as in
+// Horn and Kroening ("Faster linearizability checking via P-compositionality", 2015). It picks an operation that no unplaced operation
+// precedes in real time, applies it if the model allows, and continues. It backtracks on reaching the response of an unplaced operation.
 //
-// Three observations keep it small. A read that fits now can always be placed now, so there is nothing to try when it is taken back. An
-// operation of unknown outcome that changes nothing now can be left out now. Of several equal operations, one that was called and
-// answered before another may go first.
+// Three observations prune the search. A read that fits now can always be placed now, so it has no alternatives on backtracking. An
+// operation with an unknown outcome that would change nothing now can be skipped now. Of two equal operations, the one that was both called
+// and answered earlier can go first.
 //
-// No recursion: the depth is the length of the history. Pure: no clock, no randomness; limits are steps, estimated bytes, and a deadline
-// that the caller may give.
+// The search is iterative, because its depth is the length of the history. It uses no clock and no randomness; its limits are steps,
+// estimated bytes, and an optional deadline from the caller.
 
 namespace SimGraph.Simulation.Linearizability.Search;
 
-/// <summary>Looks for an order of one partition's operations. It can be interrupted by its budget and go on with another one.</summary>
+/// <summary>Searches for a linearization of one partition. It stops when its budget runs out, and can resume with a new one.</summary>
 internal sealed class LinearizabilitySearch<TState, TAction>
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
@@ -62,7 +62,7 @@ internal sealed class LinearizabilitySearch<TState, TAction>
         _place = _events.After(EventList.Head);
     }
 
-    /// <summary>Goes on until a verdict or the end of the budget.</summary>
+    /// <summary>Continues until there is a verdict or the budget runs out.</summary>
     public SearchResult Run(SearchBudget budget)
     {
         while (_unanswered > 0)
@@ -126,7 +126,7 @@ internal sealed class LinearizabilitySearch<TState, TAction>
         return true;
     }
 
-    /// <summary>Takes back the last placement that has an alternative; none if there is no such.</summary>
+    /// <summary>Undoes placements up to the last one that has an alternative, and returns that operation or None.</summary>
     private int TakeBack()
     {
         while (_depth > 0)
@@ -146,8 +146,8 @@ internal sealed class LinearizabilitySearch<TState, TAction>
     }
 
     /// <summary>
-    /// For each operation an equal one that was called before it and answered no later. In an order in which the two stand the other way
-    /// round they can change places, so that order need not be tried.
+    /// Finds for each operation an equal one that was called earlier and answered no later. In any order that has the two reversed they can
+    /// be swapped, so such orders need not be tried.
     /// </summary>
     private int[] Twins(IReadOnlyList<Operation<TAction>> operations, int[] events)
     {
@@ -173,7 +173,7 @@ internal sealed class LinearizabilitySearch<TState, TAction>
         return twins;
     }
 
-    /// <summary>Bits in the order of the calls, so that what is saved of a set is short.</summary>
+    /// <summary>Assigns bits in call order, which keeps the stored part of a set short.</summary>
     private int[] Bits(int[] events)
     {
         int[] bits = new int[_actions.Length];

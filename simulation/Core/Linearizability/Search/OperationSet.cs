@@ -1,8 +1,8 @@
 namespace SimGraph.Simulation.Linearizability.Search;
 
 /// <summary>
-/// Which operations have been put into the order; one bit each, and a hash that follows every change. Those of unknown outcome may be
-/// left out for ever, so they have words of their own: the others are all in sooner or later.
+/// The set of linearized operations: one bit each, and an incrementally updated hash. Operations with an unknown outcome may never be
+/// added, so they have separate words; all others are added eventually.
 /// </summary>
 internal sealed class OperationSet
 {
@@ -11,14 +11,14 @@ internal sealed class OperationSet
     private readonly ulong[] _core;
     private readonly int _start;
 
-    /// <summary>The words from the start to this one are full.</summary>
+    /// <summary>The words from <c>_start</c> up to this index are full.</summary>
     private int _first;
 
-    /// <summary>All words from this one on are empty.</summary>
+    /// <summary>All words from this index on are empty.</summary>
     private int _end;
 
-    /// <param name="pending">Operations of unknown outcome.</param>
-    /// <param name="answered">The others.</param>
+    /// <param name="pending">The number of operations with an unknown outcome.</param>
+    /// <param name="answered">The number of completed operations.</param>
     public OperationSet(int pending, int answered)
     {
         _start = WordsFor(pending);
@@ -28,15 +28,13 @@ internal sealed class OperationSet
         _core = _start == 0 ? _words : new ulong[_words.Length];
     }
 
-    /// <summary>Equal for equal sets.</summary>
     public ulong Hash { get; private set; }
 
-    /// <summary>The bit of the first operation that was answered; those of unknown outcome begin at 0.</summary>
+    /// <summary>The bit of the first completed operation. The bits of pending operations start at 0.</summary>
     public int FirstAnswered => _start * BitsPerWord;
 
     public bool Contains(int bit) => (_words[bit / BitsPerWord] >> (bit % BitsPerWord) & 1) != 0;
 
-    /// <summary>Adds the operation, or takes it out.</summary>
     public void Flip(int bit)
     {
         int place = bit / BitsPerWord;
@@ -50,8 +48,8 @@ internal sealed class OperationSet
     }
 
     /// <summary>
-    /// What tells this set from others, cut to the words that are neither full at the begin nor empty at the end: in a long history most
-    /// of the past is done and most of the future is not. Good until the next call.
+    /// Returns the words that identify this set, without the leading full words and trailing empty ones. In a long history most past
+    /// operations are in the set and most future ones are not. The span is valid until the next call.
     /// </summary>
     public ReadOnlySpan<ulong> Core(out int first)
     {

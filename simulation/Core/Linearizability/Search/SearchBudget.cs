@@ -1,10 +1,10 @@
 namespace SimGraph.Simulation.Linearizability.Search;
 
-/// <summary>What is left of the limits; shared by all searches of one check.</summary>
+/// <summary>The remaining limits of a check, shared by all its searches.</summary>
 internal sealed class SearchBudget(long stepsMax, long memoryBytesMax, Func<bool>? isTimeUp)
 {
-    private const long StepsBetweenLooks = 1024;
-    private long _nextLook;
+    private const long StepsBetweenTimeChecks = 1024;
+    private long _nextTimeCheck;
     private bool _isTimeUp;
 
     public SearchBudget(CheckLimits limits)
@@ -14,32 +14,32 @@ internal sealed class SearchBudget(long stepsMax, long memoryBytesMax, Func<bool
 
     public long Steps { get; private set; }
 
-    /// <summary>True if no search can go on, however little memory it has.</summary>
+    /// <summary>True if the steps or the time are used up, regardless of memory.</summary>
     public bool IsSpent => _isTimeUp || Steps >= stepsMax;
 
     public long StepsMax => stepsMax;
 
     public long MemoryBytesMax => memoryBytesMax;
 
-    /// <summary>A part of this budget for one search.</summary>
+    /// <summary>Creates a sub-budget for one search.</summary>
     public SearchBudget Part(long steps, long memoryBytes) => new(Math.Max(0, Math.Min(steps, stepsMax - Steps)), memoryBytes, isTimeUp)
     {
         _isTimeUp = _isTimeUp,
-        _nextLook = Math.Max(0, _nextLook - Steps),
+        _nextTimeCheck = Math.Max(0, _nextTimeCheck - Steps),
     };
 
-    /// <summary>Counts what a part of it has used.</summary>
+    /// <summary>Deducts the steps that a sub-budget has used.</summary>
     public void Charge(SearchBudget part)
     {
-        _nextLook = Steps + part._nextLook;
+        _nextTimeCheck = Steps + part._nextTimeCheck;
         _isTimeUp = part._isTimeUp;
         Steps += part.Steps;
     }
 
-    /// <summary>Counts work that is no search.</summary>
+    /// <summary>Deducts work done outside a search.</summary>
     public void Spend(long steps) => Steps += steps;
 
-    /// <summary>Counts a step; false if a limit is reached.</summary>
+    /// <summary>Counts a step. Returns false if a limit is reached.</summary>
     public bool TrySpend(long memoryBytes)
     {
         if (Steps >= stepsMax || memoryBytes > memoryBytesMax || _isTimeUp)
@@ -47,9 +47,9 @@ internal sealed class SearchBudget(long stepsMax, long memoryBytesMax, Func<bool
             return false;
         }
 
-        if (Steps++ >= _nextLook)
+        if (Steps++ >= _nextTimeCheck)
         {
-            _nextLook = Steps + StepsBetweenLooks - 1;
+            _nextTimeCheck = Steps + StepsBetweenTimeChecks - 1;
             _isTimeUp = isTimeUp is not null && isTimeUp();
         }
 

@@ -1,10 +1,11 @@
-// One broken part breaks the whole history, and among parts of equal length some take a thousand times longer than others. So the
-// searches take turns, each longer than the one before: a part that breaks soon is found soon, wherever it stands. All of them remember
-// what they have seen; when the memory is too short for that, those that are left start again, one after the other, each with all of it.
+// One non-linearizable partition decides the entire history, and some partitions take a thousand times longer than others of the same
+// length. So the searches run round-robin with growing slices, and a partition that fails quickly is found quickly, wherever it is in the
+// list. Each search keeps its visited states. If memory is too short for that, the remaining searches restart one at a time with all the
+// memory.
 
 namespace SimGraph.Simulation.Linearizability.Search;
 
-/// <summary>Searches partitions until one is broken or each has a verdict or a limit is reached.</summary>
+/// <summary>Searches partitions until one is not linearizable, all have a verdict, or a limit is reached.</summary>
 internal sealed class SearchInTurns<TState, TAction>(ISequentialModel<TState, TAction> model, SearchBudget budget)
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
@@ -15,8 +16,8 @@ internal sealed class SearchInTurns<TState, TAction>(ISequentialModel<TState, TA
     private bool _isBroken;
 
     /// <summary>Adds a partition.</summary>
-    /// <param name="partition">Its operations.</param>
-    /// <param name="report">Told how far its search is, each time that it had a turn.</param>
+    /// <param name="partition">The partition to search.</param>
+    /// <param name="report">Receives the state of the search after every turn.</param>
     public void Add(Partition<TState, TAction> partition, Action<SearchResult> report) => _open.Add(new Entry(partition, report));
 
     public void Run()
@@ -41,7 +42,7 @@ internal sealed class SearchInTurns<TState, TAction>(ISequentialModel<TState, TA
             isMoving = budget.Steps > before;
         }
 
-        // The last one goes on where it is; of several, each needs the memory of the others.
+        // A single remaining search resumes. Several restart, because each needs the memory that the others hold.
         if (_open.Count > 1)
         {
             _open.ForEach(static entry => entry.Search = null);
@@ -54,7 +55,7 @@ internal sealed class SearchInTurns<TState, TAction>(ISequentialModel<TState, TA
         }
     }
 
-    /// <summary>True if it has a verdict.</summary>
+    /// <summary>Returns true if the search has reached a verdict.</summary>
     private bool TakeTurn(Entry entry, long steps, long memory)
     {
         entry.Search ??= new LinearizabilitySearch<TState, TAction>(model, entry.Partition);

@@ -1,10 +1,12 @@
 namespace SimGraph.Simulation.Linearizability.Search;
 
-/// <summary>How a search ended, or how far it is.</summary>
-/// <param name="Verdict">What is known.</param>
-/// <param name="Order">If linearizable: numbers of the operations in an order that explains every answer; those of unknown outcome that
-/// are missing never took effect.</param>
-/// <param name="States">Configurations that were visited.</param>
-/// <param name="Blocked">The last answer that the search came to and did not get past; negative if it got past all. What was answered
-/// before it can be explained.</param>
+/// <summary>The final or intermediate result of a search.</summary>
+/// <param name="Verdict">The verdict so far.</param>
+/// <param name="Order">
+/// If linearizable, the operations' indexes in linearization order. Pending operations that are not listed never took effect.
+/// </param>
+/// <param name="States">The number of configurations visited.</param>
+/// <param name="Blocked">
+/// The furthest response at which the search got stuck; negative if there is none. All earlier responses can be linearized.
+/// </param>
 internal sealed record SearchResult(Verdict Verdict, int[] Order, long States, int Blocked);

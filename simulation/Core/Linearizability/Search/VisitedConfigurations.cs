@@ -1,13 +1,13 @@
-// Lowe's memory ("Testing for linearizability", 2017): two ways of ordering the same operations that lead to the same state have the same
-// futures, so the second one need not be tried. The size is an estimate by counting, not a measurement, so that a limit is reached at the
+// Lowe's memoization ("Testing for linearizability", 2017): two orders of the same operations that reach the same state have the same
+// continuations, so the second need not be tried. The memory use is computed from counts, not measured, so that a limit is reached at the
 // same step in every run.
 //
-// A search adds millions of them and takes none out, so this is a table of its own: the words of all sets lie one behind the other in few
-// large blocks.
+// A search adds millions of entries and removes none, so this is a custom hash table that stores the words of all sets contiguously in a
+// few large blocks.
 
 namespace SimGraph.Simulation.Linearizability.Search;
 
-/// <summary>The pairs of ordered operations and state that a search has been in.</summary>
+/// <summary>The (set of linearized operations, state) pairs that a search has visited.</summary>
 internal sealed class VisitedConfigurations<TState, TAction>(ISequentialModel<TState, TAction> model)
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
@@ -23,10 +23,10 @@ internal sealed class VisitedConfigurations<TState, TAction>(ISequentialModel<TS
 
     public int Count { get; private set; }
 
-    /// <summary>About how much memory they take.</summary>
+    /// <summary>The estimated memory use.</summary>
     public long Bytes { get; private set; }
 
-    /// <summary>False if it was there already.</summary>
+    /// <summary>Returns false if the configuration was already visited.</summary>
     public bool Add(OperationSet operations, TState state)
     {
         ulong hash = operations.Hash ^ StateHash.Mix(model.Hash(state));
@@ -80,7 +80,7 @@ internal sealed class VisitedConfigurations<TState, TAction>(ISequentialModel<TS
         }
     }
 
-    /// <summary>Copies the words to the end of the last block; says where it begins there.</summary>
+    /// <summary>Appends the words to the last block and returns their offset in it.</summary>
     private int Keep(ReadOnlySpan<ulong> words)
     {
         if (_blocks.Count == 0 || _blockUsed + words.Length > _blocks[^1].Length)

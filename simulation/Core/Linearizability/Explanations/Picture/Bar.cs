@@ -1,14 +1,14 @@
 namespace SimGraph.Simulation.Linearizability.Explanations.Picture;
 
 /// <summary>An operation as it is drawn.</summary>
-/// <param name="Lane">The name of the lane: its client.</param>
-/// <param name="Label">A few words.</param>
-/// <param name="Hover">All of it.</param>
-/// <param name="From">When it began.</param>
-/// <param name="To">When it ended; <see cref="long.MaxValue"/> if it never did.</param>
-/// <param name="Kind">How it looks.</param>
+/// <param name="Lane">The name of the lane, which is the operation's client.</param>
+/// <param name="Label">The short description.</param>
+/// <param name="Hover">The full description.</param>
+/// <param name="From">The start time.</param>
+/// <param name="To">The end time; <see cref="long.MaxValue"/> if the operation never ended.</param>
+/// <param name="Kind">The drawing style.</param>
 internal sealed record Bar(string Lane, string Label, string Hover, long From, long To, BarKind Kind)
 {
-    /// <summary>Its number in the order that explains what came before the break; 0 for none.</summary>
+    /// <summary>The position in the linearization of the operations before the break; 0 for none.</summary>
     public int Order { get; init; }
 }

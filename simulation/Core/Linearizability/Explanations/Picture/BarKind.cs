@@ -3,15 +3,13 @@ namespace SimGraph.Simulation.Linearizability.Explanations.Picture;
 /// <summary>How an operation is drawn.</summary>
 internal enum BarKind
 {
-    /// <summary>It changes the state.</summary>
     Write,
 
-    /// <summary>It only reads.</summary>
     Read,
 
-    /// <summary>Nobody knows its outcome.</summary>
+    /// <summary>The operation's outcome is unknown.</summary>
     Unknown,
 
-    /// <summary>The one that cannot be.</summary>
+    /// <summary>The operation whose response is impossible.</summary>
     Break,
 }

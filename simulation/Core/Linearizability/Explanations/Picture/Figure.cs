@@ -78,7 +78,7 @@ internal static class Figure
         }
     }
 
-    /// <summary>The line goes behind the bars, so it hides no label.</summary>
+    /// <summary>Draws the line before the bars, so that it hides no label.</summary>
     private static void DrawOrder(StringBuilder svg, Timeline timeline, double[] tops)
     {
         var points = new SortedDictionary<int, (double X, double Y)>();

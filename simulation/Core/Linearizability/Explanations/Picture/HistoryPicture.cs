@@ -5,8 +5,8 @@ using System.Text;
 namespace SimGraph.Simulation.Linearizability.Explanations.Picture;
 
 /// <summary>
-/// An explanation as one HTML page without scripts or other files: the small part that breaks, and the history around the point where it
-/// does.
+/// Renders an explanation as a self-contained HTML page without scripts: the minimal non-linearizable subset, and the history around the
+/// break.
 /// </summary>
 internal static class HistoryPicture
 {
@@ -16,11 +16,11 @@ internal static class HistoryPicture
     private const int LabelMax = 26;
     private const string AnytimeLane = "any time";
 
-    /// <param name="explanation">What is to be shown.</param>
+    /// <param name="explanation">The explanation to draw.</param>
     /// <param name="model">Describes actions and states.</param>
-    /// <param name="title">Where the history is from.</param>
-    /// <param name="text">The explanation in words.</param>
-    /// <param name="unit">What times are counted in.</param>
+    /// <param name="title">The source of the history.</param>
+    /// <param name="text">The explanation as text.</param>
+    /// <param name="unit">The unit of time.</param>
     public static string Draw<TState, TAction>(
         Explanation<TState, TAction> explanation, ISequentialModel<TState, TAction> model, string title, string text, string unit)
         where TState : IEquatable<TState>
@@ -122,7 +122,7 @@ internal static class HistoryPicture
         int number = 0;
         foreach (Placed<TState, TAction> placed in order)
         {
-            // Those that may take effect at any time have no place of their own in the picture.
+            // Operations that may take effect at any time have no position in the picture.
             if (placed.Operation.CalledAt != long.MinValue)
             {
                 numbered.TryAdd(placed.Operation.CalledAt, (++number, placed.After));

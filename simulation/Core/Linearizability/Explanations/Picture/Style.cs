@@ -2,7 +2,7 @@ using SimGraph.Simulation.Trace.Picture;
 
 namespace SimGraph.Simulation.Linearizability.Explanations.Picture;
 
-/// <summary>Colours: dark on light, and dashes and weight for those who see no colours.</summary>
+/// <summary>The picture's colours, dark on light. Dashes and font weight carry the same information for colour-blind readers.</summary>
 internal static class Style
 {
     public const string Page =

@@ -1,10 +1,9 @@
-// The layout of a picture: one column for each event, as time between events means nothing; a column is as wide as the labels and the
-// points in it need, so that nothing overlaps; one row for each client, and more where operations of a client overlap because one never
-// ended.
+// Lays out a picture. Each event gets one column, because the time between events is irrelevant. A column is wide enough for its labels and
+// points, so that nothing overlaps. Each client gets one row, plus extra rows if its operations overlap because one never ended.
 
 namespace SimGraph.Simulation.Linearizability.Explanations.Picture;
 
-/// <summary>Where bars and points stand.</summary>
+/// <summary>The positions of bars and points.</summary>
 internal sealed class Timeline
 {
     private const double ColumnWidth = 10;
@@ -13,8 +12,8 @@ internal sealed class Timeline
     private readonly double[] _left;
     private readonly Dictionary<Bar, double> _points = new(ReferenceEqualityComparer.Instance);
 
-    /// <param name="bars">In the order of their begins.</param>
-    /// <param name="widthOf">The least width of a bar.</param>
+    /// <param name="bars">The bars, ordered by start time.</param>
+    /// <param name="widthOf">Returns the minimum width of a bar.</param>
     public Timeline(IReadOnlyList<Bar> bars, Func<Bar, double> widthOf)
     {
         _times =
@@ -42,7 +41,7 @@ internal sealed class Timeline
 
     public double Right(Bar bar) => bar.To == long.MaxValue ? Width : _left[_times.BinarySearch(bar.To)];
 
-    /// <summary>Where the bar takes effect in the order; null if it has no place there.</summary>
+    /// <summary>The position of the bar's linearization point; null if it has none.</summary>
     public double? Point(Bar bar) => _points.TryGetValue(bar, out double x) ? x : null;
 
     private static List<(string Lane, IReadOnlyList<Bar> Bars)> Stack(IReadOnlyList<Bar> bars)
@@ -69,8 +68,8 @@ internal sealed class Timeline
     }
 
     /// <summary>
-    /// The column of each point: as early as its own call and the points before it permit, which is before its end if the order is one of
-    /// real time.
+    /// Assigns each point the earliest column that its call and the preceding points allow. That column is before the operation's end if
+    /// the order respects real time.
     /// </summary>
     private (Bar Bar, int Column)[] Points(IReadOnlyList<Bar> bars)
     {
