@@ -43,7 +43,7 @@ internal static class GzipMember
         BinaryPrimitives.WriteUInt32LittleEndian(trailer[4..], (uint)plain.Length);
         stream.Write(trailer);
         byte[] member = stream.ToArray();
-        Invariant.Check(member.Length <= MemberBytesMax, "deflate adds little to what cannot be compressed");
+        Invariant.Check(member.Length <= MemberBytesMax, "deflate adds little overhead to incompressible data");
         Head.CopyTo(member);
         BinaryPrimitives.WriteInt32LittleEndian(member.AsSpan(LengthAt), member.Length);
         BinaryPrimitives.WriteUInt32LittleEndian(member.AsSpan(ChecksumAt), Crc32C.Compute(member.AsSpan(HeaderBytes)));

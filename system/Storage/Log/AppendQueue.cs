@@ -1,15 +1,15 @@
-// The bounded queue between the callers and the flusher. First come, first served, also among those who wait for room, so that the order
-// of the calls is the order of the log. A batch is judged against the shape of the log at the moment it is accepted: what is accepted is
-// written, or the log is poisoned.
+// The bounded queue between the callers and the flusher. It is FIFO, including callers that wait for room, so the log is in call order. A
+// batch is validated against the shape of the log when it is accepted; an accepted batch is written unless the log is poisoned.
 //
-// Concurrency model: any callers, one reader. One lock; completions and signals are set outside of it. Someone waits for room only while
-// something is accepted, so the reader, who sleeps only when nothing is, never sleeps on a waiting caller.
+// Concurrency model: any number of callers, one reader. There is one lock; completions and signals are set outside it. A caller waits for
+// room only while the queue holds accepted appends, and the reader sleeps only while it holds none, so the reader never sleeps while a
+// caller waits.
 
 using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Storage.Log;
 
-/// <summary>Appends on their way to the flusher. Thread-safe.</summary>
+/// <summary>Queues appends for the flusher. Thread-safe.</summary>
 internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
 {
     private readonly object _gate = new();
@@ -20,7 +20,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
     private bool _closed;
     private Exception? _cause;
 
-    /// <summary>How many are accepted and not taken.</summary>
+    /// <summary>Number of appends that are accepted but not yet taken.</summary>
     public int Count
     {
         get
@@ -32,7 +32,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
         }
     }
 
-    /// <summary>Where the log ends with all that is accepted.</summary>
+    /// <summary>The extent of the log, including all accepted appends.</summary>
     public LogExtent Extent
     {
         get
@@ -45,7 +45,8 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
     }
 
     /// <summary>
-    /// Accepts an append, waiting for room; the task ends when the append is done. Cancellation ends only the wait for room.
+    /// Accepts an append, waiting for room if necessary; the task completes when the append is done. Cancellation interrupts only the wait
+    /// for room.
     /// </summary>
     public Task<ulong> PostAsync(PendingAppend append, CancellationToken cancellationToken)
     {
@@ -85,8 +86,8 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
     }
 
     /// <summary>
-    /// Waits until something is accepted and moves it, at most <paramref name="countMax"/> appends, into the empty
-    /// <paramref name="target"/>. False when the queue is closed and empty. One caller at a time.
+    /// Waits until an append is accepted, then moves at most <paramref name="countMax"/> appends into the empty <paramref name="target"/>.
+    /// Returns false when the queue is closed and empty. One caller at a time.
     /// </summary>
     public async Task<bool> TakeAsync(List<PendingAppend> target, int countMax)
     {
@@ -128,7 +129,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
         }
     }
 
-    /// <summary>Refuses new appends and those that wait for room; what is accepted can still be taken. Idempotent.</summary>
+    /// <summary>Refuses new appends and those that wait for room; accepted appends can still be taken. Idempotent.</summary>
     public void Close()
     {
         PendingAppend[] waiting;
@@ -143,7 +144,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
         _work.Set();
     }
 
-    /// <summary>Fails everything that is accepted or waits, and all that comes later.</summary>
+    /// <summary>Fails all accepted, waiting and future appends.</summary>
     public void Poison(Exception cause)
     {
         PendingAppend[] lost;
@@ -160,7 +161,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
         _work.Set();
     }
 
-    /// <summary>Why nothing is accepted any more: poisoned or stopped.</summary>
+    /// <summary>Creates the exception that explains why appends are refused: the log is poisoned or stopped.</summary>
     public Exception NewClosedException()
     {
         Exception? cause = Volatile.Read(ref _cause);
@@ -180,7 +181,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
         }
     }
 
-    // An append larger than the whole queue goes in alone.
+    // An append that exceeds the queue's capacity is accepted when the queue is empty.
     private bool HasRoomFor(PendingAppend append) =>
         _accepted.Count == 0 || (_accepted.Count < options.QueueLengthMax && _acceptedBytes + append.Bytes <= options.QueueBytesMax);
 

@@ -1,17 +1,17 @@
-// Compression of one payload. Each record is packed for itself: a record is what is torn, overwritten and read, so a torn tail of a
-// compressed log is no different from any other.
+// Compresses one payload. Each record is compressed independently, because the record is the unit that is torn, overwritten and read. A
+// torn tail of a compressed log is therefore handled like any other.
 
 using System.Buffers.Binary;
 using K4os.Compression.LZ4;
 
 namespace SimGraph.Storage.Log;
 
-/// <summary>A payload as four bytes of its length and an LZ4 block.</summary>
+/// <summary>Encodes a payload as its four-byte length followed by an LZ4 block.</summary>
 internal static class CompressedPayload
 {
     private const int LengthBytes = sizeof(int);
 
-    /// <summary>Packs into the target; 0 if that saves less than an eighth.</summary>
+    /// <summary>Compresses into the target and returns the length, or 0 if that would save less than an eighth.</summary>
     public static int Pack(ReadOnlySpan<byte> payload, Span<byte> target)
     {
         int worthwhile = payload.Length - (payload.Length / 8) - LengthBytes;
@@ -31,7 +31,8 @@ internal static class CompressedPayload
     }
 
     /// <summary>
-    /// Unpacks; null if these bytes were not made by <see cref="Pack"/>, or of more than <paramref name="bytesMax"/> bytes.
+    /// Decompresses a payload. Returns null if the bytes were not produced by <see cref="Pack"/>, or expand to more than <paramref
+    /// name="bytesMax"/> bytes.
     /// </summary>
     public static byte[]? TryUnpack(ReadOnlySpan<byte> stored, int bytesMax)
     {

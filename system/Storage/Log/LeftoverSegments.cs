@@ -1,6 +1,5 @@
-// Segments that are there again although they were deleted: the flush of the folder behind the deletion failed, the process that came next
-// did not see them and deleted the segments behind them, and then the power failed. They stand before a gap in the numbers, and nothing in
-// them is needed.
+// Deleted segments can reappear: the folder flush after the deletion fails, the next process does not see the segments and deletes later
+// ones, and then the power fails. Such segments precede a gap in the sequence numbers and hold nothing that is needed.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime.Disk;
@@ -8,10 +7,10 @@ using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Log;
 
-/// <summary>The segments in front of the last gap in the numbers of a folder.</summary>
+/// <summary>The segments before the last gap in a folder's sequence numbers.</summary>
 internal sealed class LeftoverSegments(IDisk disk, WriteAheadLogOptions options, IReadOnlyList<ulong> sequences)
 {
-    /// <summary>How many of the ascending numbers stand before the last gap.</summary>
+    /// <summary>Counts the ascending sequence numbers that precede the last gap.</summary>
     public static int CountIn(IReadOnlyList<ulong> sequences)
     {
         for (int i = sequences.Count - 1; i > 0; i--)
@@ -26,12 +25,13 @@ internal sealed class LeftoverSegments(IDisk disk, WriteAheadLogOptions options,
     }
 
     /// <summary>
-    /// Whether the log behind the gap, which has no hole, shows that nothing before the gap is needed. Entries show it: they follow the
-    /// start. Without any, an entry before the gap that the start does not cover would be missed, unless a term above its own replaced it.
+    /// Returns whether the log after the gap, which has no hole, proves that nothing before the gap is needed. If it has entries, they
+    /// prove it, because they directly follow the start. If it has none, an entry before the gap that the start does not cover would be
+    /// lost, unless a higher term replaced it.
     /// </summary>
-    public async Task<bool> AreCoveredAsync(LogReplay behindGap, CancellationToken cancellationToken)
+    public async Task<bool> AreCoveredAsync(LogReplay afterGap, CancellationToken cancellationToken)
     {
-        if (behindGap.Entries.Count > 0)
+        if (afterGap.Entries.Count > 0)
         {
             return true;
         }
@@ -43,7 +43,7 @@ internal sealed class LeftoverSegments(IDisk disk, WriteAheadLogOptions options,
             await using IFile file = await disk.OpenAsync(PathOf(sequence), FileOpenMode.Existing, cancellationToken);
             SegmentScan scan = await new SegmentReader(file, sequence, options.RecordBytesMax).ReplayAsync(replay, cancellationToken);
             LogPosition last = replay.Entries.Count == 0 ? replay.Start : new(replay.Entries[^1].Index, replay.Entries[^1].Term);
-            if (scan.Damage is not null || (last.Index > behindGap.Start.Index && last.Term >= behindGap.Start.Term))
+            if (scan.Damage is not null || (last.Index > afterGap.Start.Index && last.Term >= afterGap.Start.Term))
             {
                 return false;
             }
@@ -52,7 +52,7 @@ internal sealed class LeftoverSegments(IDisk disk, WriteAheadLogOptions options,
         return true;
     }
 
-    /// <summary>Deletes them, durably.</summary>
+    /// <summary>Deletes the leftover segments durably.</summary>
     public async Task RemoveAsync(IProbes probes, ILogger logger, CancellationToken cancellationToken)
     {
         foreach (ulong sequence in sequences)

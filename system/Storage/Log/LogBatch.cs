@@ -1,27 +1,27 @@
 namespace SimGraph.Storage.Log;
 
 /// <summary>
-/// What one append makes durable, in the order state, start, entries. A crash before the append completes may leave any prefix of that
-/// order. The memory it refers to must not change until the append has completed.
+/// The data that one append makes durable, in the order state, start, entries. A crash before the append completes may leave any prefix of
+/// that order. The referenced memory must not change until the append has completed.
 /// </summary>
 public sealed record LogBatch
 {
     /// <summary>
-    /// Opaque bytes of consensus (term and vote). The newest wins on recovery. Null leaves it as it is; a null array that is converted is
-    /// not null but an empty state.
+    /// Opaque consensus state (term and vote); recovery returns the newest. Null leaves the state unchanged. Note that a null array
+    /// converts to an empty state, not to null.
     /// </summary>
     public ReadOnlyMemory<byte>? State { get; init; }
 
     /// <summary>
-    /// The log now begins behind this position, because a snapshot covers what lies before: entries up to it are forgotten, and all
-    /// entries are forgotten if the log holds no entry with exactly this index and term. A position at or before the present start changes
-    /// nothing.
+    /// Moves the start of the log to this position, because a snapshot covers the earlier entries. Entries up to the position are
+    /// discarded, and all entries are discarded if the log has no entry with exactly this index and term. A position at or before the
+    /// current start changes nothing.
     /// </summary>
     public LogPosition? Start { get; init; }
 
     /// <summary>
-    /// Entries to append. Each index must lie behind the start and at most one behind the last entry; an index that exists already
-    /// replaces that entry and removes all behind it.
+    /// Entries to append. Each index must be after the start and at most one past the last entry. An entry with an existing index replaces
+    /// that entry and removes all later ones.
     /// </summary>
     public IReadOnlyList<LogEntry> Entries { get; init; } = [];
 }

@@ -1,8 +1,8 @@
 namespace SimGraph.Storage.Log;
 
 /// <summary>
-/// The log refuses to open: bytes that were durable once are damaged or missing. Nothing was changed on disk. Restore the machine's data
-/// from another replica or from a backup.
+/// The log cannot be opened, because bytes that were once durable are damaged or missing. Nothing was changed on disk. Restore the
+/// machine's data from another replica or from a backup.
 /// </summary>
 public sealed class LogCorruptException(string file, long offset, string reason)
     : Exception(
@@ -15,6 +15,5 @@ public sealed class LogCorruptException(string file, long offset, string reason)
     /// <summary>Where the damage begins.</summary>
     public long Offset { get; } = offset;
 
-    /// <summary>What is wrong.</summary>
     public string Reason { get; } = reason;
 }

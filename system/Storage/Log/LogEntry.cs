@@ -1,9 +1,10 @@
 namespace SimGraph.Storage.Log;
 
-/// <summary>One entry of the replicated log. Its position and term are consensus' business, its payload the state machine's.</summary>
+/// <summary>One entry of the replicated log. Consensus interprets its index and term; the state machine interprets its payload.</summary>
 /// <param name="Index">Position in the log; the first is 1.</param>
-/// <param name="Term">Term of the leader that created it.</param>
-/// <param name="Kind">What the payload means to the layer above; opaque to storage; consensus knows all kinds but
-/// <see cref="LogEntryKind.Command"/>.</param>
+/// <param name="Term">Term of the leader that created the entry.</param>
+/// <param name="Kind">
+/// The meaning of the payload; opaque to storage. Consensus handles every kind except <see cref="LogEntryKind.Command"/>.
+/// </param>
 /// <param name="Payload">Opaque bytes. The creator must not change them afterwards.</param>
 public sealed record LogEntry(ulong Index, ulong Term, LogEntryKind Kind, ReadOnlyMemory<byte> Payload);

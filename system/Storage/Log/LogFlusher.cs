@@ -1,10 +1,10 @@
-// The background task of a log: takes what is queued, writes it as one batch, flushes, tells the callers; then starts to delete segments
-// if it was asked to. Deleting takes tens of milliseconds, so batches are written meanwhile. A roll or another deletion waits for it: one
-// operation at a time changes the folder.
+// The log's background task: takes queued appends, writes them as one batch, flushes, and notifies the callers. It then starts deleting
+// segments if a truncation was requested. Deleting takes tens of milliseconds, so batches are written concurrently. A roll or another
+// deletion waits for it, so that only one operation at a time changes the folder.
 //
-// Fault model: the first disk call that fails poisons the log for good. Nothing is retried: after a failed fsync the kernel may have
-// dropped the pages and a second fsync would succeed without them. A batch is written only after the flush of the one before it succeeded;
-// recovery relies on that (only the last batch can be torn), and so does a roll (a segment that has a successor is whole).
+// Fault model: the first failed disk call poisons the log permanently. Nothing is retried: after a failed fsync the kernel may have dropped
+// the pages, and a second fsync would succeed without them. A batch is written only after the previous batch has been flushed. Recovery
+// relies on that (only the last batch can be torn), and so does a roll (a segment that has a successor is intact).
 
 using System.Runtime.ExceptionServices;
 using Microsoft.Extensions.Logging;
@@ -53,8 +53,8 @@ internal sealed class LogFlusher
     }
 
     /// <summary>
-    /// Runs until the queue is closed and all it accepted is done, or the disk fails. <paramref name="stopping"/> closes the queue: what
-    /// was accepted is flushed nevertheless. Closes the files.
+    /// Runs until the queue is closed and drained, or the disk fails, and then closes the files. <paramref name="stopping"/> closes the
+    /// queue; appends that were already accepted are still flushed.
     /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -83,7 +83,7 @@ internal sealed class LogFlusher
         }
         catch (Exception exception)
         {
-            // Not a disk's failure but a defect: nobody may wait forever for it, and the task's host has to hear of it.
+            // A bug, not a disk failure: fail the waiting callers so that none hangs, and rethrow to the task's host.
             Poison(exception);
             throw;
         }
@@ -93,8 +93,8 @@ internal sealed class LogFlusher
         }
     }
 
-    // Those who were just answered are about to append again. Who took the first of them at once would flush for one, and let all others
-    // wait for the flush after that: twice the flushes for the same writers. A single writer is not kept waiting.
+    // Writers that were just acknowledged are about to append again. Taking the first of them immediately would flush for that writer alone
+    // and make the others wait for the next flush, doubling the number of flushes. A single writer is not delayed.
     private async Task LetWritersComeBackAsync(int answered)
     {
         for (int turn = 0; turn < GatherTurnsMax && answered > 1 && _queue.Count < answered; turn++)
@@ -193,7 +193,7 @@ internal sealed class LogFlusher
         await _segment.SealAsync();
         ulong sequence = _segment.Sequence + 1;
 
-        // The cast matters: a bare null would become empty memory, a state that nobody ever appended.
+        // The cast matters: a bare null would convert to empty memory, a state that was never appended.
         ReadOnlyMemory<byte>? state = _stateBytes < 0 ? (ReadOnlyMemory<byte>?)null : _state.AsMemory(0, _stateBytes);
         _encoder.EncodeHead(sequence, _segment.Length, state, _start);
         SegmentWriter next = await SegmentWriter.CreateAsync(
@@ -215,12 +215,12 @@ internal sealed class LogFlusher
                 continue;
             }
 
-            // What lies behind the durable start is needed, whatever the caller says.
+            // Entries after the durable start are needed, regardless of the requested index.
             ulong index = Math.Min(append.TruncateUpTo, _start.Index);
             if (_segment.HasBatches && _segments.TryGetRemovable(index, out _))
             {
-                // The start must stand in a head before what it makes superfluous goes: if it stood in the last batch alone, and that were
-                // damaged later, the log would look as if it had never held more than a torn tail.
+                // The start must be recorded in a segment head before the segments that it makes obsolete are deleted. If it were only in
+                // the last batch and that batch were later damaged, recovery would mistake the loss for a torn tail.
                 await RollAsync();
             }
 
@@ -238,7 +238,7 @@ internal sealed class LogFlusher
         }
     }
 
-    // A log that stops starts no task, but still does what it has accepted.
+    // A stopping log cannot start a task, but must still complete the truncations it has accepted.
     private bool TryDeleteInBackground(List<string> paths, PendingAppend truncation)
     {
         try
@@ -261,7 +261,7 @@ internal sealed class LogFlusher
         }
     }
 
-    // One after the other and oldest first, each made durable before the next: power loss must never leave a gap in the numbers.
+    // Delete oldest first, making each deletion durable before the next: power loss must never leave a gap in the sequence numbers.
     private async Task DeleteAsync(List<string> paths, PendingAppend truncation)
     {
         try

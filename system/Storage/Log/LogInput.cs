@@ -2,7 +2,7 @@ using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Log;
 
-/// <summary>A log and its calls as numbers, for who listens to what it is asked.</summary>
+/// <summary>Describes a log and the calls to it as numbers, for the input log.</summary>
 internal static class LogInput
 {
     public static InputArgument[] Of(WriteAheadLogOptions options, LogRecovery recovered, LogExtent extent) =>
@@ -48,7 +48,7 @@ internal static class LogInput
 
     public static InputArgument[] Of(ulong index, LogExtent extent) => [new("indexes", [(long)index]), PositionOf(extent)];
 
-    /// <summary>Where the log begins and ends when the call has been taken.</summary>
+    /// <summary>Where the log begins and ends after the call has been accepted.</summary>
     public static InputArgument PositionOf(LogExtent extent) =>
         new("position", [(long)extent.Start.Index, (long)extent.Start.Term, (long)extent.Last]);
 }

@@ -1,17 +1,17 @@
-// Opens what a process left behind, however it ended.
+// Opens the log that a previous process left, however that process ended.
 //
 // Fault model. Between two flushes of a segment exactly one batch is in flight, so after a crash only the last batch can be torn, zeroed
-// or missing in part; everything before it was durable. Hence:
-//   - damage in a segment that has a whole successor is corruption: the successor was begun after the last flush;
-//   - damage in the last segment is corruption if a batch that began behind it is there, else a torn tail, which is cut;
-//   - a last segment whose head is damaged was never appended to and is removed, unless segments before it were deleted: those went only
+// or partly missing; everything before it was durable. Hence:
+//   - damage in a segment that has an intact successor is corruption: the successor was created after the last flush;
+//   - damage in the last segment is corruption if a later batch follows it, and otherwise a torn tail, which is cut;
+//   - a last segment whose head is damaged was never appended to and is removed, unless earlier segments were deleted: that happens only
 //     after its head was durable.
-// A damaged last batch that had been acknowledged looks exactly like a torn one and is cut too; replication is what repairs that.
+// A damaged last batch that had been acknowledged looks exactly like a torn one and is cut too; replication repairs that loss.
 //
-// What was read may stand in the page cache only: the process before may have died between a write and its flush, or because the flush
-// failed, and after a failed flush a later one proves nothing. So the last batch is written again, byte for byte, before the flush that
-// makes it ours. The same holds for names: a segment that was never appended to may be there by name only until power is lost, so it is
-// made again under another name and renamed; and a deletion may be undone by power loss, which leaves an old segment with a gap behind it.
+// The data read may exist only in the page cache: the previous process may have died between a write and its flush, or because the flush
+// failed, and after a failed flush a later one proves nothing. Recovery therefore rewrites the last batch byte for byte and then flushes.
+// The same applies to names. The name of a segment that was never appended to may not be durable, so the segment is recreated under a
+// temporary name and renamed. Power loss may also undo a deletion, which leaves an old segment followed by a gap.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime.Disk;
@@ -32,20 +32,20 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
     {
         await disk.CreateDirectoryAsync(options.Directory, cancellationToken);
         List<ulong> sequences = await ListSegmentsAsync(cancellationToken);
-        int behindGap = LeftoverSegments.CountIn(sequences);
-        for (int i = behindGap; i < sequences.Count; i++)
+        int firstAfterGap = LeftoverSegments.CountIn(sequences);
+        for (int i = firstAfterGap; i < sequences.Count; i++)
         {
             await ReplaySegmentAsync(sequences[i], isLast: i == sequences.Count - 1, cancellationToken);
         }
 
         string? reason = _replay.Finish();
-        if (behindGap > 0)
+        if (firstAfterGap > 0)
         {
-            var leftovers = new LeftoverSegments(disk, options, sequences[..behindGap]);
+            var leftovers = new LeftoverSegments(disk, options, sequences[..firstAfterGap]);
             if (reason is not null || !await leftovers.AreCoveredAsync(_replay, cancellationToken))
             {
-                ulong missing = sequences[behindGap - 1] + 1;
-                throw new LogCorruptException(options.Directory, 0, $"segment {missing} is missing before segment {sequences[behindGap]}");
+                ulong missing = sequences[firstAfterGap - 1] + 1;
+                throw new LogCorruptException(options.Directory, 0, $"segment {missing} is missing before segment {sequences[firstAfterGap]}");
             }
 
             await leftovers.RemoveAsync(probes, logger, cancellationToken);
@@ -92,7 +92,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
         {
             throw new LogCorruptException(
                 PathOf(before.Sequence), before.Scan.FileBytes,
-                $"the segment behind it says that it ended at {scan.Header.PreviousBytes}");
+                $"the next segment records that it ended at {scan.Header.PreviousBytes}");
         }
 
         if (scan.Damage is not null)
@@ -182,7 +182,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
             }
 
             long fileBytes = scan.Damage is null ? scan.FileBytes : scan.GoodBytes;
-            await SetLengthAnewAsync(file, fileBytes, cancellationToken);
+            await ForceSetLengthAsync(file, fileBytes, cancellationToken);
             await FileRewriting.WriteAgainAsync(file, scan.LastBatchStart, scan.GoodBytes, cancellationToken);
             await file.FlushAsync(cancellationToken);
             await disk.FlushDirectoryAsync(options.Directory, cancellationToken);
@@ -196,11 +196,11 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
     }
 
     /// <summary>
-    /// Also where the file has that length already: the process before may have cut it and died of a flush that failed, and what such a
-    /// flush has forgotten no later one makes durable. The damaged tail would come back when the power fails, behind records that are
-    /// whole, and below segments that are newer.
+    /// Sets the length even if the file already has it. The previous process may have truncated the file and then died of a failed flush,
+    /// and no later flush makes that lost change durable. After a power failure the damaged tail would then reappear, after intact records
+    /// and before newer segments.
     /// </summary>
-    private static async Task SetLengthAnewAsync(IFile file, long bytes, CancellationToken cancellationToken)
+    private static async Task ForceSetLengthAsync(IFile file, long bytes, CancellationToken cancellationToken)
     {
         try
         {
@@ -208,7 +208,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
         }
         catch (DiskException exception) when (exception.Error == DiskError.Full)
         {
-            // Without room for a byte more, the length stays what the disk holds.
+            // With no room for one more byte, the length stays as it is on disk.
         }
 
         await file.SetLengthAsync(bytes, cancellationToken);

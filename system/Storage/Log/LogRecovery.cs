@@ -1,17 +1,17 @@
 namespace SimGraph.Storage.Log;
 
-/// <summary>What a log held when it was opened; all of it is durable.</summary>
+/// <summary>The contents of a log when it was opened, all of which are durable.</summary>
 public sealed record LogRecovery
 {
     /// <summary>The newest <see cref="LogBatch.State"/>; null if none was ever appended.</summary>
     public ReadOnlyMemory<byte>? State { get; init; }
 
-    /// <summary>The log begins behind this position; (0, 0) if no start was ever appended.</summary>
+    /// <summary>The log begins after this position; (0, 0) if no start was ever appended.</summary>
     public LogPosition Start { get; init; }
 
-    /// <summary>The entries behind <see cref="Start"/>, without gaps.</summary>
+    /// <summary>The entries after <see cref="Start"/>, without gaps.</summary>
     public IReadOnlyList<LogEntry> Entries { get; init; } = [];
 
-    /// <summary>Bytes of a torn tail, never acknowledged, that were cut away.</summary>
+    /// <summary>Length of the torn, unacknowledged tail that was truncated.</summary>
     public long BytesCut { get; init; }
 }

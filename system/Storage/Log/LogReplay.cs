@@ -1,5 +1,6 @@
-// Recovery's model of the log: records in, state out. Entries may begin with a hole while replaying, because a segment in front may have
-// been deleted for a start that stands in a later record; when all is read the hole must be covered. Pure.
+// Recovery's model of the log: consumes records and produces state. During replay the entries may begin with a hole, because an earlier
+// segment may have been deleted on account of a start that appears in a later record. Once all records are read, the start must cover the
+// hole. Does no I/O.
 
 namespace SimGraph.Storage.Log;
 
@@ -25,7 +26,9 @@ internal sealed class LogReplay
         Segments.Begin(sequence);
     }
 
-    /// <summary>A record of the head: the copy of what the segments before say. Returns what is wrong with it, or null.</summary>
+    /// <summary>
+    /// Applies a record of a segment head, which repeats the state or start of the earlier segments. Returns an error, or null.
+    /// </summary>
     public string? ApplyHead(in RecordHeader header, byte[] payload)
     {
         var position = new LogPosition(header.Index, header.Term);
@@ -43,11 +46,11 @@ internal sealed class LogReplay
             case RecordKind.StartKeepingEntries:
                 return position == Start ? null : "the start in its head is not the one that the segments before it end with";
             default:
-                return $"a record of kind {(byte)header.Kind} does not belong into a head";
+                return $"a record of kind {(byte)header.Kind} does not belong in a head";
         }
     }
 
-    /// <summary>A record behind the head. Returns what is wrong with it, or null.</summary>
+    /// <summary>Applies a record that follows the head. Returns an error, or null.</summary>
     public string? Apply(in RecordHeader header, byte[] payload)
     {
         switch (header.Kind)
@@ -64,10 +67,10 @@ internal sealed class LogReplay
         }
     }
 
-    /// <summary>What is wrong with the whole, or null.</summary>
+    /// <summary>Validates the fully replayed log. Returns an error, or null.</summary>
     public string? Finish() =>
         _entries.Count > 0 && _entries[0].Index != Start.Index + 1
-            ? $"entries {Start.Index + 1} to {_entries[0].Index - 1} are missing: the log starts behind {Start.Index}"
+            ? $"entries {Start.Index + 1} to {_entries[0].Index - 1} are missing: the log starts after {Start.Index}"
             : null;
 
     private string? MoveStart(LogPosition start, bool forget)
@@ -104,7 +107,7 @@ internal sealed class LogReplay
         {
             if (entry.Index != Start.Index + 1 && !_segmentsAreMissingBefore)
             {
-                return $"entry {entry.Index} leaves a gap behind the start {Start.Index}";
+                return $"entry {entry.Index} leaves a gap after the start {Start.Index}";
             }
         }
         else if (entry.Index < _entries[0].Index)
@@ -116,7 +119,7 @@ internal sealed class LogReplay
             ulong place = entry.Index - _entries[0].Index;
             if (place > (ulong)_entries.Count)
             {
-                return $"entry {entry.Index} leaves a gap behind entry {_entries[^1].Index}";
+                return $"entry {entry.Index} leaves a gap after entry {_entries[^1].Index}";
             }
 
             _entries.RemoveRange((int)place, _entries.Count - (int)place);

@@ -1,6 +1,6 @@
-// The log without its payloads: where it starts and ends, and the term of each entry as runs of equal terms (few: one for each change of
-// leader). Appends are judged against it in the order in which they are accepted, so that nothing is written that could not be read back.
-// Pure; the caller serialises.
+// The log without its payloads: its start, its end, and the entries' terms as runs of equal terms (one run per leader change, so few).
+// Appends are validated against it in the order in which they are accepted, so that nothing is written that could not be read back. Does no
+// I/O; the caller serialises access.
 
 namespace SimGraph.Storage.Log;
 
@@ -23,7 +23,7 @@ internal sealed class LogShape
 
     public ulong Last { get; private set; }
 
-    /// <summary>Why the batch cannot follow what is there; null if it can. Changes nothing.</summary>
+    /// <summary>Returns why the batch cannot be appended to the log, or null if it can. Changes nothing.</summary>
     public string? Refusal(LogBatch batch, out StartEffect effect)
     {
         effect = StartEffect.None;
@@ -54,7 +54,7 @@ internal sealed class LogShape
 
             if (index - 1 > last)
             {
-                return $"entry {index} leaves a gap behind the last entry {last}";
+                return $"entry {index} leaves a gap after the last entry {last}";
             }
 
             last = index;
@@ -63,7 +63,7 @@ internal sealed class LogShape
         return null;
     }
 
-    /// <summary>Takes over a batch that was not refused.</summary>
+    /// <summary>Applies a batch that <see cref="Refusal"/> did not refuse.</summary>
     public void Apply(LogBatch batch, StartEffect effect)
     {
         if (effect != StartEffect.None)

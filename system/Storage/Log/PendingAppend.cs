@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Log;
 
-/// <summary>Something that a caller waits for: a batch to become durable, or (without a batch) a prefix to be truncated.</summary>
+/// <summary>A request that a caller waits for: a batch to make durable or, without a batch, a prefix to truncate.</summary>
 internal sealed class PendingAppend
 {
     private readonly TaskCompletionSource<ulong> _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -14,7 +14,7 @@ internal sealed class PendingAppend
 
     public PendingAppend(ulong truncateUpTo) => TruncateUpTo = truncateUpTo;
 
-    /// <summary>An entry whose index is that behind the last when it is accepted.</summary>
+    /// <summary>Appends an entry that is assigned the next index when it is accepted.</summary>
     public PendingAppend(LogEntry entry)
     {
         _entry = entry;
@@ -24,20 +24,20 @@ internal sealed class PendingAppend
     /// <summary>Null for a truncation, and for an entry that has no index yet.</summary>
     public LogBatch? Batch { get; private set; }
 
-    /// <summary>Encoded size at most.</summary>
+    /// <summary>Upper bound on the encoded size.</summary>
     public int Bytes { get; }
 
-    /// <summary>Segments that hold nothing behind this index may go.</summary>
+    /// <summary>Segments that hold no entry after this index may be deleted.</summary>
     public ulong TruncateUpTo { get; }
 
-    /// <summary>What the batch's start does; set when the batch is accepted.</summary>
+    /// <summary>The effect of the batch's start; set when the batch is accepted.</summary>
     public StartEffect StartEffect { get; set; }
 
-    /// <summary>Ends when it is done, or failed.</summary>
-    /// <summary>Its result is the index of the batch's last entry; 0 if it has none.</summary>
+    /// <summary>Completes when the request succeeds or fails.</summary>
+    /// <value>A task whose result is the index of the batch's last entry, or 0 if it has none.</value>
     public Task<ulong> Completion => _done.Task;
 
-    /// <summary>Gives the entry its index, if it waits for one.</summary>
+    /// <summary>Assigns the index to an entry that does not have one yet.</summary>
     public void TakeIndex(ulong index)
     {
         if (_entry is { } entry)

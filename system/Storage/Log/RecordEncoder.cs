@@ -15,10 +15,10 @@ internal sealed class RecordEncoder(WriteAheadLogOptions options)
     private uint _seed;
     private int _compressedBytesMin;
 
-    /// <summary>What was encoded since the last Begin; valid until the next.</summary>
+    /// <summary>The bytes encoded since the last Begin; valid until the next Begin.</summary>
     public ReadOnlyMemory<byte> Encoded => _buffer.AsMemory(0, _count);
 
-    /// <summary>Bytes that a batch takes at most.</summary>
+    /// <summary>Returns an upper bound on the encoded size of a batch.</summary>
     public static long BytesOf(LogBatch batch)
     {
         long bytes = batch.State is { } state ? RecordHeader.Bytes + state.Length : 0;
@@ -79,7 +79,7 @@ internal sealed class RecordEncoder(WriteAheadLogOptions options)
 
     private void Add(RecordKind kind, byte entryKind, LogPosition position, ReadOnlySpan<byte> payload)
     {
-        Invariant.Check(_buffer.Length - _count >= RecordHeader.Bytes + payload.Length, "the encode buffer was sized for what goes in");
+        Invariant.Check(_buffer.Length - _count >= RecordHeader.Bytes + payload.Length, "the encode buffer is large enough for the record");
         Span<byte> target = _buffer.AsSpan(_count);
         Span<byte> stored = target.Slice(RecordHeader.Bytes, payload.Length);
         bool mayCompress = kind == RecordKind.Entry && payload.Length >= _compressedBytesMin;

@@ -3,12 +3,13 @@ using System.Buffers.Binary;
 namespace SimGraph.Storage.Log;
 
 /// <summary>
-/// The fixed part of a record. Its checksum covers itself, the payload's checksum among it, and is seeded with the segment's number, so
-/// that a length is trusted only when the header is whole and a record of another segment is not taken for one of this.
+/// The fixed part of a record. Its checksum covers the rest of the header, including the payload's checksum, and is seeded with the
+/// segment's sequence number. A length is therefore trusted only if the header is intact, and a record of another segment is never
+/// accepted.
 /// </summary>
-/// <param name="Kind">What it is.</param>
+/// <param name="Kind">The record type.</param>
 /// <param name="EntryKind">Kind of the entry; 0 for other records.</param>
-/// <param name="PayloadBytes">Length of the payload behind the header, as stored.</param>
+/// <param name="PayloadBytes">Stored length of the payload that follows the header.</param>
 /// <param name="BatchStart">Offset in the segment at which the batch of this record begins; 0 for the head.</param>
 /// <param name="Term">Term of the entry or start.</param>
 /// <param name="Index">Index of the entry or start.</param>
@@ -43,7 +44,7 @@ internal readonly record struct RecordHeader(
         BinaryPrimitives.WriteUInt32LittleEndian(target, Crc32C.Compute(target[4..Bytes], seed));
     }
 
-    /// <summary>False if the bytes are not a header that was written whole into this segment.</summary>
+    /// <summary>Returns false if the bytes are not an intact header of this segment.</summary>
     public static bool TryRead(ReadOnlySpan<byte> source, uint seed, out RecordHeader header)
     {
         header = default;

@@ -1,17 +1,16 @@
 namespace SimGraph.Storage.Log;
 
-/// <summary>What a record of a segment is. Values are part of the on-disk format.</summary>
+/// <summary>The type of a record in a segment. Values are part of the on-disk format.</summary>
 internal enum RecordKind : byte
 {
-    /// <summary>Consensus' own bytes.</summary>
+    /// <summary>Opaque consensus state.</summary>
     State = 1,
 
-    /// <summary>A new start; entries behind it stay.</summary>
+    /// <summary>A new start; later entries are kept.</summary>
     StartKeepingEntries = 2,
 
-    /// <summary>A new start; all entries are forgotten.</summary>
+    /// <summary>A new start; all entries are discarded.</summary>
     StartForgettingEntries = 3,
 
-    /// <summary>A log entry.</summary>
     Entry = 4,
 }

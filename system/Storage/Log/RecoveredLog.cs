@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Log;
 
-/// <summary>What recovery hands to the log: all of it durable.</summary>
+/// <summary>The result of recovery, all of which is durable.</summary>
 /// <param name="Replay">State, start, entries and segments.</param>
 /// <param name="Segment">The segment to append to.</param>
 /// <param name="BytesCut">Bytes of a torn tail that were cut.</param>

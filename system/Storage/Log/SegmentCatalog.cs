@@ -1,5 +1,5 @@
-// Which segments exist and up to which index each of them is still needed. An entry that was overwritten or forgotten by a later, durable
-// record no longer needs its segment. Pure; owned by recovery, then by the flusher.
+// Tracks the existing segments and the last index for which each is still needed. An entry that a later, durable record overwrote or
+// discarded no longer needs its segment. Does no I/O; owned by recovery, then by the flusher.
 
 namespace SimGraph.Storage.Log;
 
@@ -11,10 +11,10 @@ internal sealed class SegmentCatalog
 
     public int Count => _segments.Count;
 
-    /// <summary>A new segment follows; what is appended from here on lies in it.</summary>
+    /// <summary>Adds a new segment, which holds all subsequent appends.</summary>
     public void Begin(ulong sequence) => _segments.Add(new Segment(sequence));
 
-    /// <summary>Takes back the newest segment, which held no entry.</summary>
+    /// <summary>Removes the newest segment, which must hold no entry.</summary>
     public void RemoveCurrent() => _segments.RemoveAt(_segments.Count - 1);
 
     public void Append(ulong index)
@@ -41,7 +41,7 @@ internal sealed class SegmentCatalog
         _last = 0;
     }
 
-    /// <summary>The oldest segment if it is not the current one and holds nothing needed behind <paramref name="index"/>.</summary>
+    /// <summary>Gets the oldest segment if it is not the current one and holds no needed entry after <paramref name="index"/>.</summary>
     public bool TryGetRemovable(ulong index, out ulong sequence)
     {
         sequence = _segments[0].Sequence;

@@ -1,12 +1,12 @@
 namespace SimGraph.Storage.Log;
 
-/// <summary>What a segment's header says beside numbers. Values are part of the on-disk format.</summary>
+/// <summary>The flags in a segment's header. Values are part of the on-disk format.</summary>
 [Flags]
 internal enum SegmentFlags : uint
 {
-    /// <summary>Nothing; all that a segment of version 1 says.</summary>
+    /// <summary>No flags; the only valid value in version 1.</summary>
     None = 0,
 
-    /// <summary>Zeros behind the last record are preallocated, not damage.</summary>
+    /// <summary>Zeros after the last record are preallocated space, not damage.</summary>
     Preallocated = 1,
 }

@@ -2,12 +2,12 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Log;
 
-/// <summary>The first bytes of a segment. The format stands in docs/formats.md.</summary>
+/// <summary>The first bytes of a segment. The format is specified in docs/formats.md.</summary>
 /// <param name="Version">Format version.</param>
-/// <param name="HeadBytes">Length of the head: this header and the copies of state and start behind it.</param>
+/// <param name="HeadBytes">Length of the head: this header plus the copies of the state and start that follow it.</param>
 /// <param name="Sequence">Number of the segment, as in its name.</param>
-/// <param name="PreviousBytes">Final length of the segment before; 0 for the first.</param>
-/// <param name="Flags">What else is to be known.</param>
+/// <param name="PreviousBytes">Final length of the previous segment; 0 for the first.</param>
+/// <param name="Flags">Format flags.</param>
 internal readonly record struct SegmentHeader(uint Version, int HeadBytes, ulong Sequence, long PreviousBytes, SegmentFlags Flags)
 {
     public const int Bytes = 40;
@@ -27,7 +27,7 @@ internal readonly record struct SegmentHeader(uint Version, int HeadBytes, ulong
         BinaryPrimitives.WriteUInt32LittleEndian(target[ChecksumOffset..], Crc32C.Compute(target[..ChecksumOffset]));
     }
 
-    /// <summary>False if the bytes are not a header that was written whole.</summary>
+    /// <summary>Returns false if the bytes are not an intact header.</summary>
     public static bool TryRead(ReadOnlySpan<byte> source, out SegmentHeader header)
     {
         header = default;

@@ -1,6 +1,6 @@
-// Reads one segment and feeds its records to the replay. Tells what is whole from what is damaged, and leaves it to LogRecoverer whether
-// the damage is a torn tail. Bytes whose checksum holds but which cannot be there are damage of another kind and refused at once.
-// Memory is bounded: a chunk at a time, and a payload only after the checksum over its length has held.
+// Reads one segment and feeds its records to the replay. Distinguishes intact from damaged bytes, and leaves it to LogRecoverer to decide
+// whether the damage is a torn tail. Bytes with a valid checksum but impossible content are corruption and are refused immediately. Memory
+// is bounded: the file is read one chunk at a time, and a payload is read only after the checksum over its length has been verified.
 
 using System.Buffers.Binary;
 using SimGraph.Runtime.Disk;
@@ -30,7 +30,7 @@ internal sealed class SegmentReader
         _length = file.Length;
     }
 
-    /// <exception cref="LogCorruptException">Whole bytes say something that cannot be.</exception>
+    /// <exception cref="LogCorruptException">Bytes with a valid checksum have impossible content.</exception>
     public async Task<SegmentScan> ReplayAsync(LogReplay replay, CancellationToken cancellationToken)
     {
         await FillAsync(0, SegmentHeader.Bytes, cancellationToken);
@@ -60,21 +60,21 @@ internal sealed class SegmentReader
             offset += RecordHeader.Bytes + record.PayloadBytes;
         }
 
-        bool headIsWhole = offset >= header.HeadBytes;
-        damage ??= headIsWhole ? null : "the head is cut short";
+        bool headIsIntact = offset >= header.HeadBytes;
+        damage ??= headIsIntact ? null : "the head is cut short";
         long damaged = _length - offset;
-        if (headIsWhole && damage is not null && header.Flags.HasFlag(SegmentFlags.Preallocated))
+        if (headIsIntact && damage is not null && header.Flags.HasFlag(SegmentFlags.Preallocated))
         {
             damaged = await CountWithoutZeroTailAsync(offset, cancellationToken);
             damage = damaged == 0 ? null : damage;
         }
 
-        return new SegmentScan(offset, batchStart, _length, damaged, header, headIsWhole, damage);
+        return new SegmentScan(offset, batchStart, _length, damaged, header, headIsIntact, damage);
     }
 
     /// <summary>
-    /// The offset of a record header that was written whole by a batch which begins behind <paramref name="bad"/>; -1 if there is none.
-    /// Such a batch was only written after all before it was durable.
+    /// Returns the offset of an intact record header whose batch begins after <paramref name="bad"/>, or -1 if there is none. Such a batch
+    /// was written only after all earlier batches were durable.
     /// </summary>
     public async Task<long> FindBatchBehindAsync(long bad, CancellationToken cancellationToken)
     {
@@ -98,7 +98,7 @@ internal sealed class SegmentReader
         return -1;
     }
 
-    // Bytes from an offset to the last one that is not zero.
+    // Counts the bytes from an offset through the last nonzero byte.
     private async ValueTask<long> CountWithoutZeroTailAsync(long from, CancellationToken cancellationToken)
     {
         long end = from;
@@ -148,7 +148,7 @@ internal sealed class SegmentReader
             : $"its header has flags ({(uint)header.Flags:X}) that version {header.Version} does not know");
         _mayBeCompressed = header.Version > 1;
         Refuse(0, header.Sequence == _sequence ? null : $"its header says that it is segment {header.Sequence}");
-        Refuse(0, header.HeadBytes >= SegmentHeader.Bytes && header.PreviousBytes >= 0 ? null : "its header makes no sense");
+        Refuse(0, header.HeadBytes >= SegmentHeader.Bytes && header.PreviousBytes >= 0 ? null : "its header has invalid lengths");
     }
 
     private async ValueTask<(string? Damage, RecordHeader Header, byte[] Payload)> ReadRecordAsync(
@@ -167,7 +167,7 @@ internal sealed class SegmentReader
         long payloadOffset = offset + RecordHeader.Bytes;
         if (payloadOffset + header.PayloadBytes > _length)
         {
-            return ("a record reaches behind the end of the file", default, []);
+            return ("a record extends past the end of the file", default, []);
         }
 
         await FillAsync(payloadOffset, header.PayloadBytes, cancellationToken);
@@ -191,7 +191,7 @@ internal sealed class SegmentReader
         byte[]? payload = CompressedPayload.TryUnpack(stored, _recordBytesMax);
         Refuse(offset, payload is not null
             ? null
-            : $"a compressed payload is whole but does not unpack, or to more than {_recordBytesMax} bytes "
+            : $"a compressed payload is intact but does not unpack, or unpacks to more than {_recordBytesMax} bytes "
                 + "(WriteAheadLogOptions.RecordBytesMax)");
         return payload!;
     }
@@ -204,7 +204,7 @@ internal sealed class SegmentReader
         }
     }
 
-    // Makes the bytes available to Peek, as far as the file has them.
+    // Makes the bytes available to Peek, up to the end of the file.
     private async ValueTask FillAsync(long offset, int count, CancellationToken cancellationToken)
     {
         if (offset >= _chunkOffset && offset + count <= _chunkOffset + _chunkCount)

@@ -1,19 +1,19 @@
 namespace SimGraph.Storage.Log;
 
-/// <summary>What reading a segment found.</summary>
-/// <param name="GoodBytes">Up to here everything is whole.</param>
-/// <param name="LastBatchStart">Where the last whole record's batch begins; 0 if that is the head.</param>
+/// <summary>The result of reading a segment.</summary>
+/// <param name="GoodBytes">Length of the intact prefix.</param>
+/// <param name="LastBatchStart">Offset of the last intact record's batch; 0 if that record is in the head.</param>
 /// <param name="FileBytes">Length of the file.</param>
-/// <param name="DamagedBytes">Bytes behind the good ones that are no preallocated zeros: a torn tail, or worse.</param>
-/// <param name="Header">Its header; meaningless unless the head is whole.</param>
+/// <param name="DamagedBytes">Number of bytes after the intact prefix, excluding preallocated zeros: a torn tail or corruption.</param>
+/// <param name="Header">The segment's header; meaningless unless the head is intact.</param>
 /// <param name="HeadIsWhole">False if the header or a record of the head is damaged.</param>
-/// <param name="Damage">What is wrong at <paramref name="GoodBytes"/>; null if all is whole.</param>
+/// <param name="Damage">Description of the damage at <paramref name="GoodBytes"/>; null if the segment is intact.</param>
 internal sealed record SegmentScan(
     long GoodBytes, long LastBatchStart, long FileBytes, long DamagedBytes, SegmentHeader Header, bool HeadIsWhole, string? Damage)
 {
     /// <summary>
-    /// True if the segment may have been sealed at this length. Zeros that were cut off may be there again: the flush of the cut failed,
-    /// the process that came next saw the file cut, and then the power failed.
+    /// True if the segment may have been sealed at this length. Truncated zeros can reappear: the flush of the truncation fails, the next
+    /// process sees the truncated file, and then the power fails.
     /// </summary>
     public bool EndsAt(long bytes) => bytes == FileBytes || (bytes == GoodBytes && Damage is null);
 }

@@ -1,14 +1,16 @@
-// The segment that is being appended to. Batches go into zeros that were written ahead: ext4 and its like then flush the data alone, where
-// a growing file, or one that is only long (sparse), makes them commit their journal for each batch. So everything is written twice, but
-// in steps of many batches, and bandwidth is cheaper than a commit; a very large batch pays for its own. Where there is no room for zeros
-// there are none.
+// The segment that is being appended to. Batches overwrite zeros that were written in advance: ext4 and similar file systems then flush
+// only the data, whereas a growing or sparse file forces a journal commit for each batch. Every byte is therefore written twice, but the
+// zeros are written for many batches at once, and bandwidth is cheaper than a commit. A very large batch is written without preallocation,
+// and so is every batch when the disk has no room for the zeros.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Log;
 
-/// <summary>Appends to one segment. One caller at a time. Any failure leaves unknown what is durable: do not go on.</summary>
+/// <summary>
+/// Appends to one segment. One caller at a time. After any failure it is unknown what is durable, so the writer must not be used again.
+/// </summary>
 internal sealed class SegmentWriter : IAsyncDisposable
 {
     private const int BatchesAhead = 16;
@@ -35,24 +37,24 @@ internal sealed class SegmentWriter : IAsyncDisposable
 
     public ulong Sequence => _header.Sequence;
 
-    /// <summary>Seed of its records' checksums.</summary>
+    /// <summary>Seed of the records' checksums.</summary>
     public uint Seed { get; }
 
     /// <summary>Where the next batch begins.</summary>
     public long Length { get; private set; }
 
-    /// <summary>False while it holds nothing but its head.</summary>
+    /// <summary>False while the segment holds only its head.</summary>
     public bool HasBatches { get; private set; }
 
     public string Path => _file.Path;
 
     /// <summary>
-    /// Takes over a file that recovery found whole and made durable, and behind whose last record there are at most zeros.
+    /// Takes over a file that recovery found intact and made durable, and that has only zeros, if anything, after its last record.
     /// </summary>
     public static SegmentWriter Resume(IFile file, WriteAheadLogOptions options, SegmentScan scan, long fileBytes) =>
         new(file, options, scan.Header, scan.GoodBytes, fileBytes) { HasBatches = scan.LastBatchStart > 0 };
 
-    /// <summary>Creates a segment with the given head, durable with its name when the call returns.</summary>
+    /// <summary>Creates a segment with the given head. Its content and name are durable when the call returns.</summary>
     public static async Task<SegmentWriter> CreateAsync(
         IDisk disk, WriteAheadLogOptions options, ulong sequence, ReadOnlyMemory<byte> head, CancellationToken cancellationToken)
     {
@@ -71,8 +73,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
     }
 
     /// <summary>
-    /// Puts a new file in the place of a segment that holds nothing but its head, durable with its name when the call returns. At every
-    /// moment the one or the other is there.
+    /// Atomically replaces a segment that holds only its head with a new file. Its content and name are durable when the call returns.
     /// </summary>
     public static async Task<SegmentWriter> RenewAsync(
         IDisk disk, WriteAheadLogOptions options, ulong sequence, ReadOnlyMemory<byte> head, CancellationToken cancellationToken)
@@ -115,7 +116,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
         HasBatches = true;
     }
 
-    /// <summary>Cuts off what was preallocated, durably: the next segment says how long this one is.</summary>
+    /// <summary>Durably truncates the preallocated space, because the next segment records this segment's length.</summary>
     public async Task SealAsync()
     {
         if (_fileBytes > Length)
@@ -128,7 +129,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
 
     public async ValueTask DisposeAsync() => await _file.DisposeAsync();
 
-    /// <summary>Creates a file that holds a segment's head, durable but for its name.</summary>
+    /// <summary>Creates a file that holds a segment's head. The content is durable, but the name is not yet.</summary>
     private static async Task<SegmentWriter> WriteHeadAsync(
         IDisk disk, WriteAheadLogOptions options, string path, ulong sequence, ReadOnlyMemory<byte> head,
         CancellationToken cancellationToken)
@@ -160,7 +161,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
             {
                 ReadOnlyMemory<byte> part = Zeros[..(int)Math.Min(Zeros.Length, to - from)];
 
-                // Before the call: also a write that fails may have made the file longer.
+                // Set before the call, because even a failed write may have extended the file.
                 _fileBytes = from + part.Length;
                 await _file.WriteAsync(from, part, cancellationToken);
                 from = _fileBytes;
@@ -168,7 +169,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
         }
         catch (DiskException exception) when (exception.Error == DiskError.Full)
         {
-            // Nobody needs the zeros. Whether there is room for the batch is the batch's to find out.
+            // The zeros are optional. The batch's own write will fail if there is no room for it.
             _preallocatedBytes = 0;
         }
     }

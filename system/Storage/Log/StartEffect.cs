@@ -1,17 +1,17 @@
 namespace SimGraph.Storage.Log;
 
 /// <summary>
-/// What a start does to the entries. Decided when the batch is accepted and written down: on recovery the entry at the start may have gone
-/// already with its segment.
+/// The effect of a new start on the entries. It is determined when the batch is accepted and is persisted, because by the time of recovery
+/// the entry at the start may have been deleted with its segment.
 /// </summary>
 internal enum StartEffect
 {
-    /// <summary>Nothing: there is no start, or the log begins there or later already.</summary>
+    /// <summary>No effect: the batch has no start, or the log already begins there or later.</summary>
     None,
 
-    /// <summary>Entries up to it are forgotten.</summary>
+    /// <summary>Entries up to the start are discarded.</summary>
     KeepsEntriesBehind,
 
-    /// <summary>All entries are forgotten.</summary>
+    /// <summary>All entries are discarded.</summary>
     ForgetsAll,
 }

@@ -1,8 +1,9 @@
-// The write-ahead log of one machine: consensus' state, the log's start and its entries, durable before anyone is answered.
+// The write-ahead log of one machine: the consensus state, the log's start and its entries, each durable before it is acknowledged.
 //
-// Structure: AppendQueue (callers' side) -> LogFlusher (one task) -> SegmentWriter. Recovery is LogRecoverer -> SegmentReader ->
-// LogReplay. The format stands in docs/formats.md. Group commit after the usual scheme (one write and one fsync for everything that queued
-// up meanwhile); suffix truncation is append-only: an entry overwrites by index, so no crash can lose what it should keep.
+// Structure: AppendQueue (callers' side) -> LogFlusher (one task) -> SegmentWriter. Recovery is LogRecoverer -> SegmentReader -> LogReplay.
+// The format is specified in docs/formats.md. The log uses group commit: one write and one fsync for all appends queued since the last
+// flush. Suffix truncation is append-only: a new entry supersedes the one with the same index, so a crash cannot lose entries that should
+// be kept.
 //
 // Faults: see LogRecoverer (crash, torn tail, bit rot) and LogFlusher (failing disk). A full disk is a failing disk.
 
@@ -33,7 +34,7 @@ public sealed class WriteAheadLog
         inputs?.Asked("open", null, LogInput.Of(options, recovered, queue.Extent));
     }
 
-    /// <summary>What the log held when it was opened.</summary>
+    /// <summary>The contents of the log when it was opened.</summary>
     public LogRecovery Recovered { get; private set; }
 
     /// <summary>
@@ -75,15 +76,16 @@ public sealed class WriteAheadLog
     }
 
     /// <summary>
-    /// Appends a batch; the task ends when it is durable. The order of the calls is the order of the log. The batch is judged when it is
-    /// accepted. Cancellation ends only the wait for room in the queue: once accepted, the batch will be written, and the task tells the
-    /// outcome.
+    /// Appends a batch; the task completes when the batch is durable. Batches are logged in call order, and each is validated when it is
+    /// accepted. Cancellation interrupts only the wait for room in the queue: once accepted, the batch will be written, and the task
+    /// reports the outcome.
     /// </summary>
-    /// <exception cref="ArgumentException">The batch cannot follow what is there, or is too large. It was not taken; the log goes
-    /// on.</exception>
+    /// <exception cref="ArgumentException">
+    /// The batch cannot follow the current log, or is too large. It was not accepted; the log remains usable.
+    /// </exception>
     /// <exception cref="WriteAheadLogException">The disk failed, now or before: whether the batch is durable is unknown.</exception>
-    /// <exception cref="LogClosedException">The log is stopped; the batch was not taken.</exception>
-    /// <exception cref="OperationCanceledException">Cancelled before the batch was accepted; it was not taken.</exception>
+    /// <exception cref="LogClosedException">The log is stopped; the batch was not accepted.</exception>
+    /// <exception cref="OperationCanceledException">The call was cancelled before the batch was accepted.</exception>
     public Task AppendAsync(LogBatch batch, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(batch);
@@ -96,13 +98,13 @@ public sealed class WriteAheadLog
     }
 
     /// <summary>
-    /// Appends one entry behind the last; the task ends when it is durable, with the index that the entry was given. For a log whose
-    /// indexes mean nothing to its callers. Everything else as for <see cref="AppendAsync"/>.
+    /// Appends one entry after the last; the task completes with the assigned index when the entry is durable. Intended for callers that do
+    /// not manage indexes themselves. Otherwise behaves like <see cref="AppendAsync"/>.
     /// </summary>
-    /// <exception cref="ArgumentException">The payload is too large. It was not taken; the log goes on.</exception>
+    /// <exception cref="ArgumentException">The payload is too large. It was not accepted; the log remains usable.</exception>
     /// <exception cref="WriteAheadLogException">The disk failed, now or before: whether the entry is durable is unknown.</exception>
-    /// <exception cref="LogClosedException">The log is stopped; the entry was not taken.</exception>
-    /// <exception cref="OperationCanceledException">Cancelled before the entry was accepted; it was not taken.</exception>
+    /// <exception cref="LogClosedException">The log is stopped; the entry was not accepted.</exception>
+    /// <exception cref="OperationCanceledException">The call was cancelled before the entry was accepted.</exception>
     public Task<ulong> AppendNextAsync(ulong term, LogEntryKind kind, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {
         Task<ulong> append = payload.Length > _options.RecordBytesMax
@@ -115,8 +117,8 @@ public sealed class WriteAheadLog
     }
 
     /// <summary>
-    /// Deletes the oldest segments that hold no entry behind <paramref name="index"/>. The segment being written stays, and so does
-    /// everything behind the newest <see cref="LogBatch.Start"/>: append that first. Cancellation as for <see cref="AppendAsync"/>.
+    /// Deletes the oldest segments that hold no entry after <paramref name="index"/>. The current segment is kept, and so is everything
+    /// after the newest <see cref="LogBatch.Start"/>, so append the start first. Cancellation works as for <see cref="AppendAsync"/>.
     /// </summary>
     /// <exception cref="WriteAheadLogException">The disk failed, now or before.</exception>
     /// <exception cref="LogClosedException">The log is stopped; nothing was deleted.</exception>
@@ -127,10 +129,10 @@ public sealed class WriteAheadLog
         return truncation;
     }
 
-    /// <summary>Lets go of the recovered entries, which would otherwise stay in memory as long as the log.</summary>
+    /// <summary>Releases the recovered entries, which would otherwise stay in memory for the lifetime of the log.</summary>
     public void ReleaseRecovered() => Recovered = Recovered with { State = null, Entries = [] };
 
-    /// <summary>Refuses new appends, flushes what was accepted, ends the flusher and closes the files. Idempotent.</summary>
+    /// <summary>Refuses new appends, flushes the accepted ones, stops the flusher and closes the files. Idempotent.</summary>
     /// <exception cref="StopTimeoutException">
     /// The disk did not answer within <see cref="WriteAheadLogOptions.StopLimit"/>. A later call waits again.
     /// </exception>

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace SimGraph.Storage.Log;
 
-/// <summary>What the log tells an operator. Event ids 2001 to 2019.</summary>
+/// <summary>Log messages of the write-ahead log. Event ids 2001 to 2019.</summary>
 internal static partial class WriteAheadLogEvents
 {
     [LoggerMessage(EventId = 2001, Level = LogLevel.Information,

@@ -1,7 +1,7 @@
 namespace SimGraph.Storage.Log;
 
 /// <summary>
-/// The log's disk failed. Whether the batches in flight are durable is unknown, so the log accepts nothing more. Fatal for the process:
-/// only a restart, which recovers from what the disk really holds, may go on.
+/// The log's disk failed. Whether the batches in flight are durable is unknown, so the log accepts no more appends. This is fatal: the
+/// process must restart, and recover from what the disk actually holds.
 /// </summary>
 public sealed class WriteAheadLogException(string message, Exception? innerException = null) : Exception(message, innerException);

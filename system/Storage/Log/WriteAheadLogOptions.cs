@@ -1,18 +1,20 @@
 namespace SimGraph.Storage.Log;
 
-/// <summary>Where a write-ahead log lives, and its limits.</summary>
+/// <summary>Location and limits of a write-ahead log.</summary>
 public sealed record WriteAheadLogOptions
 {
     /// <summary>Folder of the segments. Nothing else may use it for files named <c>wal-*.log</c>.</summary>
     public string Directory { get; init; } = "wal";
 
     /// <summary>
-    /// A segment that would grow beyond this many bytes is closed and the next begun. One batch that is larger has a segment of its own.
-    /// At least 64.
+    /// A segment that would grow beyond this many bytes is closed and a new one is started. A larger batch gets its own segment. At least
+    /// 64.
     /// </summary>
     public long SegmentBytesMax { get; init; } = 64L << 20;
 
-    /// <summary>Largest payload of one entry in bytes, 1 to 1 GiB. A larger one is refused on append, and when met on open.</summary>
+    /// <summary>
+    /// Largest payload of one entry in bytes, 1 to 1 GiB. A larger payload is refused both on append and during recovery.
+    /// </summary>
     public int RecordBytesMax { get; init; } = 16 << 20;
 
     /// <summary>
@@ -21,8 +23,8 @@ public sealed record WriteAheadLogOptions
     public int StateBytesMax { get; init; } = 4 << 10;
 
     /// <summary>
-    /// Bytes of batches that may wait for the disk before <see cref="WriteAheadLog.AppendAsync"/> waits for room. One larger batch waits
-    /// alone. At least 1.
+    /// Bytes of batches that may wait for the disk before <see cref="WriteAheadLog.AppendAsync"/> waits for room. A larger batch is
+    /// accepted only into an empty queue. At least 1.
     /// </summary>
     public int QueueBytesMax { get; init; } = 16 << 20;
 
@@ -30,25 +32,24 @@ public sealed record WriteAheadLogOptions
     public int QueueLengthMax { get; init; } = 4096;
 
     /// <summary>
-    /// Zeros that are written ahead of the log's end, at least, so that the flush of a batch has no new blocks or lengths to record. They
-    /// are written again when they are used up, more of them for larger batches, and never beyond <see cref="SegmentBytesMax"/>. At most 4
-    /// MiB; 0 for none.
+    /// Minimum number of zero bytes written ahead of the log's end, so that flushing a batch need not record new blocks or a new length.
+    /// More are written when they are used up, in larger amounts for larger batches, but never beyond <see cref="SegmentBytesMax"/>. At
+    /// most 4 MiB; 0 disables preallocation.
     /// </summary>
     public int PreallocatedBytes { get; init; } = 64 << 10;
 
     /// <summary>
-    /// Payloads of entries of at least this many bytes are stored compressed (LZ4) where that saves an eighth or more. 0 for never, the
-    /// default: on a disk as fast as the processor compresses, it gains nothing.
+    /// Entry payloads of at least this many bytes are stored compressed (LZ4) if that saves an eighth or more. The default, 0, disables
+    /// compression, which gains nothing on a disk that writes as fast as the processor compresses.
     /// </summary>
     public int CompressedBytesMin { get; init; }
 
     /// <summary>
-    /// How long <see cref="WriteAheadLog.StopAsync"/> waits for a disk that does not answer. Positive; shorter than its owner waits.
+    /// How long <see cref="WriteAheadLog.StopAsync"/> waits for an unresponsive disk. Must be positive, and shorter than the owner's
+    /// timeout.
     /// </summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(4);
 
-    /// <summary>Throws if a value is out of range.</summary>
-    /// <exception cref="ArgumentException">Names the value and its range.</exception>
     public void Validate()
     {
         ArgumentException.ThrowIfNullOrEmpty(Directory);

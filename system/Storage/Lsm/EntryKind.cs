@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>What a version says about its key. The values are part of the file formats.</summary>
+/// <summary>Whether a version sets or deletes its key. The values are part of the file formats.</summary>
 internal enum EntryKind : byte
 {
     /// <summary>The key does not exist from this version on; hides older versions.</summary>

@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>Bytes that were durable once are damaged, missing, or those of another file. Nothing was changed on disk.</summary>
+/// <summary>Bytes that were once durable are damaged, missing, or belong to another file. Nothing was changed on disk.</summary>
 public sealed class LsmCorruptException(string file, long offset, string reason)
     : LsmException($"the tree is damaged: {file} at offset {offset}: {reason}. Nothing was changed; restore this machine's data from "
         + "another replica or a backup")
@@ -11,6 +11,5 @@ public sealed class LsmCorruptException(string file, long offset, string reason)
     /// <summary>Where the damage begins.</summary>
     public long Offset { get; } = offset;
 
-    /// <summary>What is wrong.</summary>
     public string Reason { get; } = reason;
 }

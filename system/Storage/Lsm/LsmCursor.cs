@@ -1,7 +1,7 @@
-// A user's cursor over keys and values, consistent at one sequence whatever is written, flushed or compacted meanwhile: it holds the
-// memtables and the version of the moment it was opened.
+// A user-level cursor over keys and values. It stays consistent at one sequence despite concurrent writes, flushes and compactions, because
+// it holds the memtables and the version from the moment it was opened.
 //
-// Concurrency: one owner, one call at a time. A stop of the tree waits for a call that reads the disk, and later calls fail.
+// Concurrency: one owner, one call at a time. Stopping the tree waits for a call that is reading the disk; later calls fail.
 
 using SimGraph.Storage.Lsm.Cursors;
 using SimGraph.Storage.Lsm.Memtables;
@@ -10,7 +10,9 @@ using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>Walks the keys of a range in either direction. Dispose it: it keeps files from being deleted. Not thread-safe.</summary>
+/// <summary>
+/// Iterates over the keys of a range in either direction. Must be disposed, because it prevents files from being deleted. Not thread-safe.
+/// </summary>
 public sealed class LsmCursor : IAsyncDisposable
 {
     private readonly TreeCore _core;
@@ -33,16 +35,16 @@ public sealed class LsmCursor : IAsyncDisposable
         Sequence = sequence;
     }
 
-    /// <summary>It shows what was applied up to this sequence.</summary>
+    /// <summary>The cursor sees the batches applied up to this sequence.</summary>
     public ulong Sequence { get; }
 
     /// <summary>False before the first seek, beyond either end, and while a move waits.</summary>
     public bool IsValid => _walk is { IsValid: true };
 
-    /// <summary>The key; valid until the next move.</summary>
+    /// <summary>The current key; valid until the next move.</summary>
     public ReadOnlyMemory<byte> Key => Present().Key;
 
-    /// <summary>Its value; valid until the next move.</summary>
+    /// <summary>The current value; valid until the next move.</summary>
     public ReadOnlyMemory<byte> Value => Present().Value;
 
     /// <summary>Moves to the first key of the range.</summary>
@@ -67,15 +69,15 @@ public sealed class LsmCursor : IAsyncDisposable
             return;
         }
 
-        // The key that comes right behind it.
-        byte[] behind = new byte[key.Length + 1];
-        key.CopyTo(behind);
-        await SeekBackAsync(behind, cancellationToken);
+        // The key's immediate successor: the key followed by a zero byte.
+        byte[] successor = new byte[key.Length + 1];
+        key.CopyTo(successor);
+        await SeekBackAsync(successor, cancellationToken);
     }
 
     /// <summary>
-    /// Moves to the next key without waiting. True: done, and <see cref="IsValid"/> says whether there is one. False: the disk is needed,
-    /// or the direction changes; call <see cref="MoveNextAsync"/>. The cursor must show a key.
+    /// Moves to the next key without waiting. Returns true if it moved; <see cref="IsValid"/> then indicates whether there is a key.
+    /// Returns false if the disk is needed or the direction changes: call <see cref="MoveNextAsync"/>. The cursor must be on a key.
     /// </summary>
     public bool TryMoveNext()
     {
@@ -83,20 +85,20 @@ public sealed class LsmCursor : IAsyncDisposable
         return !walk.IsBackward && !_core.IsClosed && walk.TryRun();
     }
 
-    /// <summary>As <see cref="TryMoveNext"/>, towards the first key.</summary>
+    /// <summary>Like <see cref="TryMoveNext"/>, but moves towards the first key.</summary>
     public bool TryMovePrevious()
     {
         VisibleWalk walk = Present();
         return walk.IsBackward && !_core.IsClosed && walk.TryRun();
     }
 
-    /// <summary>Moves to the next key. The cursor must show one, or <see cref="TryMoveNext"/> must have returned false.</summary>
+    /// <summary>Moves to the next key. The cursor must be on a key, or <see cref="TryMoveNext"/> must have returned false.</summary>
     public async ValueTask MoveNextAsync(CancellationToken cancellationToken)
     {
         VisibleWalk walk = Begun();
         if (walk.IsBackward)
         {
-            // Behind all versions of the present key: no sequence is 0.
+            // Seek past all versions of the current key; no version has sequence 0.
             await SeekForwardAsync(walk.Key.ToArray(), 1, cancellationToken);
             return;
         }
@@ -107,7 +109,9 @@ public sealed class LsmCursor : IAsyncDisposable
         }
     }
 
-    /// <summary>Moves to the key before. The cursor must show one, or <see cref="TryMovePrevious"/> must have returned false.</summary>
+    /// <summary>
+    /// Moves to the previous key. The cursor must be on a key, or <see cref="TryMovePrevious"/> must have returned false.
+    /// </summary>
     public async ValueTask MovePreviousAsync(CancellationToken cancellationToken)
     {
         VisibleWalk walk = Begun();
@@ -148,8 +152,8 @@ public sealed class LsmCursor : IAsyncDisposable
         return _walk ?? throw new InvalidOperationException("the cursor has not been moved to a key yet");
     }
 
-    // behindKey 1: to the first key above; 0: to the first key not below.
-    private async ValueTask SeekForwardAsync(ReadOnlyMemory<byte>? key, int behindKey, CancellationToken cancellationToken)
+    // If skipKey is 1, seeks to the first key above the given one; if it is 0, to the first key not below it.
+    private async ValueTask SeekForwardAsync(ReadOnlyMemory<byte>? key, int skipKey, CancellationToken cancellationToken)
     {
         Enter();
         try
@@ -157,7 +161,7 @@ public sealed class LsmCursor : IAsyncDisposable
             VisibleWalk walk = _walk ?? await OpenAsync(cancellationToken);
             if (key is { } from)
             {
-                await _merge!.SeekAsync(from, behindKey == 0 ? ulong.MaxValue : 0, cancellationToken);
+                await _merge!.SeekAsync(from, skipKey == 0 ? ulong.MaxValue : 0, cancellationToken);
             }
             else
             {
@@ -229,7 +233,7 @@ public sealed class LsmCursor : IAsyncDisposable
         }
     }
 
-    // Only tables that may hold something of the range are looked at.
+    // Opens only the tables that may hold keys in the range.
     private async ValueTask<VisibleWalk> OpenAsync(CancellationToken cancellationToken)
     {
         _sources.Add(_state.Active);
@@ -264,12 +268,12 @@ public sealed class LsmCursor : IAsyncDisposable
     private LsmTable[] SliceOf(LsmTable[] tables)
     {
         int first = _range.Start is { } start ? TreeVersion.FirstReaching(tables, start.Span) : 0;
-        int behind = first;
-        while (behind < tables.Length && !_range.IsBehind(tables[behind].Summary.SmallestKey.Span))
+        int end = first;
+        while (end < tables.Length && !_range.IsBehind(tables[end].Summary.SmallestKey.Span))
         {
-            behind++;
+            end++;
         }
 
-        return first == 0 && behind == tables.Length ? tables : tables[first..behind];
+        return first == 0 && end == tables.Length ? tables : tables[first..end];
     }
 }

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>What a tree tells an operator. Event ids 2041 to 2059.</summary>
+/// <summary>Log messages of a tree. Event ids 2041 to 2059.</summary>
 internal static partial class LsmEvents
 {
     [LoggerMessage(EventId = 2041, Level = LogLevel.Information,

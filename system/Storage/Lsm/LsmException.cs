@@ -1,4 +1,4 @@
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>The tree could not do what it was asked for. The message says what, where and what to do.</summary>
+/// <summary>An operation on the tree failed. The message describes the failure, its location and the remedy.</summary>
 public class LsmException(string message, Exception? innerException = null) : Exception(message, innerException);

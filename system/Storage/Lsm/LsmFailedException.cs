@@ -1,7 +1,7 @@
 namespace SimGraph.Storage.Lsm;
 
 /// <summary>
-/// What the tree's disk holds is unknown since a write or a flush failed, so it accepts nothing more. Only a restart, which recovers from
-/// what the disk really holds, may go on.
+/// A write or flush failed, so the content of the tree's disk is unknown and the tree accepts no more writes. The process must restart, and
+/// recover from what the disk actually holds.
 /// </summary>
 public sealed class LsmFailedException(string message, Exception? innerException = null) : LsmException(message, innerException);

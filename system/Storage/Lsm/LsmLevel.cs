@@ -1,7 +1,7 @@
 namespace SimGraph.Storage.Lsm;
 
 /// <summary>One level of a tree.</summary>
-/// <param name="Tables">Tables in it.</param>
-/// <param name="Bytes">Bytes of their files.</param>
-/// <param name="Entries">Versions in them.</param>
+/// <param name="Tables">Number of tables.</param>
+/// <param name="Bytes">Total size of the tables' files.</param>
+/// <param name="Entries">Number of versions in the tables.</param>
 public readonly record struct LsmLevel(int Tables, long Bytes, long Entries);

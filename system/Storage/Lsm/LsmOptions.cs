@@ -3,7 +3,7 @@ using SimGraph.Storage.Lsm.Tables;
 
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>Where a tree lives, its shape and its limits.</summary>
+/// <summary>Location, shape and limits of a tree.</summary>
 public sealed record LsmOptions
 {
     /// <summary>Folder of the tree's files. Nothing else may use it.</summary>
@@ -24,13 +24,13 @@ public sealed record LsmOptions
     /// <summary>Number of levels, 2 to 10. Default 7.</summary>
     public int LevelCount { get; init; } = 7;
 
-    /// <summary>How many times larger than the one above a level may be, 2 to 100. Default 10.</summary>
+    /// <summary>Size ratio between a level and the level above it, 2 to 100. Default 10.</summary>
     public int LevelRatio { get; init; } = 10;
 
     /// <summary>Bytes that level 1 may hold, at least 1 KiB. Default 16 MiB.</summary>
     public long LevelOneBytes { get; init; } = 16 << 20;
 
-    /// <summary>A compaction begins another table when one has this many bytes, at least 256. Default 4 MiB.</summary>
+    /// <summary>A compaction starts a new table when the current one reaches this many bytes, at least 256. Default 4 MiB.</summary>
     public long TableBytes { get; init; } = 4 << 20;
 
     /// <summary>Bytes of a table's blocks, 64 to 1 MiB. Default 4 KiB.</summary>
@@ -46,12 +46,12 @@ public sealed record LsmOptions
     public long BlockCacheBytes { get; init; } = 32 << 20;
 
     /// <summary>
-    /// Whether a read gives its thread back before it waits for the disk: for callers that a slow disk must not hold up. Costs
-    /// microseconds. Default no.
+    /// Whether a read yields its thread before waiting for the disk, for callers that a slow disk must not block. Costs microseconds.
+    /// Default false.
     /// </summary>
     public bool YieldBeforeReads { get; init; }
 
-    /// <summary>Tables whose files are open at the same time, unless more are in use; at least 1. Default 1000.</summary>
+    /// <summary>Maximum number of open table files, exceeded only if more are in use; at least 1. Default 1000.</summary>
     public int TablesOpenMax { get; init; } = 1000;
 
     /// <summary>Longest key in bytes, 1 to 64 KiB. Default 64 KiB.</summary>
@@ -63,22 +63,20 @@ public sealed record LsmOptions
     /// <summary>Largest batch in bytes, at least 1 KiB and at most <see cref="WriteBatch.BytesMax"/>. Default 64 MiB.</summary>
     public long BatchBytesMax { get; init; } = 64 << 20;
 
-    /// <summary>A manifest that has grown by this many bytes is written anew, at least 1 KiB. Default 1 MiB.</summary>
+    /// <summary>A manifest that has grown by this many bytes is rewritten, at least 1 KiB. Default 1 MiB.</summary>
     public long ManifestBytesMax { get; init; } = 1 << 20;
 
-    /// <summary>How long a failed flush or compaction rests before it is tried again. Default 1 s.</summary>
+    /// <summary>Delay before a failed flush or compaction is retried. Default 1 s.</summary>
     public TimeSpan RetryDelay { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>How long a write waits for room before it fails. Default 30 s.</summary>
     public TimeSpan StallLimit { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a stop waits for calls of the disk that are under way. Default 4 s.</summary>
+    /// <summary>How long a stop waits for disk calls that are in progress. Default 4 s.</summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(4);
 
     internal TableOptions Tables => new() { BlockBytes = BlockBytes, BloomBitsPerKey = BloomBitsPerKey, Compress = Compress };
 
-    /// <summary>Throws if a value is out of range.</summary>
-    /// <exception cref="ArgumentException">Names the value and its range.</exception>
     public void Validate()
     {
         ArgumentException.ThrowIfNullOrEmpty(Folder);

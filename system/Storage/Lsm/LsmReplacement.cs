@@ -1,5 +1,5 @@
-// Content that is to take the place of everything in a tree: it goes into tables of the bottom level that nothing refers to, until one
-// edit of the manifest makes them the tree. A crash before that leaves orphans, which the next open removes.
+// Content that will replace everything in a tree. It is written to unreferenced bottom-level tables, until a single manifest edit makes
+// them the tree's content. A crash before that leaves orphans, which the next open removes.
 
 using SimGraph.Runtime.Disk;
 using SimGraph.Storage.Lsm.Compaction;
@@ -9,7 +9,8 @@ using SimGraph.Storage.Lsm.Versions;
 namespace SimGraph.Storage.Lsm;
 
 /// <summary>
-/// A tree's next content, written beside it. One owner; ends by <see cref="LsmTree.ReplaceAsync"/> or <see cref="AbandonAsync"/>.
+/// A tree's next content, written while the tree is in use. One owner; must end with <see cref="LsmTree.ReplaceAsync"/> or <see
+/// cref="AbandonAsync"/>.
 /// </summary>
 public sealed class LsmReplacement
 {
@@ -26,7 +27,7 @@ public sealed class LsmReplacement
         Sequence = sequence;
     }
 
-    /// <summary>The tree's sequence afterwards.</summary>
+    /// <summary>The tree's sequence after the replacement.</summary>
     public ulong Sequence { get; }
 
     internal bool IsFinished { get; private set; }
@@ -34,8 +35,8 @@ public sealed class LsmReplacement
     internal IReadOnlyList<LsmTable> Tables => _output.Tables;
 
     /// <summary>Adds the next key, in ascending order.</summary>
-    /// <exception cref="FormatException">The key is not behind the last one, or something is larger than the tree's limits.</exception>
-    /// <exception cref="LsmException">The disk failed, or the tree is stopped: abandon it.</exception>
+    /// <exception cref="FormatException">The key is not above the previous one, or the key or value exceeds the tree's limits.</exception>
+    /// <exception cref="LsmException">The disk failed, or the tree is stopped; abandon the replacement.</exception>
     public async ValueTask AddAsync(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken)
     {
         _core.ThrowIfNotWritable();
@@ -50,8 +51,8 @@ public sealed class LsmReplacement
         }
     }
 
-    /// <summary>Everything was added: makes it durable.</summary>
-    /// <exception cref="LsmException">The disk failed, or the tree is stopped: abandon it.</exception>
+    /// <summary>Makes the replacement durable. Call it after the last key has been added.</summary>
+    /// <exception cref="LsmException">The disk failed, or the tree is stopped; abandon the replacement.</exception>
     public async Task FinishAsync(CancellationToken cancellationToken)
     {
         _core.ThrowIfNotWritable();
@@ -68,7 +69,7 @@ public sealed class LsmReplacement
         IsFinished = true;
     }
 
-    /// <summary>Throws it away. Idempotent.</summary>
+    /// <summary>Discards the replacement. Idempotent.</summary>
     public async Task AbandonAsync()
     {
         if (!_abandoned)

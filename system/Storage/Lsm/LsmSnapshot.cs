@@ -2,7 +2,9 @@ using SimGraph.Storage.Lsm.Tree;
 
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>The tree as of one sequence, for as long as it is not disposed: compaction keeps what it can see. Thread-safe.</summary>
+/// <summary>
+/// The tree as of one sequence. Until the snapshot is disposed, compaction keeps the versions visible to it. Thread-safe.
+/// </summary>
 public sealed class LsmSnapshot : IDisposable
 {
     private readonly TreeCore _core;
@@ -14,10 +16,10 @@ public sealed class LsmSnapshot : IDisposable
         Sequence = core.AddSnapshot();
     }
 
-    /// <summary>Everything up to this sequence is in it, and nothing behind it.</summary>
+    /// <summary>The snapshot includes all batches up to this sequence, and no later ones.</summary>
     public ulong Sequence { get; }
 
-    /// <summary>Lets it go. Idempotent; cursors that were opened with it stay as they are.</summary>
+    /// <summary>Releases the snapshot. Idempotent; cursors that were opened with it are unaffected.</summary>
     public void Dispose()
     {
         if (Interlocked.Exchange(ref _disposed, 1) == 0)

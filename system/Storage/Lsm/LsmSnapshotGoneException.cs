@@ -1,5 +1,5 @@
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>What a snapshot pinned was replaced as a whole; whoever reads from it begins anew, with another one.</summary>
+/// <summary>The content that a snapshot pinned has been replaced entirely; the reader must start again with a new snapshot.</summary>
 public sealed class LsmSnapshotGoneException(ulong sequence, ulong replacedAt) : LsmException(
     $"the snapshot at {sequence} is gone: everything was replaced at {replacedAt}; take a new one");

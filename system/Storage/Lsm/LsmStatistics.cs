@@ -1,9 +1,9 @@
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>A tree's shape now and what it has done since it was opened.</summary>
+/// <summary>A tree's current shape, and its activity since it was opened.</summary>
 public sealed record LsmStatistics
 {
-    /// <summary>Tables and bytes of each level, the first first.</summary>
+    /// <summary>Tables and bytes of each level, starting with level 0.</summary>
     public IReadOnlyList<LsmLevel> Levels { get; init; } = [];
 
     /// <summary>Bytes of the memtable that takes writes.</summary>
@@ -12,13 +12,13 @@ public sealed record LsmStatistics
     /// <summary>Memtables that wait for their flush.</summary>
     public int ImmutableMemtables { get; init; }
 
-    /// <summary>Their bytes.</summary>
+    /// <summary>Total bytes of the immutable memtables.</summary>
     public long ImmutableMemtableBytes { get; init; }
 
     /// <summary>Tables that are no longer part of the tree and wait for their readers before they are deleted.</summary>
     public int TablesToDelete { get; init; }
 
-    /// <summary>Different sequences that open snapshots pin.</summary>
+    /// <summary>Number of distinct sequences that open snapshots pin.</summary>
     public int Snapshots { get; init; }
 
     /// <summary>Bytes of blocks in memory.</summary>
@@ -30,16 +30,14 @@ public sealed record LsmStatistics
     /// <summary>Blocks that had to be read.</summary>
     public long CacheMisses { get; init; }
 
-    /// <summary>Memtables flushed.</summary>
     public long Flushes { get; init; }
 
     /// <summary>Bytes of tables written by flushes.</summary>
     public long BytesFlushed { get; init; }
 
-    /// <summary>Compactions done.</summary>
     public long Compactions { get; init; }
 
-    /// <summary>Tables moved down a level without being written again.</summary>
+    /// <summary>Tables moved down a level without being rewritten.</summary>
     public long TrivialMoves { get; init; }
 
     /// <summary>Bytes of tables read by compactions.</summary>
@@ -48,7 +46,7 @@ public sealed record LsmStatistics
     /// <summary>Bytes of tables written by compactions.</summary>
     public long BytesCompactedWritten { get; init; }
 
-    /// <summary>Flushes and compactions that failed and were or will be tried again.</summary>
+    /// <summary>Flushes and compactions that failed and were or will be retried.</summary>
     public long FailedAttempts { get; init; }
 
     /// <summary>Writes that had to wait for room.</summary>

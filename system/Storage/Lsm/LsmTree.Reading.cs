@@ -9,20 +9,21 @@ public sealed partial class LsmTree
 {
     private enum Answer
     {
-        /// <summary>Nothing is known of the key here: look further down.</summary>
+        /// <summary>This source has no version of the key; search the older ones.</summary>
         Nothing,
 
-        /// <summary>The key has a value.</summary>
         Value,
 
-        /// <summary>The key is deleted.</summary>
         Deleted,
 
-        /// <summary>A table is no longer there, or not in memory as far as it is needed: begin again.</summary>
+        /// <summary>A table is gone, or the needed data is not in memory; restart the lookup.</summary>
         Outdated,
     }
 
-    /// <summary>The value of a key: as of the snapshot, or of now. Ends at once when no disk is needed.</summary>
+    /// <summary>
+    /// Gets the value of a key as of the snapshot, or the latest value if the snapshot is null. Completes synchronously if no disk read is
+    /// needed.
+    /// </summary>
     /// <exception cref="LsmClosedException">The tree is stopped.</exception>
     /// <exception cref="LsmCorruptException">A table is damaged.</exception>
     /// <exception cref="Runtime.Disk.DiskException">A table could not be read.</exception>
@@ -104,7 +105,7 @@ public sealed partial class LsmTree
         return Answer.Deleted;
     }
 
-    // As FindInTablesAsync, as long as nothing has to be read.
+    // Like FindInTablesAsync, but returns Outdated if the disk would have to be read.
     private Answer FindInOpenTables(TreeVersion version, ReadOnlySpan<byte> key, ulong sequence, out ReadOnlyMemory<byte> value)
     {
         value = default;
@@ -188,7 +189,7 @@ public sealed partial class LsmTree
         return Answer.Value;
     }
 
-    // What a newer table says about a key is newer than what older ones say, so the first word is the last.
+    // Tables are searched from newest to oldest, so the first answer is final.
     private async ValueTask<(Answer Answer, ReadOnlyMemory<byte> Value)> FindInTablesAsync(
         TreeVersion version, ReadOnlyMemory<byte> key, ulong sequence, CancellationToken cancellationToken)
     {
@@ -249,7 +250,7 @@ public sealed partial class LsmTree
         return (answer, value);
     }
 
-    // The keeper may be waiting for the last reader of a table that nobody needs any more.
+    // The maintenance task may be waiting for the last reader of an obsolete table.
     private void Return(LsmTable table)
     {
         if (table.Return() && table.Versions == 0)

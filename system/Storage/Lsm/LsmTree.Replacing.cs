@@ -4,8 +4,10 @@ namespace SimGraph.Storage.Lsm;
 
 public sealed partial class LsmTree
 {
-    /// <summary>Begins to write what shall replace the whole content. Reads, writes and other replacements go on meanwhile.</summary>
-    /// <param name="sequence">The tree's sequence afterwards.</param>
+    /// <summary>
+    /// Starts writing content that will replace the entire tree. Reads, writes and other replacements continue meanwhile.
+    /// </summary>
+    /// <param name="sequence">The tree's sequence after the replacement.</param>
     /// <exception cref="LsmException">The tree is stopped or has failed.</exception>
     public LsmReplacement BeginReplacement(ulong sequence)
     {
@@ -14,10 +16,10 @@ public sealed partial class LsmTree
     }
 
     /// <summary>
-    /// Puts a finished replacement in the place of everything, durably. Cursors that are open stay as they are; snapshots from before are
-    /// gone. It excludes <see cref="ApplyAsync"/>, as that excludes itself.
+    /// Durably replaces the tree's content with a finished replacement. Open cursors are unaffected; earlier snapshots become invalid. Must
+    /// not run concurrently with <see cref="ApplyAsync"/> or with itself.
     /// </summary>
-    /// <exception cref="LsmException">The tree is stopped, or has failed: which content a restart finds is then unknown.</exception>
+    /// <exception cref="LsmException">The tree is stopped or has failed; it is then unknown which content a restart finds.</exception>
     public async Task ReplaceAsync(LsmReplacement replacement, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(replacement);

@@ -6,11 +6,11 @@ namespace SimGraph.Storage.Lsm;
 public sealed partial class LsmTree
 {
     /// <summary>
-    /// Makes a batch visible, as a whole, under a sequence above <see cref="LastSequence"/>; the batch may be used again afterwards. The
-    /// caller has it durable already. One call at a time. Ends at once unless it has to wait for room.
+    /// Makes a batch visible atomically, under a sequence above <see cref="LastSequence"/>; the batch may be reused afterwards. The caller
+    /// must already have made it durable. One call at a time. Completes synchronously unless it has to wait for room.
     /// </summary>
-    /// <exception cref="ArgumentException">The batch holds something larger than a limit of the options; nothing was changed.</exception>
-    /// <exception cref="LsmStalledException">There was no room for too long; nothing was changed.</exception>
+    /// <exception cref="ArgumentException">The batch exceeds a limit of the options; nothing was changed.</exception>
+    /// <exception cref="LsmStalledException">The wait for room timed out; nothing was changed.</exception>
     /// <exception cref="LsmFailedException">The tree failed, now or before; nothing was changed.</exception>
     /// <exception cref="LsmClosedException">The tree is stopped; nothing was changed.</exception>
     public async ValueTask ApplyAsync(WriteBatch batch, ulong sequence, CancellationToken cancellationToken)
@@ -40,10 +40,10 @@ public sealed partial class LsmTree
     }
 
     /// <summary>
-    /// Waits until a batch of so many bytes can be applied without waiting. Who logs a batch before applying it asks first, so that what
-    /// is logged is never refused. One call at a time, and not during <see cref="ApplyAsync"/>.
+    /// Waits until a batch of this many bytes can be applied without waiting. A caller that logs a batch before applying it calls this
+    /// first, so that a logged batch is never refused. One call at a time, and not during <see cref="ApplyAsync"/>.
     /// </summary>
-    /// <exception cref="LsmException">As <see cref="ApplyAsync"/>.</exception>
+    /// <exception cref="LsmException">Thrown in the same cases as by <see cref="ApplyAsync"/>.</exception>
     public async ValueTask MakeRoomAsync(long bytes, CancellationToken cancellationToken)
     {
         Invariant.Check(Interlocked.Exchange(ref _writing, 1) == 0, "a tree has one writer at a time");
@@ -51,7 +51,7 @@ public sealed partial class LsmTree
         {
             await MakeRoomCoreAsync(bytes, cancellationToken);
 
-            // It stays: only the writer takes room away.
+            // The room stays available, because only the writer consumes it.
             _room = bytes;
         }
         finally
@@ -60,8 +60,8 @@ public sealed partial class LsmTree
         }
     }
 
-    /// <summary>Throws if the tree cannot hold what the batch contains.</summary>
-    /// <exception cref="ArgumentException">Names what is too large, and the option.</exception>
+    /// <summary>Throws if the batch exceeds a limit of the tree.</summary>
+    /// <exception cref="ArgumentException">The message names the oversized item and the option that limits it.</exception>
     public void CheckLimits(WriteBatch batch)
     {
         ArgumentNullException.ThrowIfNull(batch);
@@ -88,10 +88,10 @@ public sealed partial class LsmTree
     }
 
     /// <summary>
-    /// Flushes what was applied so far: afterwards <see cref="DurableSequence"/> covers it. Waits for a disk without room as long as
-    /// writes do.
+    /// Flushes all batches applied so far, so that <see cref="DurableSequence"/> covers them. On a full disk it waits as long as a write
+    /// would.
     /// </summary>
-    /// <exception cref="LsmStalledException">No flush succeeded for too long; the tree goes on trying.</exception>
+    /// <exception cref="LsmStalledException">No flush succeeded before the timeout; the tree keeps retrying.</exception>
     /// <exception cref="LsmFailedException">The tree failed, now or before.</exception>
     /// <exception cref="LsmClosedException">The tree is stopped.</exception>
     public async Task FlushAsync(CancellationToken cancellationToken)
@@ -101,7 +101,7 @@ public sealed partial class LsmTree
         ulong durable = _core.DurableSequence;
         while (durable < sequence)
         {
-            // Each memtable that is flushed is progress, and begins the time anew.
+            // Each flushed memtable counts as progress and restarts the timeout.
             using Deadline deadline = Deadline.After(_core.Platform.Clock, _core.Options.StallLimit, cancellationToken);
             try
             {
@@ -132,9 +132,7 @@ public sealed partial class LsmTree
         }
     }
 
-    /// <summary>
-    /// Waits until tables hold more than everything up to a sequence, and says up to which they do. Its caller truncates a log.
-    /// </summary>
+    /// <summary>Waits until the durable sequence exceeds <paramref name="beyond"/>, and returns it. Used to truncate a log.</summary>
     /// <exception cref="LsmFailedException">The tree failed, now or before.</exception>
     /// <exception cref="LsmClosedException">The tree is stopped.</exception>
     public async ValueTask<ulong> WaitForDurableAsync(ulong beyond, CancellationToken cancellationToken)
@@ -153,10 +151,8 @@ public sealed partial class LsmTree
         }
     }
 
-    /// <summary>
-    /// Flushes, and brings everything of a range down to one level, deletes and hidden versions removed where no snapshot needs them.
-    /// </summary>
-    /// <exception cref="LsmException">It failed and is left as it is, or the tree is stopped.</exception>
+    /// <summary>Flushes, then compacts a range into one level, removing the deletes and hidden versions that no snapshot needs.</summary>
+    /// <exception cref="LsmException">The compaction failed and was left incomplete, or the tree is stopped.</exception>
     public async Task CompactAsync(LsmRange range, CancellationToken cancellationToken)
     {
         await FlushAsync(cancellationToken);
@@ -193,7 +189,7 @@ public sealed partial class LsmTree
                 }
                 catch (OperationCanceledException) when (deadline.Expired)
                 {
-                    // Asked again, for the reason may have become a better one.
+                    // Check once more, because the reason may now be more specific.
                     if (_core.TryMakeRoom(bytes) is { } lastReason)
                     {
                         throw new LsmStalledException(_core.Options.Folder, _core.Options.StallLimit, lastReason);

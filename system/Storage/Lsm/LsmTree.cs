@@ -1,12 +1,12 @@
-// A log-structured merge tree (O'Neil et al. 1996; levels after LevelDB) without a log of its own: batches come with the sequence under
-// which they are durable elsewhere, and DurableSequence tells from where they would have to come again after a crash
+// A log-structured merge tree (O'Neil et al. 1996; levels as in LevelDB) without its own log. Each batch comes with the sequence under
+// which it is durable elsewhere, and DurableSequence marks the point after which batches must be replayed following a crash
 // (docs/decisions/0005).
 //
-// Structure: writes go into a memtable; a full one is closed and flushed to a table of level 0; compaction moves tables down. TreeCore
-// holds the present state, ManifestWriter makes versions durable, and three tasks in a scope of the tree do the rest: flush, compact, and
-// keep, which deletes unused tables and closes everything at the end.
+// Structure: writes go into a memtable; a full memtable is closed and flushed to a level-0 table; compaction moves tables down. TreeCore
+// holds the current state, ManifestWriter makes versions durable, and three tasks in the tree's scope do the rest: "flush", "compact", and
+// "keep", which deletes unused tables and closes all files at the end.
 //
-// Faults: see FlushWorker, CompactionWorker and ManifestWriter. Reads go on after a failure; writes do not.
+// Faults: see FlushWorker, CompactionWorker and ManifestWriter. Reads continue after a failure; writes do not.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -44,10 +44,9 @@ public sealed partial class LsmTree
     /// <summary>Sequence of the last batch that was applied.</summary>
     public ulong LastSequence => _core.LastSequence;
 
-    /// <summary>What a crash now would find: everything up to this sequence.</summary>
+    /// <summary>All batches up to this sequence would survive a crash.</summary>
     public ulong DurableSequence => _core.DurableSequence;
 
-    /// <summary>True once the tree was stopped.</summary>
     public bool IsClosed => _core.IsClosed;
 
     /// <summary>Opens the tree, or creates an empty one. Its tasks run until <see cref="StopAsync"/>, or until the owner stops.</summary>
@@ -91,10 +90,10 @@ public sealed partial class LsmTree
     }
 
     /// <summary>
-    /// Throws if the tree accepts nothing more because its disk failed. Reads and the memtable go on without noticing, so whoever only
-    /// waits asks here.
+    /// Throws if the tree accepts no more writes because its disk failed. Reads and the memtable do not notice such a failure, so an idle
+    /// caller must check here.
     /// </summary>
-    /// <exception cref="LsmFailedException">What failed.</exception>
+    /// <exception cref="LsmFailedException">The tree has failed.</exception>
     public void ThrowIfFailed()
     {
         if (_core.Failure is { } failure)
@@ -104,7 +103,7 @@ public sealed partial class LsmTree
     }
 
     /// <summary>
-    /// Refuses new calls, ends the tasks and closes the files; what is only in memtables is not flushed, because the owner's log has it.
+    /// Refuses new calls, stops the tasks and closes the files. Memtables are not flushed, because the owner's log holds their data.
     /// Cursors and waiting writes fail. Idempotent.
     /// </summary>
     /// <exception cref="StopTimeoutException">The disk did not answer within <see cref="LsmOptions.StopLimit"/>. A later call waits
@@ -115,14 +114,16 @@ public sealed partial class LsmTree
         await _scope.StopAsync(_core.Options.StopLimit);
     }
 
-    /// <summary>Pins what was applied so far. Dispose it: until then nothing that it can see is dropped.</summary>
+    /// <summary>Pins the state applied so far. Until the snapshot is disposed, no data visible to it is dropped.</summary>
     public LsmSnapshot TakeSnapshot()
     {
         _core.ThrowIfClosed();
         return new LsmSnapshot(_core);
     }
 
-    /// <summary>A cursor over a range: as of the snapshot, or of now. Dispose it.</summary>
+    /// <summary>
+    /// Opens a cursor over a range as of the snapshot, or as of now if the snapshot is null. The caller must dispose the cursor.
+    /// </summary>
     public LsmCursor OpenCursor(LsmRange range, LsmSnapshot? at)
     {
         _core.ThrowIfClosed();
@@ -134,7 +135,7 @@ public sealed partial class LsmTree
     /// <summary>After a stop: the snapshots and tables that readers have not released.</summary>
     internal (int Snapshots, int Tables) Unreleased => (_core.SnapshotCount(), _openTables.LeasedAfterClose);
 
-    /// <summary>The tree's shape now and what it has done.</summary>
+    /// <summary>The tree's current shape and its activity counters.</summary>
     public LsmStatistics Statistics
     {
         get
@@ -173,7 +174,9 @@ public sealed partial class LsmTree
         }
     }
 
-    /// <summary>Reads all tables: checksums, order, counts, and that the manifest says the same. Writes go on.</summary>
+    /// <summary>
+    /// Reads all tables and verifies their checksums, order and counts, and that they match the manifest. Does not block writes.
+    /// </summary>
     /// <exception cref="LsmClosedException">The tree is stopped.</exception>
     public async Task<LsmVerification> VerifyAsync(CancellationToken cancellationToken)
     {

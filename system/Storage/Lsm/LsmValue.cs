@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>What a key has.</summary>
-/// <param name="Found">False: the key does not exist.</param>
-/// <param name="Value">Its value; the bytes never change, so it may be kept.</param>
+/// <summary>The result of looking up a key.</summary>
+/// <param name="Found">Whether the key exists.</param>
+/// <param name="Value">The value; the bytes never change, so the caller may keep them.</param>
 public readonly record struct LsmValue(bool Found, ReadOnlyMemory<byte> Value);

@@ -1,12 +1,11 @@
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>What reading a whole tree found.</summary>
-/// <param name="Tables">Tables read.</param>
-/// <param name="Entries">Versions in them.</param>
-/// <param name="Bytes">Bytes of their files.</param>
-/// <param name="Problems">What is wrong; empty if nothing is.</param>
+/// <summary>The result of verifying an entire tree.</summary>
+/// <param name="Tables">Number of tables read.</param>
+/// <param name="Entries">Number of versions in those tables.</param>
+/// <param name="Bytes">Total size of the tables' files.</param>
+/// <param name="Problems">The problems found; empty if there are none.</param>
 public sealed record LsmVerification(int Tables, long Entries, long Bytes, IReadOnlyList<string> Problems)
 {
-    /// <summary>True if nothing is wrong.</summary>
     public bool IsGood => Problems.Count == 0;
 }

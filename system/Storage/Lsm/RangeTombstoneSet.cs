@@ -1,6 +1,6 @@
-// Range tombstones cut into fragments that do not overlap, each with all the sequences that delete it: finding what hides a version is
-// then one binary search, however the ranges overlap. (The same idea as RocksDB's fragmented range tombstones.)
-// Immutable, so readers need no lock; adding copies the references to the fragments.
+// Range tombstones split into non-overlapping fragments, each with all the sequences that delete it. Finding the tombstone that hides a
+// version is then one binary search, however the ranges overlap. (The same idea as RocksDB's fragmented range tombstones.) The set is
+// immutable, so readers need no lock; adding a tombstone copies the references to the fragments.
 
 namespace SimGraph.Storage.Lsm;
 
@@ -13,7 +13,7 @@ internal sealed class RangeTombstoneSet
 
     public static RangeTombstoneSet Empty { get; } = new([]);
 
-    /// <summary>Fragments in it.</summary>
+    /// <summary>Number of fragments.</summary>
     public int Count => _fragments.Length;
 
     public static RangeTombstoneSet Of(IReadOnlyList<RangeTombstone> tombstones)
@@ -23,7 +23,7 @@ internal sealed class RangeTombstoneSet
             return Empty;
         }
 
-        // Mostly they are disjoint; in order, each then costs little more than its place at the end.
+        // Tombstones are usually disjoint, so once they are sorted, adding each costs little more than an append.
         var sorted = new RangeTombstone[tombstones.Count];
         for (int i = 0; i < sorted.Length; i++)
         {
@@ -44,14 +44,14 @@ internal sealed class RangeTombstoneSet
                 first--;
             }
 
-            int behind = first;
-            while (behind < fragments.Count && fragments[behind].Start.Span.SequenceCompareTo(tombstone.End.Span) < 0)
+            int past = first;
+            while (past < fragments.Count && fragments[past].Start.Span.SequenceCompareTo(tombstone.End.Span) < 0)
             {
-                behind++;
+                past++;
             }
 
-            List<Fragment> replaced = fragments.GetRange(first, behind - first);
-            List<Fragment> rest = fragments.GetRange(behind, fragments.Count - behind);
+            List<Fragment> replaced = fragments.GetRange(first, past - first);
+            List<Fragment> rest = fragments.GetRange(past, fragments.Count - past);
             fragments.RemoveRange(first, fragments.Count - first);
             Cut(replaced, tombstone, fragments);
             fragments.AddRange(rest);
@@ -88,29 +88,29 @@ internal sealed class RangeTombstoneSet
         return Of(all);
     }
 
-    /// <summary>The set with one more.</summary>
+    /// <summary>Returns the set with one tombstone added.</summary>
     public RangeTombstoneSet With(in RangeTombstone tombstone)
     {
-        int first = IndexOfFirstEndingBehind(tombstone.Start.Span);
-        int behind = first;
-        while (behind < _fragments.Length && _fragments[behind].Start.Span.SequenceCompareTo(tombstone.End.Span) < 0)
+        int first = IndexOfFirstEndingAfter(tombstone.Start.Span);
+        int past = first;
+        while (past < _fragments.Length && _fragments[past].Start.Span.SequenceCompareTo(tombstone.End.Span) < 0)
         {
-            behind++;
+            past++;
         }
 
-        var middle = new List<Fragment>((2 * (behind - first)) + 1);
-        Cut(new ArraySegment<Fragment>(_fragments, first, behind - first), tombstone, middle);
-        var fragments = new Fragment[first + middle.Count + _fragments.Length - behind];
+        var middle = new List<Fragment>((2 * (past - first)) + 1);
+        Cut(new ArraySegment<Fragment>(_fragments, first, past - first), tombstone, middle);
+        var fragments = new Fragment[first + middle.Count + _fragments.Length - past];
         Array.Copy(_fragments, fragments, first);
         middle.CopyTo(fragments, first);
-        Array.Copy(_fragments, behind, fragments, first + middle.Count, _fragments.Length - behind);
+        Array.Copy(_fragments, past, fragments, first + middle.Count, _fragments.Length - past);
         return new RangeTombstoneSet(fragments);
     }
 
     /// <summary>The highest sequence, at most <paramref name="limit"/>, that deletes the key; 0 if none does.</summary>
     public ulong HighestCovering(ReadOnlySpan<byte> key, ulong limit)
     {
-        int index = IndexOfFirstEndingBehind(key);
+        int index = IndexOfFirstEndingAfter(key);
         if (index == _fragments.Length || _fragments[index].Start.Span.SequenceCompareTo(key) > 0)
         {
             return 0;
@@ -130,7 +130,7 @@ internal sealed class RangeTombstoneSet
     /// <summary>The lowest sequence above <paramref name="sequence"/> that deletes the key; 0 if none does.</summary>
     public ulong LowestCoveringAbove(ReadOnlySpan<byte> key, ulong sequence)
     {
-        int index = IndexOfFirstEndingBehind(key);
+        int index = IndexOfFirstEndingAfter(key);
         if (index == _fragments.Length || _fragments[index].Start.Span.SequenceCompareTo(key) > 0)
         {
             return 0;
@@ -209,7 +209,7 @@ internal sealed class RangeTombstoneSet
             : [.. sequences.AsSpan(0, place), added, .. sequences.AsSpan(place)];
     }
 
-    private int IndexOfFirstEndingBehind(ReadOnlySpan<byte> key)
+    private int IndexOfFirstEndingAfter(ReadOnlySpan<byte> key)
     {
         int low = 0;
         int high = _fragments.Length;
@@ -230,7 +230,7 @@ internal sealed class RangeTombstoneSet
     }
 
     /// <param name="Start">First key.</param>
-    /// <param name="End">First key behind.</param>
-    /// <param name="Sequences">Highest first.</param>
+    /// <param name="End">First key after the fragment.</param>
+    /// <param name="Sequences">The sequences that delete the fragment, highest first.</param>
     private sealed record Fragment(ReadOnlyMemory<byte> Start, ReadOnlyMemory<byte> End, ulong[] Sequences);
 }

@@ -5,10 +5,10 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Reads one state of a graph from the tree. Made for one question: it has buffers, and shares nothing with others.</summary>
+/// <summary>Reads one state of a graph from the tree. Create one per query: it has its own buffers and shares nothing.</summary>
 internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
 {
-    // Most keys are shorter; the buffer grows for others.
+    // Most keys are shorter; the buffer grows for longer ones.
     private const int KeyBytes = 64;
 
     private readonly PairBuffer _key = new(KeyBytes);
@@ -40,7 +40,7 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
             case FindByProperty find:
                 return await FindAsync(find, cancellation);
             default:
-                throw new InvariantViolationException($"A query of kind {query.Kind} is not answered anywhere: GraphReader misses it.");
+                throw new InvariantViolationException($"A query of kind {query.Kind} is not handled by GraphReader.");
         }
     }
 
@@ -82,12 +82,12 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
             }
         }
 
-        // The tree has them in the order of their UTF-8, a set in the order of their UTF-16.
+        // The tree orders names by UTF-8, but an IndexSet orders them by UTF-16.
         indexes.Sort(static (left, right) => left.Definition.CompareTo(right.Definition));
         return new IndexSet(CollectionsMarshal.AsSpan(indexes));
     }
 
-    /// <summary>The nodes with ids in a range that has both its ends: one range scan.</summary>
+    /// <summary>Lists the nodes with ids in an inclusive range, using one range scan.</summary>
     public async ValueTask<NodePage> ListNodesAsync(ElementId first, ElementId last, int limit, CancellationToken cancellation)
     {
         (ImmutableArray<GraphNode> nodes, bool more) = await ListAsync(
@@ -95,7 +95,7 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
         return new NodePage(nodes, more);
     }
 
-    /// <summary>The edges with ids in a range that has both its ends: one range scan.</summary>
+    /// <summary>Lists the edges with ids in an inclusive range, using one range scan.</summary>
     public async ValueTask<EdgePage> ListEdgesAsync(ElementId first, ElementId last, int limit, CancellationToken cancellation)
     {
         (ImmutableArray<GraphEdge> edges, bool more) = await ListAsync(
@@ -127,7 +127,7 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
     private async ValueTask<LsmValue> GetAsync(PairBuffer key, CancellationToken cancellation) =>
         await tree.GetAsync(key.KeyMemory, at, cancellation);
 
-    /// <summary>Lists the ids behind a prefix: one range scan.</summary>
+    /// <summary>Lists the ids under a key prefix, using one range scan.</summary>
     private async ValueTask<ElementsAnswer> ListAsync(PairBuffer prefix, ElementId after, int limit, CancellationToken cancellation)
     {
         byte[] start = prefix.CopyKey();
@@ -163,7 +163,7 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
             if (properties?.TryGet(query.Key, out value) != true)
             {
                 throw new GraphStoreCorruptException(
-                    _key.Key, $"the index on {query.Key} has an entry for it, and there is no such property");
+                    _key.Key, $"the index on {query.Key} has an entry for this element, which has no such property");
             }
 
             next = new PropertyPosition(value, ids[^1]);

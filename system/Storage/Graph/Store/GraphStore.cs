@@ -1,9 +1,9 @@
-// The property graph in the key spaces of an LSM tree (docs/formats.md): a deterministic function of the commands that were applied.
-// It owns no task and writes nothing itself: a command becomes changes of a batch, to which the owner adds its own
-// keys (sessions, applied position), and which it gives to the tree under the index of the log entry. So graph and position move together.
+// The property graph in the key spaces of an LSM tree (docs/formats.md): a deterministic function of the applied commands. The store owns
+// no task and writes nothing itself. It turns a command into changes in a batch; the owner adds its own keys (sessions, applied position)
+// and applies the batch to the tree under the index of the log entry, so the graph and the position advance together.
 //
-// A command that is refused leaves the batch as it was, and so does a read that fails. One owner prepares and applies, one command at a
-// time; queries may run beside it, each on one state: the tree's last one when it begins, or a snapshot.
+// A refused command or a failed read leaves the batch unchanged. One owner prepares and applies commands, one at a time. Queries may run
+// concurrently, each on one state: the tree's latest state when the query begins, or a snapshot.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;
@@ -27,9 +27,9 @@ public sealed class GraphStore
     private bool _isLoaded;
     private bool _isPrepared;
 
-    /// <summary>A store over a tree; <see cref="LoadAsync"/> comes first.</summary>
-    /// <param name="tree">An open tree, whose key spaces of docs/formats.md belong to this store.</param>
-    /// <param name="probes">Where it reports.</param>
+    /// <summary>Creates a store over a tree. Call <see cref="LoadAsync"/> before using it.</summary>
+    /// <param name="tree">An open tree. Its graph key spaces (docs/formats.md) belong to this store.</param>
+    /// <param name="probes">Receives the store's probes.</param>
     public GraphStore(LsmTree tree, IProbes probes)
     {
         ArgumentNullException.ThrowIfNull(tree);
@@ -41,21 +41,21 @@ public sealed class GraphStore
         _builder = new IndexBuilder(tree);
     }
 
-    /// <summary>Names that it has met, for decoding commands without new strings. For the owner only.</summary>
+    /// <summary>Interned names, for decoding commands without allocating strings. Only the owner may use them.</summary>
     public NameTable Names { get; } = new();
 
-    /// <summary>How many nodes there are after the last applied command.</summary>
+    /// <summary>Number of nodes after the last applied command.</summary>
     public long NodeCount => _counters.Nodes;
 
-    /// <summary>How many edges there are after the last applied command.</summary>
+    /// <summary>Number of edges after the last applied command.</summary>
     public long EdgeCount => _counters.Edges;
 
     /// <summary>
-    /// Hash of the content after the last applied command: equal graphs have equal digests, whatever their history and their files.
+    /// Hash of the content after the last applied command. Equal graphs have equal digests, regardless of their history and files.
     /// </summary>
     public UInt128 Digest => _counters.Digest;
 
-    /// <summary>The indexes after the last applied command, in order; without those that are still being built.</summary>
+    /// <summary>The indexes after the last applied command, in order, excluding those that are still being built.</summary>
     public IReadOnlyList<IndexDefinition> Indexes
     {
         get
@@ -72,7 +72,7 @@ public sealed class GraphStore
     }
 
     /// <summary>
-    /// Hash of one pair, as it is summed up in the digest: for an owner whose own pairs are to be in a digest of its own.
+    /// Returns the hash that a pair contributes to the digest, so that the owner can keep a similar digest of its own pairs.
     /// </summary>
     public static UInt128 HashOf(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
@@ -82,8 +82,10 @@ public sealed class GraphStore
         return pair.Hash;
     }
 
-    /// <summary>Reads counters, digest and indexes: first of all, and again when the content of the tree was replaced.</summary>
-    /// <exception cref="GraphStoreCorruptException">The tree holds something else.</exception>
+    /// <summary>
+    /// Reads the counters, digest and indexes. Call it before first use, and again after the content of the tree is replaced.
+    /// </summary>
+    /// <exception cref="GraphStoreCorruptException">The tree holds data that is not a valid graph.</exception>
     public async Task LoadAsync(CancellationToken cancellation)
     {
         using LsmSnapshot snapshot = _tree.TakeSnapshot();
@@ -95,11 +97,11 @@ public sealed class GraphStore
         _isLoaded = true;
     }
 
-    /// <summary>Fills a batch with the changes of a command, or refuses the command and leaves the batch as it is.</summary>
-    /// <param name="command">What to do.</param>
-    /// <param name="logIndex">Index of its log entry, from 1; greater than that of any command before.</param>
-    /// <param name="batch">Gets the changes. When it is applied, and only then, <see cref="Applied"/> is called.</param>
-    /// <param name="cancellation">Gives up reading.</param>
+    /// <summary>Adds the changes of a command to a batch, or refuses the command and leaves the batch unchanged.</summary>
+    /// <param name="command">The command to prepare.</param>
+    /// <param name="logIndex">Index of the command's log entry, from 1; greater than that of any earlier command.</param>
+    /// <param name="batch">Receives the changes. Call <see cref="Applied"/> if and only if the batch has been applied.</param>
+    /// <param name="cancellation">Cancels the reads.</param>
     public async ValueTask<GraphOutcome> PrepareAsync(
         GraphCommand command, ulong logIndex, WriteBatch batch, CancellationToken cancellation)
     {
@@ -128,7 +130,9 @@ public sealed class GraphStore
         return outcome;
     }
 
-    /// <summary>The batch of the last <see cref="PrepareAsync"/> is in the tree. Does nothing when that refused its command.</summary>
+    /// <summary>
+    /// Records that the batch of the last <see cref="PrepareAsync"/> is in the tree. Does nothing if that command was refused.
+    /// </summary>
     public void Applied()
     {
         if (_isPrepared)
@@ -140,22 +144,22 @@ public sealed class GraphStore
     }
 
     /// <summary>Answers a query.</summary>
-    /// <param name="query">The question.</param>
-    /// <param name="at">The state to answer from; null: the last one. Each answer is from one state.</param>
-    /// <param name="cancellation">Gives up reading.</param>
+    /// <param name="query">The query to answer.</param>
+    /// <param name="at">The state to read; null for the latest. Each answer comes from a single state.</param>
+    /// <param name="cancellation">Cancels the reads.</param>
     public async ValueTask<GraphAnswer> AskAsync(GraphQuery query, LsmSnapshot? at, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(query);
         return query switch
         {
-            // One read needs no snapshot.
+            // A single read needs no snapshot.
             GetNode or GetEdge or CountNodes => await new GraphReader(_tree, at).AskAsync(query, cancellation),
             _ when at is not null => await new GraphReader(_tree, at).AskAsync(query, cancellation),
             _ => await AskAsync(query, cancellation),
         };
     }
 
-    /// <summary>Pins the state after the last applied command. Dispose it: until then nothing that it can see is dropped.</summary>
+    /// <summary>Pins the state after the last applied command. Until the snapshot is disposed, no data visible to it is dropped.</summary>
     public LsmSnapshot TakeSnapshot() => _tree.TakeSnapshot();
 
     /// <summary>The indexes of a state in order, including those that are still being built.</summary>
@@ -166,12 +170,12 @@ public sealed class GraphStore
         return [.. Enumerable.Range(0, all.Count).Select(i => new IndexStatus(all[i].Definition, all[i].Entries, all[i].BuiltTo))];
     }
 
-    /// <summary>The nodes with ids from <paramref name="first"/> to <paramref name="last"/>, both in the range.</summary>
-    /// <param name="first">The first id; to go on, the one behind the last node of the page before.</param>
+    /// <summary>Lists the nodes with ids from <paramref name="first"/> to <paramref name="last"/>, inclusive.</summary>
+    /// <param name="first">The first id; to continue, pass the id after the last node of the previous page.</param>
     /// <param name="last">The last id.</param>
-    /// <param name="limit">How many at most, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>.</param>
-    /// <param name="at">The state to answer from.</param>
-    /// <param name="cancellation">Gives up reading.</param>
+    /// <param name="limit">Maximum number of results, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>.</param>
+    /// <param name="at">The state to read.</param>
+    /// <param name="cancellation">Cancels the reads.</param>
     public async ValueTask<NodePage> ListNodesAsync(
         ElementId first, ElementId last, int limit, LsmSnapshot at, CancellationToken cancellation)
     {
@@ -182,12 +186,12 @@ public sealed class GraphStore
             : await new GraphReader(_tree, at).ListNodesAsync(first, last, limit, cancellation);
     }
 
-    /// <summary>The edges with ids from <paramref name="first"/> to <paramref name="last"/>, both in the range.</summary>
-    /// <param name="first">The first id; to go on, the one behind the last edge of the page before.</param>
+    /// <summary>Lists the edges with ids from <paramref name="first"/> to <paramref name="last"/>, inclusive.</summary>
+    /// <param name="first">The first id; to continue, pass the id after the last edge of the previous page.</param>
     /// <param name="last">The last id.</param>
-    /// <param name="limit">How many at most, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>.</param>
-    /// <param name="at">The state to answer from.</param>
-    /// <param name="cancellation">Gives up reading.</param>
+    /// <param name="limit">Maximum number of results, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>.</param>
+    /// <param name="at">The state to read.</param>
+    /// <param name="cancellation">Cancels the reads.</param>
     public async ValueTask<EdgePage> ListEdgesAsync(
         ElementId first, ElementId last, int limit, LsmSnapshot at, CancellationToken cancellation)
     {
@@ -198,21 +202,17 @@ public sealed class GraphStore
             : await new GraphReader(_tree, at).ListEdgesAsync(first, last, limit, cancellation);
     }
 
-    /// <summary>
-    /// Proves from a scan that adjacency, indexes, counters and digest are exactly what follows from the elements. Reads everything.
-    /// </summary>
+    /// <summary>Scans the entire graph to verify that adjacency, indexes, counters and digest exactly match the elements.</summary>
     public async Task<GraphVerification> VerifyAsync(CancellationToken cancellation)
     {
         using LsmSnapshot snapshot = _tree.TakeSnapshot();
         return await new GraphVerifier(_tree, snapshot).VerifyAsync(cancellation);
     }
 
-    /// <summary>
-    /// Writes the graph as JSON lines, see docs/formats.md; <see cref="GraphImport"/> reads them. Writes go on meanwhile.
-    /// </summary>
-    /// <param name="target">Gets the lines; it is neither flushed nor closed.</param>
-    /// <param name="at">The state to export; null: the last one.</param>
-    /// <param name="cancellation">Gives up.</param>
+    /// <summary>Writes the graph as JSON lines (docs/formats.md), which <see cref="GraphImport"/> reads. Does not block writes.</summary>
+    /// <param name="target">Receives the lines; the stream is neither flushed nor closed.</param>
+    /// <param name="at">The state to export; null for the latest.</param>
+    /// <param name="cancellation">Cancels the export.</param>
     public async Task ExportAsync(Stream target, LsmSnapshot? at, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(target);

@@ -1,9 +1,9 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>The tree holds something that the graph store never writes: another version's data, a defect, or a disk that lies.</summary>
+/// <summary>The tree holds data that the graph store never writes, caused by another version, a bug, or silent disk corruption.</summary>
 public sealed class GraphStoreCorruptException : GraphStoreException
 {
-    /// <summary>A pair of the tree cannot be right.</summary>
+    /// <summary>Reports an invalid pair in the tree.</summary>
     public GraphStoreCorruptException(ReadOnlySpan<byte> key, string reason, Exception? inner = null)
         : base($"Graph store, key {Describe(key)}: {reason}. Restore this member from a snapshot of another one.", inner!)
     {
@@ -11,10 +11,8 @@ public sealed class GraphStoreCorruptException : GraphStoreException
         Reason = reason;
     }
 
-    /// <summary>The key.</summary>
     public ReadOnlyMemory<byte> Key { get; }
 
-    /// <summary>What is wrong with it.</summary>
     public string Reason { get; }
 
     internal static string Describe(ReadOnlySpan<byte> key) =>

@@ -1,6 +1,6 @@
-// Proof by scan. Forward: each element is read, and each pair that must follow from it is looked up. Backward: the pairs of each derived
-// space are counted. Different elements have different pairs, so when all that must be there is there, and there are no more, then the
-// spaces are right. The digest is summed up from all pairs that were read.
+// Verification by scan. Forward: each element is read, and each pair derived from it is looked up. Backward: the pairs of each derived key
+// space are counted. Different elements have different pairs, so if every expected pair exists and the counts match, the key spaces are
+// correct. The digest is recomputed from all pairs read.
 
 using System.Runtime.InteropServices;
 using SimGraph.Storage.Lsm;
@@ -44,7 +44,7 @@ internal sealed class GraphVerifier(LsmTree tree, LsmSnapshot at)
         Expect(counters.Edges, _edges, "the counter of edges");
         if (_digest != counters.Digest)
         {
-            Report($"the digest is {counters.Digest:x32}, and the content has {_digest:x32}");
+            Report($"the digest is {counters.Digest:x32}, but the content hashes to {_digest:x32}");
         }
 
         return new GraphVerification(_nodes, _edges, _digest, ImmutableCollectionsMarshal.AsImmutableArray(_problems.ToArray()));
@@ -131,7 +131,7 @@ internal sealed class GraphVerifier(LsmTree tree, LsmSnapshot at)
 
     private async ValueTask VerifyMetaAsync(CancellationToken cancellation)
     {
-        // It holds the digest, so it cannot be in it.
+        // The meta pair holds the digest, so it cannot be part of the digest.
         UInt128 digest = _digest;
         await ScanAsync(
             KeySpace.Meta,
@@ -182,7 +182,7 @@ internal sealed class GraphVerifier(LsmTree tree, LsmSnapshot at)
             }
         }
 
-        // Its entries are in the digest through the definitions.
+        // Index entries contribute to the digest only through their index's definition.
         UInt128 digest = _digest;
         await CountAsync(KeySpace.PropertyIndex, expected, cancellation);
         _digest = digest;
@@ -248,7 +248,7 @@ internal sealed class GraphVerifier(LsmTree tree, LsmSnapshot at)
     {
         if (actual != expected)
         {
-            Report($"{what} is {actual}, and the elements make it {expected}");
+            Report($"{what} is {actual}, but the elements imply {expected}");
         }
     }
 

@@ -1,7 +1,7 @@
-// An index of a large graph is filled by many commands, each of which looks at a bounded number of elements in the order of their ids. The
-// definition says how far they are. Up to there, writes keep the index as they keep any other one; elements behind it are not in the
-// index, and get there when a later command arrives at them. So a crash, another leader or a client that gives up leaves a definition that
-// the next command goes on from.
+// An index on a large graph is filled by many commands, each of which scans a bounded number of elements in id order. The definition
+// records the progress. Writes maintain the index for the elements up to that point, as for any other index; later elements are added when
+// a later command reaches them. So after a crash, a leader change or a client that abandons the build, the next command resumes from the
+// definition.
 
 using SimGraph.Storage.Lsm;
 
@@ -13,7 +13,7 @@ internal sealed class IndexBuilder(LsmTree tree)
     private readonly PairBuffer _pair = new();
     private readonly List<(ElementId Id, PropertyValue Value)> _found = [];
 
-    /// <summary>Writes the next entries. A refusal, and a read that fails, leave the batch as it was.</summary>
+    /// <summary>Writes the next entries. A refusal or a failed read leaves the batch unchanged.</summary>
     public async ValueTask<(GraphOutcome Outcome, GraphCounters Counters, IndexSet Indexes)> BuildAsync(
         BuildIndex step, GraphCounters counters, IndexSet indexes, WriteBatch batch, CancellationToken cancellation)
     {
@@ -62,7 +62,8 @@ internal sealed class IndexBuilder(LsmTree tree)
     }
 
     /// <summary>
-    /// Looks for values after an element. Says where it stopped, null for the end, and whether an index takes all the values.
+    /// Collects the values of the elements after <paramref name="last"/>. Returns where the scan stopped (null at the end), and whether all
+    /// the values fit in an index.
     /// </summary>
     private async ValueTask<(ElementId? Last, bool Fits)> FindAsync(BuildIndex step, ElementId last, CancellationToken cancellation)
     {

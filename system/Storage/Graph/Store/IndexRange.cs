@@ -2,7 +2,9 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Which keys of an index meet a condition on one kind of values: one range. For numbers: <see cref="NumberRange"/>.</summary>
+/// <summary>
+/// Computes the key range of an index that meets a condition on one kind of value. For numbers, see <see cref="NumberRange"/>.
+/// </summary>
 internal static class IndexRange
 {
     /// <summary>The range of a query. Empty ranges have a start that is not below the end.</summary>

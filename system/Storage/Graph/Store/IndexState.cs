@@ -2,11 +2,13 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>An index and what is in it; immutable. An index that is dropped and defined again is another object.</summary>
-/// <param name="definition">What it is on.</param>
-/// <param name="entries">How many entries it has.</param>
-/// <param name="digest">Sum of their hashes.</param>
-/// <param name="builtTo">While it is built: the last element that was looked at; null for an index that is complete.</param>
+/// <summary>
+/// The definition, entry count and digest of an index; immutable. An index that is dropped and redefined is a different object.
+/// </summary>
+/// <param name="definition">The indexed property and element kind.</param>
+/// <param name="entries">Number of entries.</param>
+/// <param name="digest">Sum of the entries' hashes.</param>
+/// <param name="builtTo">The last element scanned while the index is being built; null for a complete index.</param>
 internal sealed class IndexState(IndexDefinition definition, long entries, UInt128 digest, ElementId? builtTo = null)
 {
     private const int ValueBytes = sizeof(ulong) + ElementRecord.HashBytes;
@@ -19,10 +21,10 @@ internal sealed class IndexState(IndexDefinition definition, long entries, UInt1
 
     public ElementId? BuiltTo { get; } = builtTo;
 
-    /// <summary>True for a definition whose index has every element.</summary>
+    /// <summary>True if the stored definition is that of a complete index.</summary>
     public static bool IsComplete(ReadOnlySpan<byte> value) => value.Length == ValueBytes;
 
-    /// <summary>True when the element belongs in the index as far as it is built.</summary>
+    /// <summary>True if the element lies in the part of the index that has been built.</summary>
     public bool Covers(ElementId id) => BuiltTo is not { } last || id <= last;
 
     public static IndexState Read(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
@@ -54,7 +56,7 @@ internal sealed class IndexState(IndexDefinition definition, long entries, UInt1
         }
     }
 
-    /// <summary>Begins the key of an entry, or the prefix of all.</summary>
+    /// <summary>Writes the key prefix that all entries of the index share.</summary>
     public static PairBuffer BeginEntry(PairBuffer target, IndexDefinition definition) =>
         target.Begin(KeySpace.PropertyIndex).Byte((byte)definition.Target).Name(definition.Key);
 }

@@ -1,6 +1,6 @@
-// One page of neighbours. The adjacency of a node is ordered by type, then by edge. A question for one type is one range scan. A question
-// for all goes from type to type, and keeps the smallest edges: it leaves a type as soon as its edges are behind those it has, so a page
-// costs about its size and one seek for each type of the node, whatever its degree.
+// One page of neighbours. A node's adjacency is ordered by type, then by edge id. A query for one type is one range scan. A query for all
+// types visits each type and keeps the smallest edge ids, skipping to the next type once the ids are too large for the page. A page
+// therefore costs about its size plus one seek per edge type of the node, regardless of the node's degree.
 
 using System.Runtime.InteropServices;
 using SimGraph.Storage.Lsm;
@@ -10,10 +10,10 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Answers one <see cref="Neighbours"/> query.</summary>
 internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours query)
 {
-    // Letter and node: where the type begins in a key.
+    // In a key, the type follows the key space letter and the node id.
     private const int TypeOffset = 1 + sizeof(ulong);
 
-    // Most keys are shorter; the buffer grows for others.
+    // Most keys are shorter; the buffer grows for longer ones.
     private const int KeyBytes = 64;
 
     private readonly PairBuffer _key = new(KeyBytes);
@@ -88,7 +88,7 @@ internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours qu
         }
     }
 
-    /// <summary>Takes a key apart: the type is remembered, the edge is returned.</summary>
+    /// <summary>Parses a key: stores its edge type and returns its edge id.</summary>
     private ElementId ReadType(ReadOnlySpan<byte> key)
     {
         ReadOnlySpan<byte> type = ElementRecord.ReadKeyName(key, TypeOffset);
@@ -100,7 +100,7 @@ internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours qu
 
         return key.Length == TypeOffset + sizeof(ushort) + type.Length + sizeof(ulong)
             ? ElementRecord.ReadKeyId(key)
-            : throw new GraphStoreCorruptException(key, "it is not a key of an adjacency");
+            : throw new GraphStoreCorruptException(key, "it is not an adjacency key");
     }
 
     private void Add(Neighbour neighbour)
@@ -112,7 +112,7 @@ internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours qu
         }
     }
 
-    /// <summary>Keeps the smallest; the node's edge to itself was met twice, and counts once.</summary>
+    /// <summary>Keeps the neighbours with the smallest edge ids. A self-loop is found twice but counts once.</summary>
     private void Shrink(int count)
     {
         _found.Sort(static (left, right) => left.Edge.CompareTo(right.Edge));
@@ -128,7 +128,7 @@ internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours qu
         _found.RemoveRange(kept, _found.Count - kept);
         if (kept == count)
         {
-            // What comes behind this is not in the page.
+            // Edges with a greater id cannot be on the page.
             _last = _found[^1].Edge.Value;
         }
     }

@@ -1,21 +1,22 @@
-// An index has integers and floating point numbers apart, each kind in its order. So the numbers that meet a condition are two ranges of
-// its keys, one for each kind. A bound of the other kind is moved to the first number of this kind that is not below it. Numbers of one
-// kind are numbered here by ranks, without a gap and in their order: an integer by itself, a floating point number by its bits.
+// An index stores integers and floating-point numbers separately, each kind in its own order. The numbers that meet a condition therefore
+// form two key ranges, one per kind. A bound of the other kind is moved to the first number of this kind that is not below it. Within a
+// kind, numbers are mapped to consecutive, order-preserving ranks: an integer is its own rank, and a floating-point number's rank is
+// derived from its bits.
 
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Which keys of an index hold the numbers of one kind that meet a condition: always one range.</summary>
+/// <summary>Computes the key range of an index that holds the numbers of one kind that meet a condition.</summary>
 internal static class NumberRange
 {
-    /// <summary>The range of a query that is on numbers. Empty ranges have a start that is not below the end.</summary>
+    /// <summary>The range of a numeric query. Empty ranges have a start that is not below the end.</summary>
     public static LsmRange Of(FindByProperty query, PropertyKind kind, PairBuffer scratch)
     {
         (Int128 first, Int128 last) = Matches(query.Condition, kind);
         if (query.After is { } position && position.Value.Kind != kind)
         {
-            // Of equal numbers the integers come first.
+            // Among equal numbers, integers come first.
             first = Int128.Max(first, FirstFrom(kind, position.Value, includesBound: kind == PropertyKind.Float64));
         }
 
@@ -64,7 +65,8 @@ internal static class NumberRange
     }
 
     /// <summary>
-    /// Rank of the first number of a kind that is not below the bound, or is above it; it may be one more than the kind has.
+    /// Returns the rank of the first number of a kind that is at or above the bound (strictly above if the bound is excluded). The result
+    /// may be one past the kind's last rank.
     /// </summary>
     private static Int128 FirstFrom(PropertyKind kind, PropertyValue bound, bool includesBound)
     {
@@ -80,7 +82,7 @@ internal static class NumberRange
             return FirstFloatFrom(bound.AsFloat64(), includesBound);
         }
 
-        // The nearest one is on either side of the integer, and the next one on the other.
+        // The nearest double may lie on either side of the integer; the adjacent double then lies on the other side.
         double nearest = bound.Bits;
         int order = NumberOrder.CompareValues(bound, PropertyValue.From(nearest));
         return order == 0 ? FirstFloatFrom(nearest, includesBound) : Rank(nearest) + (order > 0 ? 1 : 0);
@@ -88,7 +90,7 @@ internal static class NumberRange
 
     private static Int128 FirstIntegerFrom(double bound, bool includesBound)
     {
-        // Integers are compared with the bound, so that nothing is said twice about its size, NaN or infinity.
+        // Use NumberOrder for the comparisons, so that the handling of large values, NaN and infinity is not duplicated.
         PropertyValue value = PropertyValue.From(bound);
         if (NumberOrder.CompareValues(PropertyValue.From(long.MinValue), value) > 0)
         {

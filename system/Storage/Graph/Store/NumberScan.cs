@@ -5,7 +5,7 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Finds numbers of both kinds in an index, in the order of <see cref="NumberOrder"/>.</summary>
 internal static class NumberScan
 {
-    /// <summary>Merges the two ranges of an index that a condition on numbers is met in.</summary>
+    /// <summary>Merges the integer range and the floating-point range of an index that meet a numeric condition.</summary>
     public static async ValueTask<(ElementId[] Ids, bool More)> ReadAsync(
         LsmTree tree, LsmSnapshot? at, FindByProperty query, PairBuffer scratch, CancellationToken cancellation)
     {

@@ -1,5 +1,5 @@
-// Property values as bytes whose order is that of PropertyOrder, see docs/formats.md. Only numbers are read back, to merge them: what an
-// index finds is looked up in the element. No encoding of a kind is the beginning of another, so an id can follow.
+// Encodes property values as bytes that sort in PropertyOrder; see docs/formats.md. Only numbers are ever decoded, to merge their two
+// ranges; other values are read from the element. Within a kind, no encoding is a prefix of another, so an id can follow.
 
 using System.Buffers.Binary;
 
@@ -42,14 +42,14 @@ internal static class OrderedValue
         }
     }
 
-    /// <summary>Appends the kind and what all texts or bytes that begin with this have in common.</summary>
+    /// <summary>Appends the kind and the bytes shared by the encodings of all values that begin with this prefix.</summary>
     public static void AppendPrefix(PairBuffer target, PropertyValue prefix)
     {
         target.Take(1)[0] = (byte)prefix.Kind;
         AppendEscaped(target, prefix.Payload);
     }
 
-    /// <summary>The number in the key of an entry, before its id.</summary>
+    /// <summary>Reads the number that precedes the id in an entry's key.</summary>
     public static PropertyValue ReadNumber(ReadOnlySpan<byte> key)
     {
         PropertyKind kind = key.Length > NumberFromEnd ? (PropertyKind)key[^NumberFromEnd] : PropertyKind.None;

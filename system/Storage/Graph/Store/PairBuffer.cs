@@ -1,5 +1,5 @@
-// One key and its value, one behind the other in one reused array: so a pair is built without allocation, and its hash is one call over
-// both. A key says itself where it ends, so the two together cannot be mistaken for another pair.
+// A key and its value, stored contiguously in one reused array, so that a pair is built without allocation and hashed in one call. Keys are
+// self-delimiting, so the concatenation is unambiguous.
 
 using System.Buffers;
 using System.Buffers.Binary;
@@ -9,12 +9,12 @@ using SimGraph.Runtime;
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Builds a key, or a key and its value, in the layout of docs/formats.md. Not thread-safe; what it hands out is valid until
-/// <see cref="Begin"/>.
+/// Builds a key, or a key and its value, in the layout of docs/formats.md. Not thread-safe. Returned spans and memory are valid until the
+/// next <see cref="Begin"/>.
 /// </summary>
 internal sealed class PairBuffer(int capacity = PairBuffer.BytesMin) : IBufferWriter<byte>
 {
-    /// <summary>Room that is enough for most pairs.</summary>
+    /// <summary>Initial capacity, enough for most pairs.</summary>
     public const int BytesMin = 512;
 
     private const int BytesKeptMax = 64 * 1024;
@@ -31,7 +31,6 @@ internal sealed class PairBuffer(int capacity = PairBuffer.BytesMin) : IBufferWr
 
     public UInt128 Hash => XxHash128.HashToUInt128(_bytes.AsSpan(0, _length));
 
-    /// <summary>Starts a key.</summary>
     public PairBuffer Begin(KeySpace space)
     {
         if (_bytes.Length > BytesKeptMax)
@@ -59,7 +58,7 @@ internal sealed class PairBuffer(int capacity = PairBuffer.BytesMin) : IBufferWr
 
     public PairBuffer Name(string name)
     {
-        // The longest name needs three bytes for each UTF-16 unit at most.
+        // Reserve the worst case, three bytes per UTF-16 code unit, and give back the unused part.
         Span<byte> room = Take(sizeof(ushort) + GraphLimits.StrictUtf8.GetMaxByteCount(name.Length));
         int bytes = GraphLimits.StrictUtf8.GetBytes(name, room[sizeof(ushort)..]);
         BinaryPrimitives.WriteUInt16BigEndian(room, (ushort)bytes);
@@ -89,7 +88,7 @@ internal sealed class PairBuffer(int capacity = PairBuffer.BytesMin) : IBufferWr
         return this;
     }
 
-    /// <summary>The end of a prefix scan: replaces the key by the smallest one behind all that begin with it.</summary>
+    /// <summary>Replaces the key with the smallest key that is greater than all keys it prefixes: the end of a prefix scan.</summary>
     public PairBuffer Successor()
     {
         int at = _length - 1;
@@ -98,14 +97,14 @@ internal sealed class PairBuffer(int capacity = PairBuffer.BytesMin) : IBufferWr
             at--;
         }
 
-        Invariant.Check(at >= 0, "the space of a key is a letter, so something comes behind it");
+        Invariant.Check(at >= 0, "a key begins with a letter, so it has a successor");
         _bytes[at]++;
         _length = at + 1;
         _keyLength = _length;
         return this;
     }
 
-    /// <summary>Appends a value that is in the tree behind the key.</summary>
+    /// <summary>Appends an already encoded value after the key.</summary>
     public PairBuffer StoredValue(ReadOnlySpan<byte> value)
     {
         value.CopyTo(Take(value.Length));
@@ -130,7 +129,6 @@ internal sealed class PairBuffer(int capacity = PairBuffer.BytesMin) : IBufferWr
         return this;
     }
 
-    /// <summary>A copy of the key.</summary>
     public byte[] CopyKey() => Key.ToArray();
 
     public void Advance(int count) => _length += count;
@@ -147,7 +145,7 @@ internal sealed class PairBuffer(int capacity = PairBuffer.BytesMin) : IBufferWr
         return _bytes.AsSpan(_length);
     }
 
-    /// <summary>Room for more bytes at the end; to be filled at once.</summary>
+    /// <summary>Appends room for more bytes, which the caller must fill immediately.</summary>
     internal Span<byte> Take(int bytes)
     {
         Reserve(bytes);

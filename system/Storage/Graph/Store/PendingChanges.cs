@@ -3,7 +3,7 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>All that a command touches. Reused from command to command.</summary>
+/// <summary>The elements that a command touches. Reused across commands.</summary>
 internal sealed class PendingChanges
 {
     private readonly Dictionary<ElementId, PendingNode> _nodes = [];
@@ -16,7 +16,7 @@ internal sealed class PendingChanges
 
     public long EdgesDelta { get; set; }
 
-    /// <summary>The indexes as the command has left them so far.</summary>
+    /// <summary>The indexes, including the command's changes so far.</summary>
     public IndexSet Indexes { get; set; } = IndexSet.Empty;
 
     public Dictionary<ElementId, PendingNode>.ValueCollection Nodes => _nodes.Values;

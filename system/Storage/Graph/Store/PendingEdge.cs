@@ -1,27 +1,26 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>An edge that a command touches: as it is in the tree, and as the command has left it so far.</summary>
+/// <summary>An edge that a command touches: its stored state, and its state after the command's changes so far.</summary>
 internal sealed class PendingEdge(ElementId id)
 {
     private GraphEdge? _edge;
 
     public ElementId Id { get; } = id;
 
-    /// <summary>True when it is in the tree.</summary>
+    /// <summary>True if the edge is in the tree.</summary>
     public bool IsStored { get; private init; }
 
-    /// <summary>Its value in the tree.</summary>
     public ReadOnlyMemory<byte> StoredValue { get; private init; }
 
-    /// <summary>The edge in the tree; null when it is not there, or was not looked at.</summary>
+    /// <summary>The stored edge; null if it is not in the tree or has not been decoded.</summary>
     public GraphEdge? Before { get; private set; }
 
     public bool Exists { get; private set; }
 
-    /// <summary>True when the command created, changed or deleted it.</summary>
+    /// <summary>True if the command created, changed or deleted the edge.</summary>
     public bool IsChanged { get; private set; }
 
-    /// <summary>True when it was loaded for a node that the command deletes or for a new index.</summary>
+    /// <summary>True if the edge was loaded for a node that the command deletes, or for a new index.</summary>
     public bool IsTakenAlong { get; set; }
 
     public static PendingEdge Stored(ElementId id, ReadOnlyMemory<byte> value) => new(id)
@@ -31,7 +30,7 @@ internal sealed class PendingEdge(ElementId id)
         Exists = true,
     };
 
-    /// <summary>The edge as it is now, or was before it was deleted. Only when it exists or existed.</summary>
+    /// <summary>The current edge, or its last state before deletion. Valid only if the edge exists or existed.</summary>
     public GraphEdge Current(NameTable names) => _edge ??= Before = ElementRecord.ReadEdge(Id, StoredValue.Span, names);
 
     public void Replace(GraphEdge edge)

@@ -1,30 +1,29 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>A node that a command touches: as it is in the tree, and as the command has left it so far.</summary>
+/// <summary>A node that a command touches: its stored state, and its state after the command's changes so far.</summary>
 internal sealed class PendingNode(ElementId id)
 {
     private GraphNode? _node;
 
     public ElementId Id { get; } = id;
 
-    /// <summary>True when it is in the tree.</summary>
+    /// <summary>True if the node is in the tree.</summary>
     public bool IsStored { get; private init; }
 
-    /// <summary>Its value in the tree.</summary>
     public ReadOnlyMemory<byte> StoredValue { get; private init; }
 
-    /// <summary>The node in the tree; null when it is not there, or was not looked at.</summary>
+    /// <summary>The stored node; null if it is not in the tree or has not been decoded.</summary>
     public GraphNode? Before { get; private set; }
 
     public bool Exists { get; private set; }
 
-    /// <summary>True when the command created, changed or deleted it.</summary>
+    /// <summary>True if the command created, changed or deleted the node.</summary>
     public bool IsChanged { get; private set; }
 
-    /// <summary>Its edges in the tree; null unless they were loaded, which they are for a node that is deleted.</summary>
+    /// <summary>The node's edges in the tree. Loaded only for a node that the command deletes; otherwise null.</summary>
     public List<PendingEdge>? StoredEdges { get; set; }
 
-    /// <summary>Edges that the command created at it; null when there are none.</summary>
+    /// <summary>Edges that the command created at this node; null if there are none.</summary>
     public List<PendingEdge>? CreatedEdges { get; private set; }
 
     public static PendingNode Stored(ElementId id, ReadOnlyMemory<byte> value) => new(id)
@@ -34,7 +33,7 @@ internal sealed class PendingNode(ElementId id)
         Exists = true,
     };
 
-    /// <summary>The node as it is now. Only when it exists.</summary>
+    /// <summary>The current node. Valid only if the node exists.</summary>
     public GraphNode Current(NameTable names) => _node ??= Before = ElementRecord.ReadNode(Id, StoredValue.Span, names);
 
     public void Replace(GraphNode node)
@@ -46,7 +45,7 @@ internal sealed class PendingNode(ElementId id)
 
     public void Delete(NameTable names)
     {
-        // What is in the indexes has to be known.
+        // Decode the node first: its index entries must be known in order to remove them.
         Current(names);
         Exists = false;
         IsChanged = true;

@@ -1,5 +1,5 @@
-// Reads JSON lines and creates what they say through ordinary commands, so that it works on a store and on a cluster alike. Nodes come
-// before edges; the ids that nodes get are remembered until the end, 16 bytes and some for each node.
+// Reads JSON lines and creates their contents through ordinary commands, so the import works on both a store and a cluster. Nodes precede
+// edges. The ids assigned to nodes are kept until the end, which costs 16 bytes plus overhead per node.
 
 using System.Globalization;
 using System.Text.Json;
@@ -7,8 +7,8 @@ using System.Text.Json;
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Imports a graph. Used once.</summary>
-/// <param name="source">The file.</param>
-/// <param name="apply">Applies a command, and says what became of it.</param>
+/// <param name="source">The JSON lines to import.</param>
+/// <param name="apply">Applies a command and returns its outcome.</param>
 public sealed class GraphImport(Stream source, Func<GraphCommand, CancellationToken, ValueTask<GraphOutcome>> apply)
 {
     private const int OperationsMax = 512;
@@ -23,8 +23,8 @@ public sealed class GraphImport(Stream source, Func<GraphCommand, CancellationTo
     private int _indexes;
     private long _commands;
 
-    /// <summary>Imports everything, or throws; commands that were applied before stay.</summary>
-    /// <exception cref="GraphImportException">The file is not an export, or not whole, or a command was refused.</exception>
+    /// <summary>Imports the entire file. If it throws, the commands already applied remain in effect.</summary>
+    /// <exception cref="GraphImportException">The file is not an export or is incomplete, or a command was refused.</exception>
     public async Task<GraphImportSummary> ReadAsync(CancellationToken cancellation)
     {
         (long nodes, long edges, long indexes) = await ReadHeaderAsync(cancellation);
@@ -59,7 +59,7 @@ public sealed class GraphImport(Stream source, Func<GraphCommand, CancellationTo
             ? new GraphImportSummary(_nodes.Count, _edges, _indexes, _commands)
             : throw Bad(string.Create(
                 CultureInfo.InvariantCulture,
-                $"the header promises {nodes} nodes, {edges} edges and {indexes} indexes, and there are {_nodes.Count}, {_edges} and "
+                $"the header promises {nodes} nodes, {edges} edges and {indexes} indexes, but there are {_nodes.Count}, {_edges} and "
                     + $"{indexLines}"));
     }
 
@@ -69,7 +69,7 @@ public sealed class GraphImport(Stream source, Func<GraphCommand, CancellationTo
         return Checked(line, GraphLine.ReadHeader);
     }
 
-    /// <summary>Everything that a wrong line can make the parser throw becomes one exception that names the line.</summary>
+    /// <summary>Converts any parser exception caused by an invalid line into one exception type that names the line.</summary>
     private T Checked<T>(ReadOnlyMemory<byte> line, Func<JsonElement, T> parse)
     {
         try
@@ -99,10 +99,10 @@ public sealed class GraphImport(Stream source, Func<GraphCommand, CancellationTo
     {
         if (!_nodes.TryAdd(id, default))
         {
-            throw Bad($"node {id} comes twice");
+            throw Bad($"node {id} is duplicated");
         }
 
-        // A node may have as many bytes as a command, and then needs several.
+        // A node can be as large as a command, and then needs several commands.
         bool isLarge = create.Properties.EncodedBytes > CommandBytesMax;
         _created.Add(id);
         await AddAsync(isLarge ? new CreateNode(create.Labels, PropertyMap.Empty) : create, cancellation);
@@ -143,7 +143,7 @@ public sealed class GraphImport(Stream source, Func<GraphCommand, CancellationTo
     private CreateEdge Resolve(CreateEdge edge) =>
         _nodes.TryGetValue(edge.From.Id, out ElementId from) && _nodes.TryGetValue(edge.To.Id, out ElementId to)
             ? new CreateEdge(from, to, edge.Type, edge.Properties)
-            : throw Bad("an edge has an end that is no node of the file");
+            : throw Bad("an edge has an endpoint that is not a node of the file");
 
     private async ValueTask AddAsync(GraphOperation operation, CancellationToken cancellation)
     {

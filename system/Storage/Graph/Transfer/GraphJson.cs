@@ -2,10 +2,10 @@ using System.Text.Json;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Nodes, edges and property values in JSON, without any loss: see docs/formats.md.</summary>
+/// <summary>Lossless JSON encoding of nodes, edges and property values; see docs/formats.md.</summary>
 public static class GraphJson
 {
-    /// <summary>Writes the members of a node into an object that is open.</summary>
+    /// <summary>Writes the members of a node into an open object.</summary>
     public static void Write(Utf8JsonWriter writer, GraphNode node)
     {
         ArgumentNullException.ThrowIfNull(writer);
@@ -21,7 +21,7 @@ public static class GraphJson
         PropertyJson.Write(writer, node.Properties);
     }
 
-    /// <summary>Writes the members of an edge into an object that is open.</summary>
+    /// <summary>Writes the members of an edge into an open object.</summary>
     public static void Write(Utf8JsonWriter writer, GraphEdge edge)
     {
         ArgumentNullException.ThrowIfNull(writer);
@@ -43,11 +43,13 @@ public static class GraphJson
     }
 
     /// <summary>Reads the properties of an element: an object with a value for each key.</summary>
-    /// <exception cref="FormatException">It is something else, or exceeds a limit of <see cref="GraphLimits"/>.</exception>
+    /// <exception cref="FormatException">
+    /// The JSON is not a valid property object, or exceeds a limit of <see cref="GraphLimits"/>.
+    /// </exception>
     public static PropertyMap ReadProperties(JsonElement properties) => Read(properties, PropertyJson.Read);
 
-    /// <summary>Reads a value: with its kind, or a text, a number or a truth alone.</summary>
-    /// <exception cref="FormatException">It is something else, or exceeds a limit of <see cref="GraphLimits"/>.</exception>
+    /// <summary>Reads a value: an object that names its kind, or a bare string, number or boolean.</summary>
+    /// <exception cref="FormatException">The JSON is not a valid value, or exceeds a limit of <see cref="GraphLimits"/>.</exception>
     public static PropertyValue ReadValue(JsonElement value) => Read(value, PropertyJson.ReadValue);
 
     private static T Read<T>(JsonElement json, Func<JsonElement, T> read)

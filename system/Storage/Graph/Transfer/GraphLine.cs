@@ -3,16 +3,16 @@ using System.Text.Json;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>What a line of an exported graph says, see docs/formats.md. Wrong lines throw what the parsers throw.</summary>
+/// <summary>Parses the lines of an exported graph; see docs/formats.md. For an invalid line, the parser's exception propagates.</summary>
 internal static class GraphLine
 {
-    /// <summary>Reads the header: how much follows.</summary>
+    /// <summary>Reads the header, which gives the number of nodes, edges and indexes that follow.</summary>
     public static (long Nodes, long Edges, long Indexes) ReadHeader(JsonElement header) =>
         header.GetProperty("format").GetString() == GraphExport.Format && header.GetProperty("version").GetInt32() == GraphExport.Version
             ? (header.GetProperty("nodes").GetInt64(), header.GetProperty("edges").GetInt64(), header.GetProperty("indexes").GetInt64())
             : throw new FormatException($"it is not the header of an export of version {GraphExport.Version}");
 
-    /// <summary>Reads any other line: what creates the same, and the id that it has in the file; none for an index.</summary>
+    /// <summary>Reads any other line. Returns the operation that recreates it, and its id in the file (default for an index).</summary>
     public static (GraphOperation Operation, ElementId Id) Read(JsonElement root)
     {
         if (root.TryGetProperty("node", out _))

@@ -4,7 +4,7 @@ namespace SimGraph.Storage.Graph;
 internal sealed class JsonLineReader(Stream source)
 {
     /// <summary>
-    /// A node has at most 1 MiB of properties, and JSON takes at most six bytes for one of text, somewhat more for a small number.
+    /// A node has at most 1 MiB of properties. JSON needs at most six bytes per byte of text, and somewhat more for a small number.
     /// </summary>
     public const int LineBytesMax = 16 * 1024 * 1024;
 
@@ -15,13 +15,13 @@ internal sealed class JsonLineReader(Stream source)
     private int _start;
     private int _end;
     private int _searched;
-    private bool _isOver;
+    private bool _hasEnded;
 
     /// <summary>Number of the line that was read last.</summary>
     public long Line { get; private set; }
 
-    /// <summary>The next line without its end, valid until the next call; null behind the last.</summary>
-    /// <exception cref="GraphImportException">The line is too long, or the last one has no end.</exception>
+    /// <summary>Returns the next line without its newline, valid until the next call; null at the end of the stream.</summary>
+    /// <exception cref="GraphImportException">The line is too long, or the last line has no newline.</exception>
     public async ValueTask<ReadOnlyMemory<byte>?> ReadAsync(CancellationToken cancellation)
     {
         Begin();
@@ -35,8 +35,8 @@ internal sealed class JsonLineReader(Stream source)
         return line;
     }
 
-    /// <summary>The same for a file that may be waited for.</summary>
-    /// <exception cref="GraphImportException">The line is too long, or the last one has no end.</exception>
+    /// <summary>The blocking variant of <see cref="ReadAsync"/>.</summary>
+    /// <exception cref="GraphImportException">The line is too long, or the last line has no newline.</exception>
     public ReadOnlyMemory<byte>? Read()
     {
         Begin();
@@ -56,7 +56,7 @@ internal sealed class JsonLineReader(Stream source)
         _searched = 0;
     }
 
-    /// <summary>Takes the line if all of it is there, or null at the end.</summary>
+    /// <summary>Takes the next line if it is completely buffered; yields null at the end of the stream.</summary>
     private bool TryTake(out ReadOnlyMemory<byte>? line)
     {
         line = null;
@@ -69,7 +69,7 @@ internal sealed class JsonLineReader(Stream source)
         }
 
         _searched = _end - _start;
-        return _isOver && (_searched == 0 ? true : throw new GraphImportException(Line, "the file ends within the line"));
+        return _hasEnded && (_searched == 0 ? true : throw new GraphImportException(Line, "the file ends within the line"));
     }
 
     private void MakeRoom()
@@ -95,6 +95,6 @@ internal sealed class JsonLineReader(Stream source)
     private void Filled(int read)
     {
         _end += read;
-        _isOver = read == 0;
+        _hasEnded = read == 0;
     }
 }

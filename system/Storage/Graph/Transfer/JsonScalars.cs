@@ -1,6 +1,6 @@
-// Programs spell the same value in several ways: JavaScript cannot write a large integer but as a text, protobuf writes NaN as one, and
-// each language has times with another number of digits. Whatever has one meaning is taken. What has several is refused with a text that
-// says what is missing.
+// Programs write the same value in different ways: JavaScript can write a large integer only as a string, protobuf writes NaN as a string,
+// and languages differ in the number of digits of a time. Any unambiguous form is accepted. An ambiguous form is refused with a message
+// that explains what is missing.
 
 using System.Globalization;
 using System.Text.Json;
@@ -8,7 +8,7 @@ using System.Text.RegularExpressions;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Reads single values from JSON whose kind is known. Each throws a <see cref="FormatException"/> for anything else.</summary>
+/// <summary>Reads JSON scalars of a known kind. Each method throws a <see cref="FormatException"/> for invalid input.</summary>
 internal static partial class JsonScalars
 {
     private const int ShownCharsMax = 40;
@@ -19,16 +19,18 @@ internal static partial class JsonScalars
     public static string Text(JsonElement text) =>
         text.ValueKind == JsonValueKind.String ? text.GetString()! : throw Wrong(text, "a text");
 
-    public static bool Boolean(JsonElement truth) =>
-        truth.ValueKind is JsonValueKind.True or JsonValueKind.False ? truth.GetBoolean() : throw Wrong(truth, "true or false");
+    public static bool Boolean(JsonElement flag) =>
+        flag.ValueKind is JsonValueKind.True or JsonValueKind.False ? flag.GetBoolean() : throw Wrong(flag, "true or false");
 
-    /// <summary>An integer, also as a text.</summary>
+    /// <summary>Reads an integer, given as a number or a string.</summary>
     public static long Integer(JsonElement number) =>
         long.TryParse(Digits(number), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out long integer)
         ? integer
-        : throw Wrong(number, "a whole number of 64 bits");
+        : throw Wrong(number, "a 64-bit integer");
 
-    /// <summary>A floating point number, also as a text; or its bits, for those that JSON has no number for.</summary>
+    /// <summary>
+    /// Reads a floating-point number, given as a number, a string, or hexadecimal bits (for values that JSON cannot represent).
+    /// </summary>
     public static double Double(JsonElement number)
     {
         string? text = Digits(number);
@@ -43,11 +45,11 @@ internal static partial class JsonScalars
             default:
                 return TryReadBits(text, sizeof(double), out ulong bits) ? BitConverter.UInt64BitsToDouble(bits)
                     : double.TryParse(text, Fraction, CultureInfo.InvariantCulture, out double value) && double.IsFinite(value) ? value
-                    : throw Wrong(number, "a number that fits into a floating point number of 64 bits");
+                    : throw Wrong(number, "a number that fits in a 64-bit float");
         }
     }
 
-    /// <summary>A component of a vector, as <see cref="Double"/> takes it.</summary>
+    /// <summary>Reads a vector component, given as a number, a string, or hexadecimal bits.</summary>
     public static float Single(JsonElement number)
     {
         string? text = Digits(number);
@@ -58,10 +60,10 @@ internal static partial class JsonScalars
 
         return float.TryParse(text, Fraction, CultureInfo.InvariantCulture, out float value) && float.IsFinite(value)
             ? value
-            : throw Wrong(number, "a number that fits into a floating point number of 32 bits");
+            : throw Wrong(number, "a number that fits in a 32-bit float");
     }
 
-    /// <summary>Base64, also as URLs have it, without padding or broken into lines.</summary>
+    /// <summary>Reads Base64; the URL-safe alphabet, missing padding and line breaks are accepted.</summary>
     public static byte[] Bytes(JsonElement base64)
     {
         string digits = string.Concat(Text(base64).Where(static digit => !char.IsWhiteSpace(digit)))
@@ -76,7 +78,7 @@ internal static partial class JsonScalars
         }
     }
 
-    /// <summary>A point in time as RFC 3339 has it; digits beyond units of 100 ns are cut off.</summary>
+    /// <summary>Reads an RFC 3339 timestamp, truncated to 100 ns.</summary>
     public static DateTimeOffset Time(JsonElement time)
     {
         Match parts = TimeParts().Match(Text(time));
@@ -98,7 +100,7 @@ internal static partial class JsonScalars
             $"{parts.Groups["date"].Value}T{parts.Groups["minute"].Value}:{second}.{fraction}{offset}",
             "yyyy-MM-dd'T'HH:mm:ss.fffffffzzz", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTimeOffset read)
             ? read
-            : throw Wrong(time, "a time that there is, from the years 1 to 9999");
+            : throw Wrong(time, "a valid time in the years 1 to 9999");
     }
 
     private static string? Digits(JsonElement number) => number.ValueKind switch

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Property values in JSON, without any loss: see docs/formats.md.</summary>
+/// <summary>Lossless JSON encoding of property values; see docs/formats.md.</summary>
 internal static class PropertyJson
 {
     private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss.fffffff'Z'";
@@ -20,8 +20,8 @@ internal static class PropertyJson
         writer.WriteEndObject();
     }
 
-    /// <summary>Reads what <see cref="Write(Utf8JsonWriter, PropertyMap)"/> wrote.</summary>
-    /// <exception cref="FormatException">It is something else.</exception>
+    /// <summary>Reads the output of <see cref="Write(Utf8JsonWriter, PropertyMap)"/>.</summary>
+    /// <exception cref="FormatException">The JSON is not a valid property object.</exception>
     /// <exception cref="ArgumentException">A name or value exceeds a limit.</exception>
     public static PropertyMap Read(JsonElement properties)
     {
@@ -46,7 +46,7 @@ internal static class PropertyJson
         }
     }
 
-    /// <summary>Writes the one member that says kind and content into an object that is open.</summary>
+    /// <summary>Writes the value into an open object, as a single member whose name is the kind.</summary>
     public static void Write(Utf8JsonWriter writer, PropertyValue value)
     {
         switch (value.Kind)
@@ -117,9 +117,9 @@ internal static class PropertyJson
 
                 break;
             default:
-                foreach (bool truth in value.AsBooleanArray())
+                foreach (bool flag in value.AsBooleanArray())
                 {
-                    writer.WriteBooleanValue(truth);
+                    writer.WriteBooleanValue(flag);
                 }
 
                 break;
@@ -153,9 +153,9 @@ internal static class PropertyJson
     }
 
     /// <summary>
-    /// Reads what <see cref="Write(Utf8JsonWriter, PropertyValue)"/> wrote; or a value without its kind, where JSON itself says it.
+    /// Reads the output of <see cref="Write(Utf8JsonWriter, PropertyValue)"/>, or a bare value whose JSON type determines the kind.
     /// </summary>
-    /// <exception cref="FormatException">It is something else.</exception>
+    /// <exception cref="FormatException">The JSON is not a valid value.</exception>
     /// <exception cref="ArgumentException">The value exceeds a limit.</exception>
     public static PropertyValue ReadValue(JsonElement value) => value.ValueKind switch
     {
@@ -163,7 +163,7 @@ internal static class PropertyJson
         JsonValueKind.String => PropertyValue.From(JsonScalars.Text(value)),
         JsonValueKind.Number => ReadNumber(value),
         JsonValueKind.True or JsonValueKind.False => PropertyValue.From(value.GetBoolean()),
-        JsonValueKind.Null => throw new FormatException("there is no null: leave the property out, or remove it"),
+        JsonValueKind.Null => throw new FormatException("null is not a valid value: leave the property out, or remove it"),
         _ => throw new FormatException(
             "a value is a text, a number, true, false, or an object that names the kind, such as {\"int64s\":[1,2]}"),
     };
@@ -179,7 +179,7 @@ internal static class PropertyJson
         return text.AsSpan().ContainsAny(".eE")
             ? PropertyValue.From(JsonScalars.Double(number))
             : throw new FormatException(
-                $"the integer {text} does not fit into 64 bits: say {{\"float64\":{text}}} or {{\"text\":\"{text}\"}}");
+                $"the integer {text} does not fit into 64 bits: use {{\"float64\":{text}}} or {{\"text\":\"{text}\"}}");
     }
 
     private static PropertyValue ReadNamedKind(JsonElement value)
@@ -211,7 +211,7 @@ internal static class PropertyJson
             "float64s" => PropertyValue.FromArray(Array(content, JsonScalars.Double)),
             "booleans" => PropertyValue.FromArray(Array(content, JsonScalars.Boolean)),
             _ => throw new FormatException(
-                $"there is no kind '{kind}'; there are text, int64, float64, boolean, bytes, timestamp, vector, "
+                $"there is no kind '{kind}'; the kinds are text, int64, float64, boolean, bytes, timestamp, vector, "
                 + "texts, int64s, float64s and booleans"),
         };
     }

@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Which edges of a node are meant. Values are part of the wire format.</summary>
+/// <summary>Selects the edges of a node by direction. Values are part of the wire format.</summary>
 public enum EdgeDirection : byte
 {
     /// <summary>No edges; never valid in a query.</summary>
@@ -12,6 +12,6 @@ public enum EdgeDirection : byte
     /// <summary>Edges that end at the node.</summary>
     Incoming = 2,
 
-    /// <summary>Edges that begin or end at the node; one that does both counts once.</summary>
+    /// <summary>Edges that begin or end at the node; a self-loop counts once.</summary>
     Both = 3,
 }

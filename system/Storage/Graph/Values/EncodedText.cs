@@ -4,7 +4,7 @@ using System.Text.Unicode;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Texts as payload bytes: one text is its UTF-8, an array is (length u32, UTF-8) for each.</summary>
+/// <summary>Encodes strings as payload bytes: a single string as UTF-8, and an array as (length u32, UTF-8) per element.</summary>
 internal static class EncodedText
 {
     public static byte[] Encode(string text)

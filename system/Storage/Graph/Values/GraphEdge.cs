@@ -1,4 +1,4 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>A directed edge as it is at one moment; immutable.</summary>
+/// <summary>An immutable snapshot of a directed edge.</summary>
 public sealed record GraphEdge(ElementId Id, ElementId From, ElementId To, string Type, PropertyMap Properties);

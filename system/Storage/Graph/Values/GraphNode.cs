@@ -1,4 +1,4 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>A node as it is at one moment; immutable.</summary>
+/// <summary>An immutable snapshot of a node.</summary>
 public sealed record GraphNode(ElementId Id, LabelSet Labels, PropertyMap Properties);

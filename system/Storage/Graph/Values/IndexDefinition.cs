@@ -1,8 +1,8 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Which property of which elements an index is on. Ordered by kind, then ordinally by key.</summary>
-/// <param name="Target">Nodes or edges.</param>
-/// <param name="Key">The property.</param>
+/// <summary>Identifies an index by element kind and property. Ordered by kind, then ordinally by key.</summary>
+/// <param name="Target">Whether nodes or edges are indexed.</param>
+/// <param name="Key">The indexed property.</param>
 public readonly record struct IndexDefinition(ElementKind Target, string Key) : IComparable<IndexDefinition>
 {
     public static bool operator <(IndexDefinition left, IndexDefinition right) => left.CompareTo(right) < 0;
@@ -13,7 +13,7 @@ public readonly record struct IndexDefinition(ElementKind Target, string Key) : 
 
     public static bool operator >=(IndexDefinition left, IndexDefinition right) => left.CompareTo(right) >= 0;
 
-    /// <summary>True when the value may be in an index.</summary>
+    /// <summary>True if the value is short enough to index.</summary>
     public static bool Accepts(PropertyValue value) => value.Payload.Length <= GraphLimits.IndexedValueBytesMax;
 
     public int CompareTo(IndexDefinition other) =>

@@ -11,7 +11,6 @@ public sealed class LabelSet : IReadOnlyList<string>, IEquatable<LabelSet>
 
     private LabelSet(string[] labels) => _labels = labels;
 
-    /// <summary>No labels.</summary>
     public static LabelSet Empty { get; } = new([]);
 
     public int Count => _labels.Length;
@@ -33,7 +32,7 @@ public sealed class LabelSet : IReadOnlyList<string>, IEquatable<LabelSet>
 
     public string this[int index] => _labels[index];
 
-    /// <summary>The set of these labels; duplicates count once.</summary>
+    /// <summary>Creates a set of these labels, ignoring duplicates.</summary>
     /// <exception cref="ArgumentException">A label is not a valid name, or there are too many.</exception>
     public static LabelSet Of(params ReadOnlySpan<string> labels)
     {
@@ -58,7 +57,6 @@ public sealed class LabelSet : IReadOnlyList<string>, IEquatable<LabelSet>
             : throw new ArgumentException($"{count} labels, the limit is {GraphLimits.LabelsPerNodeMax}: use properties.", nameof(labels));
     }
 
-    /// <summary>True when the label is in the set.</summary>
     public bool Contains(string label) => Array.BinarySearch(_labels, label, StringComparer.Ordinal) >= 0;
 
     public bool Equals(LabelSet? other) => other is not null && _labels.AsSpan().SequenceEqual(other._labels);
@@ -71,11 +69,12 @@ public sealed class LabelSet : IReadOnlyList<string>, IEquatable<LabelSet>
 
     public override string ToString() => string.Join(':', _labels);
 
-    /// <summary>Labels that the reader has checked to be distinct and in order; owned by the set from here on.</summary>
+    /// <summary>Wraps labels that the reader has checked to be distinct and in order. Takes ownership of the array.</summary>
     internal static LabelSet FromChecked(string[] labels) => labels.Length == 0 ? Empty : new LabelSet(labels);
 
     /// <summary>
-    /// This set with one label more; the same set when it has it. May exceed the limit: the caller asks <see cref="Count"/>.
+    /// Returns the set with the label added, or this instance if it already has the label. The result may exceed the limit, so the caller
+    /// must check <see cref="Count"/>.
     /// </summary>
     internal LabelSet With(string label)
     {
@@ -83,7 +82,7 @@ public sealed class LabelSet : IReadOnlyList<string>, IEquatable<LabelSet>
         return at >= 0 ? this : new LabelSet([.. _labels.AsSpan(0, ~at), label, .. _labels.AsSpan(~at)]);
     }
 
-    /// <summary>This set without one label; the same set when it does not have it.</summary>
+    /// <summary>Returns the set without the label, or this instance if it does not have the label.</summary>
     internal LabelSet Without(string label)
     {
         int at = Array.BinarySearch(_labels, label, StringComparer.Ordinal);

@@ -1,8 +1,6 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>
-/// Compares integers and floating point numbers by value, and exactly: no number is rounded to the kind of the other one.
-/// </summary>
+/// <summary>Compares integers and floating-point numbers exactly by value, without rounding either to the other's type.</summary>
 internal static class NumberOrder
 {
     private const double TwoTo63 = 9223372036854775808.0;
@@ -10,10 +8,9 @@ internal static class NumberOrder
     /// <summary>True for the kinds that are compared by value.</summary>
     public static bool IsNumber(PropertyKind kind) => kind is PropertyKind.Int64 or PropertyKind.Float64;
 
-    /// <summary>True for a floating point value that is no number.</summary>
     public static bool IsNaN(PropertyValue value) => value.Kind == PropertyKind.Float64 && double.IsNaN(value.AsFloat64());
 
-    /// <summary>The order of results: equal numbers have the order of an index, integers first.</summary>
+    /// <summary>The order of query results: by value, and for equal values in index order, with integers first.</summary>
     public static int Compare(PropertyValue left, PropertyValue right)
     {
         int order = CompareValues(left, right);
@@ -21,8 +18,8 @@ internal static class NumberOrder
     }
 
     /// <summary>
-    /// 0 for equal numbers, whatever their kinds and the sign of zero. A NaN equals the one with the same bits only; it is before all
-    /// numbers when its sign is set, and after them when it is not.
+    /// Returns 0 for equal numbers, regardless of their kinds and the sign of zero. A NaN equals only a NaN with the same bits; it sorts
+    /// before all numbers if its sign bit is set, and after them otherwise.
     /// </summary>
     public static int CompareValues(PropertyValue left, PropertyValue right) => (left.Kind, right.Kind) switch
     {
@@ -44,7 +41,7 @@ internal static class NumberOrder
             return right > 0 ? -1 : 1;
         }
 
-        // Both conversions are exact: what is left of a number without its fraction fits into 64 bits.
+        // Both conversions are exact: the integer part fits in 64 bits.
         double whole = Math.Truncate(right);
         int order = left.CompareTo((long)whole);
         return order != 0 ? order : whole.CompareTo(right);

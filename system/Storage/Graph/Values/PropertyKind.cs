@@ -15,10 +15,9 @@ public enum PropertyKind : byte
     /// <summary>Signed 64-bit integer.</summary>
     Int64 = 2,
 
-    /// <summary>64-bit floating point number; every bit pattern is a value of its own.</summary>
+    /// <summary>64-bit floating-point number; every bit pattern is a distinct value.</summary>
     Float64 = 3,
 
-    /// <summary>True or false.</summary>
     Boolean = 4,
 
     /// <summary>Opaque bytes.</summary>
@@ -39,6 +38,5 @@ public enum PropertyKind : byte
     /// <summary>Array of 64-bit floating point numbers.</summary>
     Float64Array = 10,
 
-    /// <summary>Array of truth values.</summary>
     BooleanArray = 11,
 }

@@ -1,5 +1,5 @@
-// Properties of one element: two parallel arrays in ordinal order of the keys, immutable. A change copies the values and shares the keys
-// where it can, so that undoing a batch, answering a query and writing a snapshot only hold references, and never copy or lock.
+// The properties of one element: two immutable parallel arrays in ordinal key order. A change copies the values and shares the keys where
+// possible, so undoing a batch, answering a query and writing a snapshot need only hold references, and never copy or lock.
 
 using System.Collections;
 using System.Diagnostics.CodeAnalysis;
@@ -20,7 +20,6 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
         EncodedBytes = encodedBytes;
     }
 
-    /// <summary>No properties.</summary>
     public static PropertyMap Empty { get; } = new([], [], sizeof(ushort));
 
     public int Count => _keys.Length;
@@ -28,14 +27,13 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
     /// <summary>Bytes of the canonical encoding.</summary>
     public int EncodedBytes { get; }
 
-    /// <summary>True when an element may have them.</summary>
+    /// <summary>True if the map is within the size limits for one element.</summary>
     internal bool IsWithinLimits => Count <= GraphLimits.PropertiesPerElementMax && EncodedBytes <= GraphLimits.PropertiesBytesMax;
 
     public KeyValuePair<string, PropertyValue> this[int index] => new(_keys[index], _values[index]);
 
-    /// <summary>The map of these properties.</summary>
-    /// <exception cref="ArgumentException">A key is not a valid name or comes twice, a value is missing, or the whole is too
-    /// large.</exception>
+    /// <summary>Creates a map of these properties.</summary>
+    /// <exception cref="ArgumentException">A key is invalid or duplicated, a value is missing, or the map is too large.</exception>
     public static PropertyMap Of(params ReadOnlySpan<(string Key, PropertyValue Value)> properties)
     {
         string[] keys = new string[properties.Length];
@@ -53,7 +51,7 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
         {
             if (string.Equals(keys[i - 1], keys[i], StringComparison.Ordinal))
             {
-                throw new ArgumentException($"Property '{keys[i]}' comes twice.", nameof(properties));
+                throw new ArgumentException($"Property '{keys[i]}' is duplicated.", nameof(properties));
             }
         }
 
@@ -66,7 +64,6 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
                 nameof(properties));
     }
 
-    /// <summary>The value of a property.</summary>
     public bool TryGet(string key, out PropertyValue value)
     {
         int at = Find(key);
@@ -91,9 +88,7 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
 
     public override string ToString() => "{" + string.Join(", ", this) + "}";
 
-    /// <summary>
-    /// Properties that the reader has checked to be in order and distinct; the arrays are owned by the map from here on.
-    /// </summary>
+    /// <summary>Wraps properties that the reader has checked to be distinct and in order. Takes ownership of the arrays.</summary>
     internal static PropertyMap FromChecked(string[] keys, PropertyValue[] values)
     {
         if (keys.Length == 0)
@@ -110,7 +105,9 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
         return new PropertyMap(keys, values, (int)Math.Min(bytes, int.MaxValue));
     }
 
-    /// <summary>This map with one property set. May exceed the limits: the caller asks <see cref="IsWithinLimits"/>.</summary>
+    /// <summary>
+    /// Returns the map with one property set. The result may exceed the limits, so the caller must check <see cref="IsWithinLimits"/>.
+    /// </summary>
     internal PropertyMap With(string key, PropertyValue value)
     {
         int at = Find(key);
@@ -133,7 +130,7 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
         return new PropertyMap(keys, values, EncodedBytes + EntryBytes(key, value));
     }
 
-    /// <summary>This map without one property; the same map when it has none of that key.</summary>
+    /// <summary>Returns the map without the property, or this instance if it has no such key.</summary>
     internal PropertyMap Without(string key)
     {
         int at = Find(key);
@@ -165,7 +162,7 @@ public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyVal
     private static int EntryBytes(string key, PropertyValue value) =>
         sizeof(ushort) + GraphLimits.StrictUtf8.GetByteCount(key) + value.EncodedBytes;
 
-    /// <summary>Index of the key, or the complement of where it belongs.</summary>
+    /// <summary>Returns the index of the key, or the bitwise complement of its insertion point.</summary>
     private int Find(string key)
     {
         int low = 0;

@@ -1,14 +1,14 @@
-// The order of values: by kind, then as the kind has it. Floating point numbers have the total order of IEEE 754, 5.10, by their bits, so
-// that every value has one place; texts have the order of their UTF-8 bytes; vectors and arrays are compared element by element.
+// Values are ordered by kind, then by the kind's own order. Floating-point numbers follow the total order of IEEE 754, section 5.10, so
+// that every bit pattern has its own position. Strings are ordered by their UTF-8 bytes; vectors and arrays are compared element by
+// element.
 
 using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Compares property values. Equal exactly when the bits are; conditions compare numbers by value instead.</summary>
+/// <summary>Compares property values. Values are equal only if their bits are equal; conditions compare numbers by value instead.</summary>
 public static class PropertyOrder
 {
-    /// <summary>Less than 0 when <paramref name="left"/> comes first.</summary>
     public static int Compare(PropertyValue left, PropertyValue right)
     {
         if (left.Kind != right.Kind)
@@ -28,13 +28,13 @@ public static class PropertyOrder
         };
     }
 
-    /// <summary>The same, but numbers of both kinds are compared by value: 0 for equal ones.</summary>
+    /// <summary>Like <see cref="Compare"/>, but compares numbers of both kinds by value, so that equal numbers yield 0.</summary>
     public static int CompareValues(PropertyValue left, PropertyValue right) =>
         NumberOrder.IsNumber(left.Kind) && NumberOrder.IsNumber(right.Kind)
         ? NumberOrder.CompareValues(left, right)
         : Compare(left, right);
 
-    /// <summary>An integer that is ordered as the number with these bits; and back.</summary>
+    /// <summary>Maps the bits of a floating-point number to an integer with the same order. The mapping is its own inverse.</summary>
     internal static long Ordinal(long bits) => bits < 0 ? bits ^ long.MaxValue : bits;
 
     private static int CompareNumbers(ReadOnlySpan<byte> left, ReadOnlySpan<byte> right, int size, PropertyKind kind = PropertyKind.Vector)

@@ -1,6 +1,6 @@
-// A typed property value, immutable. Scalars live in 64 bits; everything else is kept as its canonical encoding, so that decoding a
-// command, hashing and writing a snapshot are copies of bytes, and equality is equality of bits: NaN equals itself, payloads of NaN and
-// the sign of zero survive, and no floating point operation touches a stored number on any replica.
+// A typed, immutable property value. Scalars are stored in 64 bits; all other values are stored in their canonical encoding, so decoding a
+// command, hashing and writing a snapshot only copy bytes. Equality is bitwise: NaN equals itself, NaN payloads and the sign of zero are
+// preserved, and no floating-point operation touches a stored number on any replica.
 
 using System.Buffers.Binary;
 using System.Globalization;
@@ -27,48 +27,45 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         _payload = payload;
     }
 
-    /// <summary>Its type.</summary>
     public PropertyKind Kind => _kind;
 
-    /// <summary>Bytes of its canonical encoding, the kind included.</summary>
+    /// <summary>Size of the canonical encoding, including the kind.</summary>
     public int EncodedBytes => _kind == PropertyKind.Boolean ? 2 : _payload is null ? 9 : 5 + _payload.Length;
 
-    /// <summary>64 bits of a scalar; 0 for the other kinds.</summary>
+    /// <summary>The bits of a scalar; 0 for the other kinds.</summary>
     internal long Bits => _bits;
 
-    /// <summary>Canonical payload of what is not a scalar.</summary>
+    /// <summary>The canonical payload of a non-scalar value.</summary>
     internal ReadOnlySpan<byte> Payload => _payload;
 
     public static bool operator ==(PropertyValue left, PropertyValue right) => left.Equals(right);
 
     public static bool operator !=(PropertyValue left, PropertyValue right) => !left.Equals(right);
 
-    /// <summary>A text.</summary>
-    /// <exception cref="ArgumentException">Not well-formed Unicode, or too large.</exception>
+    /// <summary>Creates a text value.</summary>
+    /// <exception cref="ArgumentException">The string is not well-formed Unicode, or is too large.</exception>
     public static PropertyValue From(string value)
     {
         ArgumentNullException.ThrowIfNull(value);
         return Checked(PropertyKind.Text, EncodedText.Encode(value));
     }
 
-    /// <summary>An integer.</summary>
     public static PropertyValue From(long value) => new(PropertyKind.Int64, value);
 
-    /// <summary>A floating point number, bit by bit.</summary>
+    /// <summary>Creates a floating-point value, preserving its exact bits.</summary>
     public static PropertyValue From(double value) => new(PropertyKind.Float64, BitConverter.DoubleToInt64Bits(value));
 
-    /// <summary>A truth value.</summary>
     public static PropertyValue From(bool value) => new(PropertyKind.Boolean, value ? 1 : 0);
 
-    /// <summary>A point in time; its offset is not kept.</summary>
+    /// <summary>Creates a timestamp value; the offset is discarded.</summary>
     public static PropertyValue From(DateTimeOffset value) => new(PropertyKind.Timestamp, value.UtcTicks);
 
-    /// <summary>Opaque bytes.</summary>
-    /// <exception cref="ArgumentException">Too large.</exception>
+    /// <summary>Creates a value from a copy of the bytes.</summary>
+    /// <exception cref="ArgumentException">The value is too large.</exception>
     public static PropertyValue FromBytes(ReadOnlySpan<byte> value) => Checked(PropertyKind.Bytes, value.ToArray());
 
-    /// <summary>A vector.</summary>
-    /// <exception cref="ArgumentException">Too large.</exception>
+    /// <summary>Creates a vector value.</summary>
+    /// <exception cref="ArgumentException">The value is too large.</exception>
     public static PropertyValue FromVector(ReadOnlySpan<float> value)
     {
         byte[] payload = new byte[value.Length * sizeof(float)];
@@ -80,12 +77,12 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         return Checked(PropertyKind.Vector, payload);
     }
 
-    /// <summary>An array of texts.</summary>
-    /// <exception cref="ArgumentException">A text is not well-formed Unicode, or the whole is too large.</exception>
+    /// <summary>Creates a text array value.</summary>
+    /// <exception cref="ArgumentException">A string is not well-formed Unicode, or the array is too large.</exception>
     public static PropertyValue FromArray(ReadOnlySpan<string> value) => Checked(PropertyKind.TextArray, EncodedText.EncodeAll(value));
 
-    /// <summary>An array of integers.</summary>
-    /// <exception cref="ArgumentException">Too large.</exception>
+    /// <summary>Creates an integer array value.</summary>
+    /// <exception cref="ArgumentException">The value is too large.</exception>
     public static PropertyValue FromArray(ReadOnlySpan<long> value)
     {
         byte[] payload = new byte[value.Length * sizeof(long)];
@@ -97,8 +94,8 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         return Checked(PropertyKind.Int64Array, payload);
     }
 
-    /// <summary>An array of floating point numbers.</summary>
-    /// <exception cref="ArgumentException">Too large.</exception>
+    /// <summary>Creates a floating-point array value.</summary>
+    /// <exception cref="ArgumentException">The value is too large.</exception>
     public static PropertyValue FromArray(ReadOnlySpan<double> value)
     {
         byte[] payload = new byte[value.Length * sizeof(double)];
@@ -110,8 +107,8 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         return Checked(PropertyKind.Float64Array, payload);
     }
 
-    /// <summary>An array of truth values.</summary>
-    /// <exception cref="ArgumentException">Too large.</exception>
+    /// <summary>Creates a boolean array value.</summary>
+    /// <exception cref="ArgumentException">The value is too large.</exception>
     public static PropertyValue FromArray(ReadOnlySpan<bool> value)
     {
         byte[] payload = new byte[value.Length];
@@ -123,25 +120,22 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         return Checked(PropertyKind.BooleanArray, payload);
     }
 
-    /// <summary>The text. Throws <see cref="InvalidOperationException"/> for another kind, as all of these do.</summary>
+    /// <summary>
+    /// Returns the text. Like every <c>As</c> method, throws <see cref="InvalidOperationException"/> if the value is of another kind.
+    /// </summary>
     public string AsText() => GraphLimits.StrictUtf8.GetString(PayloadOf(PropertyKind.Text));
 
-    /// <summary>The integer.</summary>
     public long AsInt64() => BitsOf(PropertyKind.Int64);
 
-    /// <summary>The floating point number.</summary>
     public double AsFloat64() => BitConverter.Int64BitsToDouble(BitsOf(PropertyKind.Float64));
 
-    /// <summary>The truth value.</summary>
     public bool AsBoolean() => BitsOf(PropertyKind.Boolean) != 0;
 
-    /// <summary>The point in time, in UTC.</summary>
+    /// <summary>Returns the timestamp in UTC.</summary>
     public DateTimeOffset AsTimestamp() => new(BitsOf(PropertyKind.Timestamp), TimeSpan.Zero);
 
-    /// <summary>The bytes.</summary>
     public ReadOnlySpan<byte> AsBytes() => PayloadOf(PropertyKind.Bytes);
 
-    /// <summary>The vector.</summary>
     public float[] AsVector()
     {
         ReadOnlySpan<byte> payload = PayloadOf(PropertyKind.Vector);
@@ -154,10 +148,8 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         return vector;
     }
 
-    /// <summary>The array of texts.</summary>
     public string[] AsTextArray() => EncodedText.DecodeAll(PayloadOf(PropertyKind.TextArray));
 
-    /// <summary>The array of integers.</summary>
     public long[] AsInt64Array()
     {
         ReadOnlySpan<byte> payload = PayloadOf(PropertyKind.Int64Array);
@@ -170,7 +162,6 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         return array;
     }
 
-    /// <summary>The array of floating point numbers.</summary>
     public double[] AsFloat64Array()
     {
         ReadOnlySpan<byte> payload = PayloadOf(PropertyKind.Float64Array);
@@ -183,7 +174,6 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         return array;
     }
 
-    /// <summary>The array of truth values.</summary>
     public bool[] AsBooleanArray()
     {
         ReadOnlySpan<byte> payload = PayloadOf(PropertyKind.BooleanArray);
@@ -215,10 +205,10 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
         _ => $"{_kind}[{Payload.Length} bytes]",
     };
 
-    /// <summary>A scalar whose bits the reader has checked.</summary>
+    /// <summary>Wraps scalar bits that the reader has checked.</summary>
     internal static PropertyValue FromCheckedBits(PropertyKind kind, long bits) => new(kind, bits);
 
-    /// <summary>A value whose payload the reader has checked; the array is owned by the value from here on.</summary>
+    /// <summary>Wraps a payload that the reader has checked. Takes ownership of the array.</summary>
     internal static PropertyValue FromCheckedPayload(PropertyKind kind, byte[] payload) => new(kind, payload);
 
     private static PropertyValue Checked(PropertyKind kind, byte[] payload) => payload.Length <= GraphLimits.ValueBytesMax
@@ -230,5 +220,5 @@ public readonly struct PropertyValue : IEquatable<PropertyValue>
     private ReadOnlySpan<byte> PayloadOf(PropertyKind kind) => _kind == kind ? _payload : throw WrongKind(kind);
 
     private InvalidOperationException WrongKind(PropertyKind wanted) =>
-        new($"The property value is a {_kind}, not a {wanted}: look at Kind first.");
+        new($"The property value is a {_kind}, not a {wanted}: check Kind first.");
 }

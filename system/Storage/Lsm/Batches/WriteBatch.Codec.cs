@@ -1,5 +1,5 @@
-// The encoded batch (docs/formats.md): what a log entry holds. Canonical: batches that do the same have the same bytes, because changes
-// stand in key order, ranges are joined where they touch, and every number has one encoding. The decoder accepts nothing else.
+// The encoded batch (docs/formats.md), as stored in a log entry. The encoding is canonical: equivalent batches have the same bytes, because
+// changes are in key order, touching ranges are merged, and every number has one encoding. The decoder accepts nothing else.
 
 namespace SimGraph.Storage.Lsm;
 
@@ -8,7 +8,7 @@ public sealed partial class WriteBatch
     private const byte FormatVersion = 1;
     private const int VarintBytesMax = 5;
 
-    /// <summary>The batch's canonical bytes.</summary>
+    /// <summary>Returns the batch's canonical encoding.</summary>
     public byte[] Encode()
     {
         EstablishOrder();
@@ -45,9 +45,10 @@ public sealed partial class WriteBatch
         return encoded;
     }
 
-    /// <summary>Replaces the content of the batch by that of canonical bytes.</summary>
-    /// <exception cref="FormatException">The bytes are not those of a batch; this one is empty then. The message says where and
-    /// why.</exception>
+    /// <summary>Replaces the content of the batch with that of a canonical encoding.</summary>
+    /// <exception cref="FormatException">
+    /// The bytes are not a valid batch; the message gives the offset and the reason. This batch is left empty.
+    /// </exception>
     public void Decode(ReadOnlySpan<byte> encoded)
     {
         Clear();
@@ -114,7 +115,7 @@ public sealed partial class WriteBatch
         int length = ReadVarint(source, ref at);
         if (length > source.Length - at)
         {
-            throw Bad(at, $"a field of {length} bytes reaches behind the end");
+            throw Bad(at, $"a field of {length} bytes extends past the end");
         }
 
         ReadOnlySpan<byte> field = source.Slice(at, length);
@@ -173,7 +174,7 @@ public sealed partial class WriteBatch
             if (start.Length > KeyBytesMax || end.Length > KeyBytesMax || start.SequenceCompareTo(end) >= 0
                 || (i > 0 && last.SequenceCompareTo(start) >= 0))
             {
-                throw Bad(begin, "a range is empty, too long, or not behind the one before");
+                throw Bad(begin, "a range is empty, too long, or not after the previous one");
             }
 
             AddRange(start, end);

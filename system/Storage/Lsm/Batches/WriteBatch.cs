@@ -1,10 +1,10 @@
 // A set of changes that take effect together, at one sequence number: the unit of a log entry, of a memtable insert and of visibility.
 //
-// Semantics: the last change of a key wins. Deleting a range forgets the earlier changes of the batch inside it; later ones survive it,
-// because a range tombstone hides only versions with a lower sequence and all of a batch have the same one.
+// Semantics: the last change of a key wins. Deleting a range drops the batch's earlier changes inside it. Later changes survive, because a
+// range tombstone hides only versions with a lower sequence, and all changes of a batch have the same sequence.
 //
-// Structure: keys and values lie one behind the other in one array; a hash table finds the change of a key; key order is established once,
-// when somebody asks for it, and costs nothing if the changes came in that order. Format of the encoded batch: docs/formats.md.
+// Structure: keys and values are stored contiguously in one array, and a hash table finds the change of a key. The changes are sorted once,
+// on demand, which costs nothing if they were added in key order. Format of the encoded batch: docs/formats.md.
 // Concurrency: one owner, one call at a time.
 
 using System.IO.Hashing;
@@ -17,7 +17,7 @@ public sealed partial class WriteBatch
     /// <summary>Longest key in bytes that any tree can hold.</summary>
     public const int KeyBytesMax = 64 << 10;
 
-    /// <summary>Most bytes of keys and values of a batch.</summary>
+    /// <summary>Maximum total size of a batch's keys and values, in bytes.</summary>
     public const int BytesMax = 1 << 30;
 
     private const int BytesPerChange = 16;
@@ -33,13 +33,13 @@ public sealed partial class WriteBatch
     private bool _orderKnown = true;
     private bool _ascending = true;
 
-    /// <summary>Changes of single keys plus deleted ranges.</summary>
+    /// <summary>Number of single-key changes plus deleted ranges.</summary>
     public int Count => _liveCount + _ranges.Count;
 
-    /// <summary>Changes of single keys; what <see cref="ChangeAt"/> counts.</summary>
+    /// <summary>Number of single-key changes, which <see cref="ChangeAt"/> indexes.</summary>
     public int ChangeCount => _liveCount;
 
-    /// <summary>About how much memory the changes take in a memtable.</summary>
+    /// <summary>Approximate memory that the changes take in a memtable.</summary>
     public long Bytes => _arenaBytes + ((long)Count * BytesPerChange);
 
     internal int RangeCount => _ranges.Count;
@@ -54,7 +54,7 @@ public sealed partial class WriteBatch
     /// <exception cref="ArgumentException">The key is empty or too long, or the batch too large.</exception>
     public void Put(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) => Set(key, EntryKind.Put, value);
 
-    /// <summary>Deletes a key; no error if there is none.</summary>
+    /// <summary>Deletes a key; the key need not exist.</summary>
     /// <exception cref="ArgumentException">The key is empty or too long, or the batch too large.</exception>
     public void Delete(ReadOnlySpan<byte> key) => Set(key, EntryKind.Delete, []);
 
@@ -86,7 +86,7 @@ public sealed partial class WriteBatch
     }
 
     /// <summary>Deletes all keys that begin with a prefix.</summary>
-    /// <exception cref="ArgumentException">No key lies behind those with the prefix: it is empty or all its bytes are 255.</exception>
+    /// <exception cref="ArgumentException">The prefix has no upper bound: it is empty or all its bytes are 255.</exception>
     public void DeletePrefix(ReadOnlySpan<byte> prefix)
     {
         ReadOnlyMemory<byte>? end = LsmRange.EndOfPrefix(prefix);
@@ -98,10 +98,12 @@ public sealed partial class WriteBatch
         DeleteRange(prefix, bound.Span);
     }
 
-    /// <summary>What the batch says about a key. False: nothing, what is stored counts.</summary>
-    /// <param name="key">The key.</param>
-    /// <param name="value">Its value if it was put; valid until <see cref="Clear"/>.</param>
-    /// <param name="deleted">True if the batch deletes it.</param>
+    /// <summary>
+    /// Looks up a key in the batch. Returns false if the batch does not affect the key, so that the stored value applies.
+    /// </summary>
+    /// <param name="key">The key to look up.</param>
+    /// <param name="value">The value, if the key was put; valid until <see cref="Clear"/>.</param>
+    /// <param name="deleted">True if the batch deletes the key.</param>
     public bool TryGet(ReadOnlySpan<byte> key, out ReadOnlyMemory<byte> value, out bool deleted)
     {
         int index = Find(key, HashOf(key));
@@ -117,7 +119,9 @@ public sealed partial class WriteBatch
         return deleted;
     }
 
-    /// <summary>True if a range that the batch deletes holds the key; a change of the key itself comes on top.</summary>
+    /// <summary>
+    /// True if the key lies in a range that the batch deletes. A change of the key itself takes precedence over the range.
+    /// </summary>
     public bool IsInDeletedRange(ReadOnlySpan<byte> key)
     {
         foreach ((Slice start, Slice end) in _ranges)
@@ -141,7 +145,7 @@ public sealed partial class WriteBatch
         return new WriteBatchChange(Memory(change.Key), Memory(change.Value), change.Kind == EntryKind.Delete);
     }
 
-    /// <summary>Forgets all changes and keeps the memory. What was handed out before must no longer be used.</summary>
+    /// <summary>Removes all changes but keeps the buffers. Memory returned earlier must no longer be used.</summary>
     public void Clear()
     {
         _arenaBytes = 0;
@@ -155,7 +159,7 @@ public sealed partial class WriteBatch
         Array.Clear(_buckets);
     }
 
-    /// <summary>Adds all changes of another batch behind those of this one.</summary>
+    /// <summary>Adds all changes of another batch after those of this one.</summary>
     public void Append(WriteBatch later)
     {
         ArgumentNullException.ThrowIfNull(later);
@@ -165,7 +169,7 @@ public sealed partial class WriteBatch
             DeleteRange(later.BytesOf(later._ranges[i].Start), later.BytesOf(later._ranges[i].End));
         }
 
-        // What a batch changes inside its own deleted ranges came behind them.
+        // Any live change inside the batch's own deleted ranges was made after them, so the ranges go first.
         for (int i = 0; i < later._changeCount; i++)
         {
             ref Change change = ref later._changes[i];
@@ -331,7 +335,7 @@ public sealed partial class WriteBatch
     {
         if (_arena.Length - _arenaBytes < bytes.Length)
         {
-            // What was handed out keeps the array before; its bytes do not change any more.
+            // Memory returned earlier still refers to the old array, whose bytes no longer change.
             Array.Resize(
                 ref _arena, (int)Math.Min(Array.MaxLength, Math.Max(256, Math.Max(_arenaBytes + (long)bytes.Length, _arena.Length * 2L))));
         }

@@ -2,12 +2,12 @@ using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Compaction;
 
-/// <summary>The tables below a compaction's output. Keys are asked for in ascending order, so each level is passed once.</summary>
+/// <summary>The tables below a compaction's output level. Keys are queried in ascending order, so each level is traversed once.</summary>
 internal sealed class BelowLevels(TreeVersion version, int firstLevel)
 {
     private readonly int[] _places = new int[version.Levels.Length];
 
-    /// <summary>True if a table below may hold the key. Keys ascend from call to call.</summary>
+    /// <summary>True if a table below may hold the key. Successive calls must pass ascending keys.</summary>
     public bool MayHold(ReadOnlySpan<byte> key)
     {
         for (int level = firstLevel; level < version.Levels.Length; level++)
@@ -28,6 +28,6 @@ internal sealed class BelowLevels(TreeVersion version, int firstLevel)
         return false;
     }
 
-    /// <summary>True if a table below may hold something in the range.</summary>
+    /// <summary>True if a table below may hold a key in the range.</summary>
     public bool MayHoldAny(ReadOnlySpan<byte> start, ReadOnlySpan<byte> end) => version.AnyOverlapping(firstLevel, start, end);
 }

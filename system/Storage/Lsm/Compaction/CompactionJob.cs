@@ -1,4 +1,4 @@
-// One compaction: merges its inputs, keeps what somebody may still see, and writes it into new tables.
+// One compaction: merges its inputs, keeps the versions that a reader may still see, and writes them to new tables.
 
 using SimGraph.Storage.Lsm.Cursors;
 using SimGraph.Storage.Lsm.Tree;
@@ -12,8 +12,8 @@ internal sealed class CompactionJob(TreeCore core, OpenTables openTables, Compac
     private TableOutput? _output;
 
     /// <summary>
-    /// The new tables, in key order, flushed; the folder is not. Whatever fails, nothing is left of them. Null: the inputs were replaced
-    /// before it began.
+    /// Returns the new tables in key order; they are flushed, but the folder is not. On failure they are deleted. Returns null if the
+    /// inputs were replaced before the job began.
     /// </summary>
     public async Task<IReadOnlyList<LsmTable>?> RunAsync(CancellationToken stopping)
     {
@@ -29,7 +29,7 @@ internal sealed class CompactionJob(TreeCore core, OpenTables openTables, Compac
             await AddInputsAsync(sources, stopping);
             sources.Complete();
 
-            // Read behind the inputs: a snapshot taken later has a sequence that is not below any of theirs.
+            // Read the snapshots after opening the inputs: a snapshot taken later has a sequence that is not below any input's.
             ulong[] snapshots = core.Snapshots();
             var filter = new VersionFilter(snapshots, sources.Tombstones, new BelowLevels(state.Version, plan.OutputLevel + 1));
             var output = new TableOutput(core, openTables, filter.KeptTombstones(), core.Options.TableBytes);
@@ -67,7 +67,7 @@ internal sealed class CompactionJob(TreeCore core, OpenTables openTables, Compac
         {
             stopping.ThrowIfCancellationRequested();
 
-            // The first version that is kept of a key begins it, even if newer ones were dropped.
+            // The first version that is kept starts a new key, even if newer versions were dropped.
             bool keeps = filter.Keeps(merge.Current, out bool differs);
             isNewKey |= differs;
             if (keeps)

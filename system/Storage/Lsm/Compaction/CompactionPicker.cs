@@ -1,16 +1,15 @@
-// Which compaction is due: levelled, after LevelDB. The level that exceeds its size by most goes first; level 0 counts flushes, because
-// every read looks at a table of each. Of level 0 the oldest table goes down, with all that overlap it directly or through others; of the
-// other levels one table does, and the next time the one after it. Pure.
+// Leveled compaction, as in LevelDB. The level that exceeds its size limit by the largest factor goes first; level 0 is measured in
+// flushes, because every read checks one table per flush. From level 0, the oldest table is compacted together with all tables that overlap
+// it directly or transitively. From other levels one table is compacted at a time, in round-robin key order. Does no I/O.
 
 using SimGraph.Storage.Lsm.Tables;
 using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Compaction;
 
-/// <summary>Picks compactions.</summary>
 internal static class CompactionPicker
 {
-    /// <summary>The compaction that is needed most; null if none is.</summary>
+    /// <summary>Returns the most urgent compaction, or null if none is needed.</summary>
     public static CompactionPlan? PickNeeded(TreeVersion version, LsmOptions options, Func<int, ReadOnlyMemory<byte>> pointerOf)
     {
         int best = -1;
@@ -36,17 +35,17 @@ internal static class CompactionPicker
             : PlanOf(version, best, best + 1, [NextOf(tables, pointerOf(best))]);
     }
 
-    /// <summary>Above 1, a level needs compaction.</summary>
+    /// <summary>A level needs compaction when its score reaches 1.</summary>
     public static double ScoreOf(TreeVersion version, LsmOptions options, int level) => level == 0
         ? (double)version.CountFlushes() / options.LevelZeroCompactionTables
         : version.BytesOf(level) / options.BytesMaxOf(level);
 
     /// <summary>
-    /// The next step that brings everything of a range down to one level and rids that of deletes and old versions; null when it is done.
+    /// Returns the next step of compacting a range into one level and purging its deletes and old versions; null when no step remains.
     /// </summary>
-    /// <param name="version">The present version.</param>
-    /// <param name="range">Keys concerned.</param>
-    /// <param name="firstLevel">Levels above are done; raised by this call.</param>
+    /// <param name="version">The current version.</param>
+    /// <param name="range">The keys to compact.</param>
+    /// <param name="firstLevel">The first level that is not yet done; advanced by this call.</param>
     public static CompactionPlan? PickManual(TreeVersion version, LsmRange range, ref int firstLevel)
     {
         int bottom = -1;
@@ -71,13 +70,13 @@ internal static class CompactionPicker
             return null;
         }
 
-        // A table's summary does not tell whether it holds old versions that a snapshot once needed, so every table is written again.
+        // A table's summary does not show whether it holds old versions that a snapshot once needed, so every table is rewritten.
         firstLevel++;
         LsmTable[] last = InRange(version, bottom, range);
         return last.Length > 0 ? new CompactionPlan(bottom, bottom, last, [], MovesOnly: false) : null;
     }
 
-    // What stays in level 0 shares no key with these, so no older version stays above a newer one.
+    // The tables that stay in level 0 share no key with these, so no older version stays above a newer one.
     private static LsmTable[] ConnectedToOldest(LsmTable[] tables)
     {
         List<LsmTable> connected = [tables[^1]];
@@ -126,7 +125,7 @@ internal static class CompactionPicker
         var lower = new List<LsmTable>();
         version.AddOverlapping(outputLevel, smallest.Span, largest.Span, lower);
 
-        // Deletes that arrive where nothing lies below would stay there for ever if they were not written again.
+        // Deletes that reach a level with nothing below them would stay there forever unless the table is rewritten.
         bool deletesEnd = hasDeletes && !version.AnyOverlapping(outputLevel + 1, smallest.Span, largest.Span);
         bool movesOnly = lower.Count == 0 && !deletesEnd && AreDisjoint(upper);
         return new CompactionPlan(level, outputLevel, upper, [.. lower], movesOnly);

@@ -2,12 +2,14 @@ using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Compaction;
 
-/// <summary>Which tables become which level's.</summary>
+/// <summary>The input tables and output level of one compaction.</summary>
 /// <param name="Level">Level of the upper tables.</param>
-/// <param name="OutputLevel">Level of the lower tables and of what comes out: the next one, or the same to clean a bottom level.</param>
+/// <param name="OutputLevel">
+/// Level of the lower tables and of the output: the next level, or the same one when cleaning the bottom level.
+/// </param>
 /// <param name="Upper">Tables of <see cref="Level"/>, in that level's order.</param>
 /// <param name="Lower">All tables of <see cref="OutputLevel"/> that they overlap, in key order.</param>
-/// <param name="MovesOnly">True if the upper tables can go down as they are.</param>
+/// <param name="MovesOnly">True if the upper tables can move down without being rewritten.</param>
 internal sealed record CompactionPlan(int Level, int OutputLevel, LsmTable[] Upper, LsmTable[] Lower, bool MovesOnly)
 {
     public long BytesIn

@@ -1,7 +1,7 @@
-// Compacts while there is something to compact, one compaction after the other; manual ones go first.
+// Runs compactions one at a time while any is needed; manual compactions take priority.
 //
-// Faults: a read or write that fails abandons the compaction: what it wrote is deleted, its inputs stay, nothing is lost (T08); it is
-// tried again after a rest. The manifest's edit is what takes the inputs out of the tree; their files go when no reader has them any more.
+// Faults: a failed read or write abandons the compaction. Its output is deleted and its inputs stay, so nothing is lost (T08), and it is
+// retried after a delay. The manifest edit removes the inputs from the tree; their files are deleted once no reader holds them.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
@@ -12,15 +12,15 @@ using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Compaction;
 
-/// <summary>The task that compacts.</summary>
+/// <summary>The background task that runs compactions.</summary>
 internal sealed class CompactionWorker(TreeCore core, OpenTables openTables, ManifestWriter manifest)
 {
     private readonly object _gate = new();
     private readonly LinkedList<ManualCompaction> _manual = new();
     private bool _ended;
 
-    /// <summary>Compacts a range down to one level; ends when that is done.</summary>
-    /// <exception cref="LsmException">It failed, or the tree is stopped.</exception>
+    /// <summary>Compacts a range down to one level; completes when the compaction is done.</summary>
+    /// <exception cref="LsmException">The compaction failed, or the tree is stopped.</exception>
     public async Task CompactAsync(LsmRange range, CancellationToken cancellationToken)
     {
         var manual = new ManualCompaction(range);
@@ -61,7 +61,7 @@ internal sealed class CompactionWorker(TreeCore core, OpenTables openTables, Man
         }
         catch (LsmFailedException)
         {
-            // Told where it happened.
+            // Already reported where it occurred.
         }
         catch (LsmClosedException)
         {
@@ -171,8 +171,8 @@ internal sealed class CompactionWorker(TreeCore core, OpenTables openTables, Man
         Note(plan, outputs);
     }
 
-    // Whoever waits for a compaction is told at the first trouble, also when it is another compaction's or a flush's; the worker goes on
-    // trying.
+    // Callers that wait for a manual compaction fail at the first error, even if it comes from another compaction or a flush. The worker
+    // keeps retrying.
     private void NoteTrouble(Exception exception)
     {
         core.NoteCompactionTrouble(exception.Message);

@@ -1,7 +1,7 @@
 // Writes closed memtables to level 0, oldest first.
 //
-// Faults: a table that could not be written is thrown away and written again under another number after a rest, for as long as it takes;
-// meanwhile writes run into their stall. A flush of the folder that fails poisons the tree.
+// Faults: a table that could not be written is discarded and rewritten under a new number after a delay, for as long as necessary;
+// meanwhile writes may stall. A failed folder flush poisons the tree.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
@@ -35,7 +35,7 @@ internal sealed class FlushWorker(TreeCore core, OpenTables openTables, Manifest
         }
         catch (LsmFailedException)
         {
-            // Told where it happened; whoever waits hears of it by the tree's failure.
+            // Already reported where it occurred; waiting callers observe it as the tree's failure.
         }
         catch (LsmClosedException)
         {

@@ -1,6 +1,6 @@
-// A key space is all keys with the same first byte. New nodes and edges are appended to theirs, while counters and sessions change on both
-// sides of them. A table with all of these overlaps every other table, so each level would write the appended data again. In tables of its
-// own it overlaps nothing, and moves down by an edit of the manifest.
+// A key space is the set of keys with the same first byte. New nodes and edges are appended to their key spaces, while counters and
+// sessions change in key spaces on both sides. A table that holds all of these overlaps every other table, so each level would rewrite the
+// appended data. In separate tables that data overlaps nothing, and moves down by a manifest edit alone.
 
 using SimGraph.Storage.Lsm.Versions;
 
@@ -9,10 +9,12 @@ namespace SimGraph.Storage.Lsm.Compaction;
 /// <summary>Chooses the first bytes of keys, in ascending order, at which new tables begin.</summary>
 internal static class KeySpaceBorders
 {
-    // At most so many key spaces are separated, so a flush writes few files.
+    // Limits the number of separated key spaces, so that a flush writes few files.
     private const int SpacesMax = 4;
 
-    /// <summary>Before and after each key space whose own tables fill level 1 and are a quarter of the tree.</summary>
+    /// <summary>
+    /// Returns a border before and after each key space whose own tables would fill level 1 and make up at least a quarter of the tree.
+    /// </summary>
     public static List<int> Of(TreeVersion version, LsmOptions options)
     {
         Span<long> own = stackalloc long[byte.MaxValue + 1];

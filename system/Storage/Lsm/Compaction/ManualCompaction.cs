@@ -2,7 +2,7 @@ using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Compaction;
 
-/// <summary>A compaction that somebody asked for and waits for. Steps are taken by the worker; the end may come from anywhere.</summary>
+/// <summary>A compaction that a caller requested and waits for. The worker runs its steps; any thread may complete or cancel it.</summary>
 internal sealed class ManualCompaction(LsmRange range)
 {
     private readonly TaskCompletionSource _done = new(TaskCreationOptions.RunContinuationsAsynchronously);

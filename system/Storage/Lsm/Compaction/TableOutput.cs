@@ -1,7 +1,8 @@
-// The tables that a flush or a compaction writes. A new one begins when the present one is large enough or a large key space begins or
-// ends, and never between two versions of a key. Range tombstones are cut where tables are, so that the tables of a level share no key.
+// The tables that a flush or a compaction writes. A new table begins when the current one is large enough or a large key space begins or
+// ends, but never between two versions of a key. Range tombstones are split at table boundaries, so that the tables of a level share no
+// key.
 //
-// Faults: whatever fails, Abandon closes and deletes what was written; nothing refers to it yet, and its numbers are not used again.
+// Faults: after any failure, AbandonAsync closes and deletes the output. Nothing refers to it yet, and its table numbers are not reused.
 
 using SimGraph.Runtime.Disk;
 using SimGraph.Storage.Lsm.Tables;
@@ -55,7 +56,7 @@ internal sealed class TableOutput(TreeCore core, OpenTables openTables, IReadOnl
         }
     }
 
-    /// <summary>Closes and deletes everything.</summary>
+    /// <summary>Closes and deletes all tables written so far.</summary>
     public async Task AbandonAsync()
     {
         if (_writer is { } writer)

@@ -1,13 +1,13 @@
-// Which versions a flush or a compaction must keep. A version is visible to the snapshots from its own sequence up to the next event of
-// its key: a newer version, or a range tombstone. If no open snapshot lies there and there is such an event, nobody can see it, now or
-// later: a snapshot taken later has the sequence of something newer than all that is compacted.
+// Decides which versions a flush or a compaction must keep. A version is visible to the snapshots from its own sequence up to the next
+// event on its key: a newer version or a range tombstone. If there is such an event and no open snapshot lies in that interval, no reader
+// can ever see the version, because any later snapshot is at least as new as all the compacted data.
 //
-// A delete is kept even when all see it, because it hides what lies below, until nothing lies below (T02). It goes only if no snapshot is
-// older than it: then everything that it hides within this compaction goes too.
+// A delete that every snapshot sees is still kept while a lower level may hold the key, because it hides those versions (T02). It is
+// dropped only if no snapshot is older than it; the versions that it hides within this compaction are then dropped too.
 
 namespace SimGraph.Storage.Lsm.Compaction;
 
-/// <summary>Judges versions in internal order. One owner.</summary>
+/// <summary>Filters versions, which must arrive in internal order. One owner.</summary>
 /// <param name="snapshots">Sequences of open snapshots, ascending.</param>
 /// <param name="tombstones">All range tombstones of the inputs.</param>
 /// <param name="below">Tables below the output level; null to keep all deletes.</param>
@@ -17,7 +17,7 @@ internal sealed class VersionFilter(ulong[] snapshots, RangeTombstoneSet tombsto
     private int _keyLength = -1;
     private ulong _newer;
 
-    /// <summary>True if the version has to stay. <paramref name="isNewKey"/> says whether the key differs from the one before.</summary>
+    /// <summary>True if the version must be kept. <paramref name="isNewKey"/> is set if its key differs from the previous one.</summary>
     public bool Keeps(EntryCursor version, out bool isNewKey)
     {
         ReadOnlySpan<byte> key = version.Key;
@@ -45,7 +45,7 @@ internal sealed class VersionFilter(ulong[] snapshots, RangeTombstoneSet tombsto
         return version.Kind != EntryKind.Delete || below is null || AnySnapshotIn(0, sequence) || below.MayHold(key);
     }
 
-    /// <summary>The range tombstones that have to stay, in key order.</summary>
+    /// <summary>The range tombstones that must be kept, in key order.</summary>
     public List<RangeTombstone> KeptTombstones()
     {
         var all = new List<RangeTombstone>();
@@ -59,7 +59,7 @@ internal sealed class VersionFilter(ulong[] snapshots, RangeTombstoneSet tombsto
         return all;
     }
 
-    // Snapshots in [from, before).
+    // True if any snapshot lies in [from, before).
     private bool AnySnapshotIn(ulong from, ulong before)
     {
         foreach (ulong snapshot in snapshots)

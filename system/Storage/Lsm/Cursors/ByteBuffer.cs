@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm.Cursors;
 
-/// <summary>A copy of some bytes in an array that is used again.</summary>
+/// <summary>Holds a copy of some bytes in a reusable array.</summary>
 internal sealed class ByteBuffer
 {
     private byte[] _bytes = [];

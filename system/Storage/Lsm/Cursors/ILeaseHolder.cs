@@ -1,8 +1,8 @@
 namespace SimGraph.Storage.Lsm.Cursors;
 
-/// <summary>Something that holds leases of tables until it is told to give them back.</summary>
+/// <summary>Holds table leases until it is released.</summary>
 internal interface ILeaseHolder
 {
-    /// <summary>Gives the leases back. Idempotent.</summary>
+    /// <summary>Releases the leases. Idempotent.</summary>
     void Release();
 }

@@ -1,12 +1,12 @@
-// Walks the tables of one level one after the other, with one of them open at a time. The tables are in key order and share no key, so
-// that is internal order.
+// Iterates over the tables of one level in turn, with one open at a time. The tables are in key order and share no key, so the result is in
+// internal order.
 
 using SimGraph.Storage.Lsm.Tables;
 using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Cursors;
 
-/// <summary>A cursor over tables in key order. Release it: it holds the lease of a table.</summary>
+/// <summary>A cursor over tables in key order. Must be released, because it holds the lease of a table.</summary>
 internal sealed class LevelCursor(OpenTables openTables, LsmTable[] tables, bool fillCache) : EntryCursor, ILeaseHolder
 {
     private int _index = -1;
@@ -71,7 +71,7 @@ internal sealed class LevelCursor(OpenTables openTables, LsmTable[] tables, bool
 
     public override bool TryMoveNext()
     {
-        // At the end of a table the next one has to be entered, which waits. Then this one stands beyond its end until that has happened.
+        // Entering the next table may have to wait, so it is left to MoveNextAsync. Until then the inner cursor stays past its end.
         if (!_inner!.IsValid || !_inner.TryMoveNext() || !_inner.IsValid)
         {
             return false;

@@ -1,6 +1,6 @@
-// Several cursors as one, in internal order: a binary heap whose top is the present one. It shows no versions of its own but the top
-// itself, so a move copies nothing. Going the other way takes a seek; the user-level cursor does that.
-// No two sources hold the same version, so there are no ties.
+// Merges several cursors in internal order, using a binary heap whose top is the current cursor. The top cursor is exposed directly, so a
+// move copies nothing. Changing direction requires a seek, which the user-level cursor performs. No two sources hold the same version, so
+// there are no ties.
 
 namespace SimGraph.Storage.Lsm.Cursors;
 
@@ -18,10 +18,9 @@ internal sealed class MergingCursor
         _heap = new EntryCursor[_sources.Length];
     }
 
-    /// <summary>True if there is a present version.</summary>
     public bool IsValid => _count > 0;
 
-    /// <summary>The source that shows the present version; only while <see cref="IsValid"/>.</summary>
+    /// <summary>The source positioned on the current version; valid only while <see cref="IsValid"/>.</summary>
     public EntryCursor Current => _heap[0];
 
     public async ValueTask SeekToFirstAsync(CancellationToken cancellationToken)
@@ -46,7 +45,7 @@ internal sealed class MergingCursor
         Build();
     }
 
-    /// <summary>From here on moves go back.</summary>
+    /// <summary>Seeks to the last version; subsequent moves go backward.</summary>
     public async ValueTask SeekToLastAsync(CancellationToken cancellationToken)
     {
         Begin(backward: true);
@@ -58,7 +57,7 @@ internal sealed class MergingCursor
         Build();
     }
 
-    /// <summary>From here on moves go back.</summary>
+    /// <summary>Seeks to the last version before the key; subsequent moves go backward.</summary>
     public async ValueTask SeekBeforeAsync(ReadOnlyMemory<byte> key, CancellationToken cancellationToken)
     {
         Begin(backward: true);
@@ -70,7 +69,7 @@ internal sealed class MergingCursor
         Build();
     }
 
-    /// <summary>Moves on in the direction of the last seek. False: nothing has changed, call <see cref="MoveAsync"/>.</summary>
+    /// <summary>Moves in the direction of the last seek. If it returns false, nothing has changed: call <see cref="MoveAsync"/>.</summary>
     public bool TryMove()
     {
         EntryCursor top = _heap[0];

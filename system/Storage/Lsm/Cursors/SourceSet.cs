@@ -1,5 +1,5 @@
-// What a user-level cursor reads: the memtables and tables of one moment. Opening them yields one cursor for each memtable and level-0
-// table, and one for each level below. Range tombstones of all of them are joined once, because any of them may hide any older version.
+// The sources of a user-level cursor: the memtables and tables at one moment. There is one cursor for each memtable and level-0 table, and
+// one for each lower level. Their range tombstones are merged once, because any of them may hide any older version.
 
 using SimGraph.Storage.Lsm.Memtables;
 using SimGraph.Storage.Lsm.Tables;
@@ -7,7 +7,7 @@ using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Cursors;
 
-/// <summary>Cursors over everything in a tree, and the range tombstones among it. Release it.</summary>
+/// <summary>The cursors and range tombstones of a tree's memtables and tables. Must be released.</summary>
 internal sealed class SourceSet : ILeaseHolder
 {
     private readonly List<EntryCursor> _cursors = [];
@@ -18,7 +18,6 @@ internal sealed class SourceSet : ILeaseHolder
 
     public RangeTombstoneSet Tombstones { get; private set; } = RangeTombstoneSet.Empty;
 
-    /// <summary>Adds memtables.</summary>
     public void Add(Memtable memtable)
     {
         _cursors.Add(memtable.OpenCursor());
@@ -56,7 +55,7 @@ internal sealed class SourceSet : ILeaseHolder
         }
     }
 
-    /// <summary>Joins the range tombstones; call it behind the last source.</summary>
+    /// <summary>Merges the range tombstones; call it after adding the last source.</summary>
     public void Complete() => Tombstones = RangeTombstoneSet.Union(_tombstones);
 
     public void Release()

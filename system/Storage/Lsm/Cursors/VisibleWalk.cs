@@ -1,12 +1,12 @@
-// From versions to what a user sees: of each key the newest version that is old enough, unless it is a delete or a range tombstone hides
-// it.
+// Turns versions into the user's view: for each key, the newest version visible at the sequence, unless it is a delete or a range tombstone
+// hides it.
 //
-// Forward, that is the first version of a key that is old enough; the walk stays on it and passes the rest of the key when it moves on.
-// Backward, the versions of a key come oldest first, so it is known only when the next key begins: the candidate is copied, and the walk
-// stands on that next key.
+// Forward, that is the first visible version of a key; the walk stays on it and skips the key's remaining versions on the next move.
+// Backward, a key's versions arrive oldest first, so the result is known only when the next key begins: the candidate is copied, and the
+// merge is left on that next key.
 //
-// Each step is examined only once, and all that is known in between lies in fields, so the walk can stop at any step that needs the disk
-// and go on from there.
+// Each step is examined only once, and all intermediate state is kept in fields, so the walk can stop at any step that needs the disk and
+// resume from there.
 
 namespace SimGraph.Storage.Lsm.Cursors;
 
@@ -23,18 +23,18 @@ internal sealed class VisibleWalk(MergingCursor merge, RangeTombstoneSet tombsto
     private bool _groupFound;
     private bool _groupLives;
 
-    /// <summary>True if it shows a key.</summary>
+    /// <summary>True if the walk is positioned on a key.</summary>
     public bool IsValid { get; private set; }
 
     public bool IsBackward => _backward;
 
-    /// <summary>The key; valid until the next move.</summary>
+    /// <summary>The current key; valid until the next move.</summary>
     public ReadOnlyMemory<byte> Key => _key.Memory;
 
-    /// <summary>Its value; valid until the next move.</summary>
+    /// <summary>The current value; valid until the next move.</summary>
     public ReadOnlyMemory<byte> Value => _backward ? _value.Memory : merge.Current.Value;
 
-    /// <summary>Begins behind a seek of the merge; the present version has not been looked at.</summary>
+    /// <summary>Starts the walk after a seek of the merge; the merge's current version has not been examined yet.</summary>
     public void Begin(bool backward)
     {
         _backward = backward;
@@ -45,7 +45,8 @@ internal sealed class VisibleWalk(MergingCursor merge, RangeTombstoneSet tombsto
     }
 
     /// <summary>
-    /// Goes on until it shows a key or is at the end (true), or the disk is needed (false): then <see cref="MoveAsync"/> and again.
+    /// Advances to the next visible key or the end, and returns true. Returns false if the disk is needed: call <see cref="MoveAsync"/> and
+    /// then retry.
     /// </summary>
     public bool TryRun()
     {

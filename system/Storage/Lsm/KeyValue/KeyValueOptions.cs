@@ -2,26 +2,22 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>Where a key-value store lives, and its limits.</summary>
+/// <summary>Location and limits of a key-value store.</summary>
 public sealed record KeyValueOptions
 {
-    /// <summary>The tree.</summary>
     public LsmOptions Tree { get; init; } = new();
 
-    /// <summary>The log. Its folder must not be that of the tree.</summary>
+    /// <summary>Options of the log. Its folder must differ from the tree's.</summary>
     public WriteAheadLogOptions Log { get; init; } = new();
 
     /// <summary>Writes that may wait for the disk before others wait for room, at least 1. Default 4096.</summary>
     public int QueueLengthMax { get; init; } = 4096;
 
     /// <summary>
-    /// Writes are put together into one log entry of at most this many bytes, at least 1 KiB; a larger one has an entry of its own.
-    /// Default 4 MiB.
+    /// Writes are grouped into one log entry of at most this many bytes, at least 1 KiB; a larger write gets its own entry. Default 4 MiB.
     /// </summary>
     public int GroupBytesMax { get; init; } = 4 << 20;
 
-    /// <summary>Throws if a value is out of range.</summary>
-    /// <exception cref="ArgumentException">Names the value and its range.</exception>
     public void Validate()
     {
         ArgumentNullException.ThrowIfNull(Tree);

@@ -1,11 +1,11 @@
-// A tree with a log of its own, for those who only want keys and values. One task takes the writes that have queued up, makes them one log
-// entry, applies that to the tree under the entry's index, and only then tells the callers: what they hear of is durable and visible.
+// A tree with its own log, for callers that need only keys and values. One task groups the queued writes into one log entry, applies it to
+// the tree under the entry's index, and only then notifies the callers, so an acknowledged write is durable and visible.
 //
-// Room in the tree is made before the entry is logged, so nothing that is in the log is ever refused by the tree. A second task drops what
-// the tree's tables hold from the log.
+// Room in the tree is reserved before the entry is logged, so the tree never refuses a logged entry. A second task truncates the log
+// entries that the tree's tables already hold.
 //
-// Faults: a log that failed takes nothing more, and neither does a store whose log took an entry that the tree did not: a restart replays
-// it. A tree without room fails the writes of the group with the reason; they are not in the log, and may be tried again.
+// Faults: after the log fails, or the tree fails to apply a logged entry, the store accepts no more writes; a restart replays the entry. If
+// the tree has no room, the group's writes fail with the reason; they are not in the log and may be retried.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -18,7 +18,7 @@ public sealed class KeyValueStore
 {
     private static readonly TimeSpan StopShare = TaskScope.DefaultStopLimit / 2;
 
-    // Far more than a disk takes that does not hang. Who could not open it, or gave up, need not wait for one that does.
+    // Ample for a disk that is not hung. A caller whose open failed or was cancelled should not have to wait for a hung disk.
     private static readonly TimeSpan AbandonLimit = TimeSpan.FromSeconds(1);
     private readonly TimeProvider _clock;
     private readonly KeyValueWriter _writer;
@@ -32,15 +32,17 @@ public sealed class KeyValueStore
         _scope = scope;
     }
 
-    /// <summary>The tree, to read statistics, verify, flush and compact; it must not be written to.</summary>
+    /// <summary>The tree, for reading statistics, verifying, flushing and compacting. Callers must not write to it.</summary>
     public LsmTree Tree { get; }
 
-    /// <summary>Opens the store, or creates an empty one, and applies what the log has and the tree's tables have not.</summary>
+    /// <summary>Opens the store, or creates an empty one, and replays the log entries that the tree's tables do not hold.</summary>
     /// <exception cref="LogCorruptException">Durable bytes of the log are damaged or missing; nothing was changed.</exception>
-    /// <exception cref="LsmCorruptException">Durable bytes of the tree are, or log and tree do not belong together.</exception>
+    /// <exception cref="LsmCorruptException">
+    /// Durable bytes of the tree are damaged or missing, or the log and the tree do not belong together.
+    /// </exception>
     /// <exception cref="WriteAheadLogException">The log's disk failed.</exception>
     /// <exception cref="LsmException">The tree's disk failed.</exception>
-    /// <remarks>When it fails, nothing of it is left, unless the disk hangs: what that holds up is left to the owner's stop.</remarks>
+    /// <remarks>A failed open releases all its resources. If the disk hangs, the remaining tasks are left for the owner to stop.</remarks>
     public static async Task<KeyValueStore> OpenAsync(
         IPlatform platform, TaskScope owner, KeyValueOptions options, CancellationToken cancellationToken)
     {
@@ -69,9 +71,9 @@ public sealed class KeyValueStore
         }
     }
 
-    /// <summary>Sets the value of a key; durable and visible when the task ends.</summary>
+    /// <summary>Sets the value of a key; the write is durable and visible when the task completes.</summary>
     /// <exception cref="ArgumentException">Key or value is outside the limits; nothing was changed.</exception>
-    /// <exception cref="LsmStalledException">There was no room for too long; nothing was changed.</exception>
+    /// <exception cref="LsmStalledException">The wait for room timed out; nothing was changed.</exception>
     /// <exception cref="LsmException">The store failed or is stopped; whether the write is durable is unknown, unless it is
     /// <see cref="LsmClosedException"/>.</exception>
     /// <exception cref="WriteAheadLogException">The log failed; whether the write is durable is unknown.</exception>
@@ -82,7 +84,7 @@ public sealed class KeyValueStore
         await WriteAsync(batch, cancellationToken);
     }
 
-    /// <summary>Deletes a key; as <see cref="PutAsync"/>.</summary>
+    /// <summary>Deletes a key, with the same guarantees as <see cref="PutAsync"/>.</summary>
     public async Task DeleteAsync(ReadOnlyMemory<byte> key, CancellationToken cancellationToken)
     {
         var batch = new WriteBatch();
@@ -91,8 +93,8 @@ public sealed class KeyValueStore
     }
 
     /// <summary>
-    /// Applies a batch as a whole; as <see cref="PutAsync"/>. The batch must not be changed before the task has ended. Cancellation ends
-    /// only the wait for a place in the queue.
+    /// Applies a batch atomically, with the same guarantees as <see cref="PutAsync"/>. The batch must not be changed until the task
+    /// completes. Cancellation interrupts only the wait for room in the queue.
     /// </summary>
     public Task WriteAsync(WriteBatch batch, CancellationToken cancellationToken)
     {
@@ -100,29 +102,30 @@ public sealed class KeyValueStore
         return _writer.WriteAsync(batch, cancellationToken);
     }
 
-    /// <summary>The value of a key: as of the snapshot, or of now.</summary>
+    /// <summary>Gets the value of a key as of the snapshot, or the latest value if the snapshot is null.</summary>
     public async ValueTask<LsmValue> GetAsync(ReadOnlyMemory<byte> key, LsmSnapshot? at, CancellationToken cancellationToken) =>
         await Tree.GetAsync(key, at, cancellationToken);
 
-    /// <summary>Pins what is visible now. Dispose it.</summary>
+    /// <summary>Pins the currently visible state. The caller must dispose the snapshot.</summary>
     public LsmSnapshot TakeSnapshot() => Tree.TakeSnapshot();
 
-    /// <summary>A cursor over a range: as of the snapshot, or of now. Dispose it.</summary>
+    /// <summary>
+    /// Opens a cursor over a range as of the snapshot, or as of now if the snapshot is null. The caller must dispose the cursor.
+    /// </summary>
     public LsmCursor OpenCursor(LsmRange range, LsmSnapshot? at) => Tree.OpenCursor(range, at);
 
-    /// <summary>Ends when all writes that were called before are durable and visible, or have failed.</summary>
+    /// <summary>Completes when all earlier writes are durable and visible, or have failed.</summary>
     public Task SyncAsync(CancellationToken cancellationToken) => _writer.WriteAsync(new WriteBatch(), cancellationToken);
 
     /// <summary>
-    /// Refuses new writes, completes those in the queue, ends the tasks and closes the files. Idempotent. Writes that wait for room in the
-    /// tree get half of the limit; then they are refused.
+    /// Refuses new writes, completes the queued ones, stops the tasks and closes the files. Idempotent. Writes that wait for room in the
+    /// tree get half of the stop timeout, and are then refused.
     /// </summary>
     /// <exception cref="StopTimeoutException">The disk did not answer within <see cref="TaskScope.DefaultStopLimit"/>.</exception>
     public async Task StopAsync()
     {
-        // Log and tree close themselves when their scopes stop, but the writes in the queue still need both. A disk without room would
-        // keep each of them waiting for as long as the tree may stall: what is not done when half of the time is over is refused by the
-        // closed tree, and told so.
+        // The log and the tree close when their scopes stop, but the queued writes still need both. On a full disk each write would wait
+        // for the tree's entire stall timeout, so writes that are unfinished after half of the stop timeout are refused by the closed tree.
         await _writer.CloseAsync(_clock, StopShare);
         await _scope.StopAsync(StopShare);
     }
@@ -135,7 +138,7 @@ public sealed class KeyValueStore
         }
         catch (StopTimeoutException)
         {
-            // Why it could not be opened says more.
+            // The exception from the failed open is more informative.
         }
     }
 

@@ -1,6 +1,6 @@
-// Drops from the log what the tree's tables hold. First the log's start moves, durably, then the segments before it go.
-// A task does it when the store is idle. The writer does it too, before each entry: a busy thread pool may starve that task, and
-// the log must stay short all the same. A log that failed ends the task quietly, because the writer reports it.
+// Removes from the log the entries that the tree's tables hold: first moves the log's start durably, then deletes the segments before it. A
+// background task does this when the store is idle. The writer also does it before each entry, because a busy thread pool may starve that
+// task and the log must still stay short. A log failure ends the task silently, because the writer reports it.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Storage.Log;
@@ -14,7 +14,7 @@ internal sealed class KeyValueTruncation(LsmTree tree, WriteAheadLog log)
     private readonly AsyncLock _turn = new();
     private ulong _done = log.Recovered.Start.Index;
 
-    /// <summary>Drops what the tables hold now.</summary>
+    /// <summary>Removes the log entries that the tables now hold.</summary>
     public async ValueTask CatchUpAsync(CancellationToken cancellationToken)
     {
         ulong durable = tree.DurableSequence;

@@ -1,5 +1,5 @@
-// The one task that writes: log first, then tree, then the callers. Whatever queued up while the disk was busy goes into the next entry,
-// which is what makes many writers share a flush.
+// The single writer task: it writes the log, applies the entry to the tree, and then notifies the callers. All writes queued while the disk
+// was busy go into the next entry, so that many writers share one flush.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Storage.Log;
@@ -31,7 +31,7 @@ internal sealed class KeyValueWriter(
         await write.Done;
     }
 
-    /// <summary>Refuses new writes, and ends when those that were taken are done, or the limit has passed.</summary>
+    /// <summary>Refuses new writes, and completes when the accepted ones are done or the timeout has elapsed.</summary>
     public async Task CloseAsync(TimeProvider clock, TimeSpan limit)
     {
         _queue.Close();
@@ -54,7 +54,7 @@ internal sealed class KeyValueWriter(
         }
         catch (Exception exception)
         {
-            // A defect: nobody may wait for ever.
+            // A bug: fail the waiting callers so that none hangs.
             Abandon(exception, left);
             throw;
         }
@@ -64,8 +64,8 @@ internal sealed class KeyValueWriter(
         }
     }
 
-    // As in the log's flusher: those who were just answered are about to write again, and a flush for the first of them alone would double
-    // the flushes.
+    // As in the log's flusher: writers that were just acknowledged are about to write again, and flushing for the first of them alone would
+    // double the number of flushes.
     private async Task LetWritersComeBackAsync(int answered)
     {
         for (int turn = 0; turn < GatherTurnsMax && answered > 1 && _queue.Count < answered; turn++)
@@ -74,7 +74,7 @@ internal sealed class KeyValueWriter(
         }
     }
 
-    // The first write, and others behind it as long as they fit. Returns the one that did not.
+    // Takes the first write and as many following ones as fit. Returns the write that did not fit, if any.
     private PendingWrite? TakeGroup(PendingWrite? first)
     {
         _group.Clear();
@@ -110,7 +110,7 @@ internal sealed class KeyValueWriter(
             }
             catch (LsmStalledException exception)
             {
-                // Nothing was logged; the next group may have more luck.
+                // Nothing was logged, so the next group may still succeed.
                 failure = exception;
             }
             catch (Exception exception) when (exception is LsmException or WriteAheadLogException or LogClosedException)
@@ -156,7 +156,7 @@ internal sealed class KeyValueWriter(
             return;
         }
 
-        // Before it is logged: what is in the log must be applied.
+        // Reserve room before logging, because every logged entry must be applied.
         await tree.MakeRoomAsync(batch.Bytes, CancellationToken.None);
         await truncation.CatchUpAsync(CancellationToken.None);
         ulong index = _lastIndex + 1;

@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm;
 
-/// <summary>A batch that somebody waits for. An empty one only waits for those before it.</summary>
+/// <summary>A batch that a caller waits for. An empty batch only waits for the earlier ones.</summary>
 internal sealed class PendingWrite(WriteBatch batch)
 {
     private readonly TaskCompletionSource _done = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -1,13 +1,13 @@
-// The newest changes, in memory. Written by one writer, read by anyone without locks; a reader passes the sequence up to which it may see,
-// and the tree raises that only when a batch is in whole. Not empty means that something was applied to it, whatever that was: deletes and
-// range deletes hide what lies in tables, and must be flushed like any put.
+// The newest changes, in memory. There is one writer, and readers need no locks: a reader passes the highest sequence that it may see, and
+// the tree raises that sequence only after a batch is completely inserted. A memtable that holds only deletes is not empty: deletes and
+// range deletes hide data in tables, and must be flushed like any put.
 
 namespace SimGraph.Storage.Lsm.Memtables;
 
 /// <summary>A sorted set of versions and range tombstones that grows until it is closed and flushed.</summary>
 internal sealed class Memtable
 {
-    /// <summary>Bytes that a range tombstone is counted with, beside its bounds.</summary>
+    /// <summary>Accounting overhead of a range tombstone, in addition to its bounds.</summary>
     private const int TombstoneBytes = 64;
 
     private readonly SkipList _list = new();
@@ -16,22 +16,23 @@ internal sealed class Memtable
     private ulong _lastSequence;
     private long _entries;
 
-    /// <summary>Sequence of the last batch applied to it; 0 if none was.</summary>
+    /// <summary>Sequence of the last batch applied; 0 if there was none.</summary>
     public ulong LastSequence => Volatile.Read(ref _lastSequence);
 
-    /// <summary>Versions in it, deletes included.</summary>
+    /// <summary>Number of versions, including deletes.</summary>
     public long Entries => Volatile.Read(ref _entries);
 
-    /// <summary>Its range tombstones.</summary>
     public RangeTombstoneSet Tombstones => Volatile.Read(ref _tombstones);
 
-    /// <summary>True if it holds nothing that a table would have to hold.</summary>
+    /// <summary>True if the memtable holds nothing that must be written to a table.</summary>
     public bool HoldsNothing => Entries == 0 && Tombstones.Count == 0;
 
     /// <summary>Memory in use.</summary>
     public long Bytes => _list.Bytes + Volatile.Read(ref _tombstoneBytes);
 
-    /// <summary>Adds all changes of a batch. Writer only. Readers that may see the sequence already would see half of it.</summary>
+    /// <summary>
+    /// Adds all changes of a batch. Writer only. Readers must not use the sequence until this returns, or they would see a partial batch.
+    /// </summary>
     public void Apply(WriteBatch batch, ulong sequence)
     {
         for (int i = 0; i < batch.RangeCount; i++)
@@ -73,6 +74,5 @@ internal sealed class Memtable
         return false;
     }
 
-    /// <summary>A cursor over its versions.</summary>
     public EntryCursor OpenCursor() => new SkipListCursor(_list);
 }

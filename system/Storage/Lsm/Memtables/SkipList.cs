@@ -1,20 +1,20 @@
-// The sorted structure of a memtable: a skip list (Pugh 1990) in arenas, after the one of LevelDB.
+// The sorted structure of a memtable: an arena-allocated skip list (Pugh 1990), modelled on LevelDB's.
 //
-// Concurrency: one writer at a time, any number of readers without locks. A node is filled completely before the first link to it is
-// written (Volatile.Write), and is never changed or moved afterwards but for its links; a reader follows links with Volatile.Read. The
-// tables of chunks grow by being replaced before a node in the new chunk is linked, so that whoever sees the node sees its chunk.
+// Concurrency: one writer at a time, and any number of lock-free readers. A node is filled completely before the first link to it is
+// written (Volatile.Write); afterwards it never moves and only its links change. Readers follow links with Volatile.Read. A grown chunk
+// table is published before any node in the new chunk is linked, so a reader that sees the node also sees its chunk.
 //
-// Nodes are records of integers in chunks, and keys and values bytes in chunks: the collector sees a few arrays, not a hundred thousand
-// objects. A node: [data chunk, offset, key length, value length, sequence low, sequence high, kind + key bytes 8 to 10, key bytes 0
-// to 3, 4 to 7, links...]. Comparisons look at these eleven bytes in the node, which hold a key space and an id, and at the rest only if
-// those are equal.
+// Nodes are stored in chunks of integers, and keys and values in chunks of bytes, so the garbage collector sees a few arrays instead of a
+// hundred thousand objects. A node: [data chunk, offset, key length, value length, sequence low, sequence high, kind + key bytes 8 to 10,
+// key bytes 0 to 3, 4 to 7, links...]. Comparisons use these eleven inline bytes, which hold a key space and an id, and read the rest of
+// the key only if they are equal.
 
 using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 
 namespace SimGraph.Storage.Lsm.Memtables;
 
-/// <summary>Versions in internal order. See above for who may call what when.</summary>
+/// <summary>Versions in internal order. One writer at a time; readers need no lock.</summary>
 internal sealed class SkipList
 {
     private const int HeightMax = 12;
@@ -28,7 +28,7 @@ internal sealed class SkipList
     private const int HintCount = 32;
     private const int HintStepsMax = 2;
 
-    // For each key space, by the first byte of the key: on each level a node before the one that was added last.
+    // Insertion hints for each key space (the key's first byte): on each level, a node before the most recently added one.
     private readonly int[] _hints = new int[HintCount * HeightMax];
     private int[][] _nodes = [];
     private byte[][] _data = [];
@@ -75,7 +75,7 @@ internal sealed class SkipList
         }
     }
 
-    /// <summary>The first node at or behind (key, sequence); 0 if there is none.</summary>
+    /// <summary>The first node at or after (key, sequence); 0 if there is none.</summary>
     public int FindAtOrBehind(ReadOnlySpan<byte> key, ulong sequence)
     {
         Prefix prefix = PrefixOf(key);
@@ -143,10 +143,9 @@ internal sealed class SkipList
     /// <summary>The first node; 0 if there is none.</summary>
     public int First() => Volatile.Read(ref LinkOf(Head, 0));
 
-    /// <summary>The node behind; 0 if there is none.</summary>
+    /// <summary>The next node; 0 if there is none.</summary>
     public int Next(int node) => Volatile.Read(ref LinkOf(node, 0));
 
-    /// <summary>What a node holds.</summary>
     public void Read(
         int node, out byte[] data, out int offset, out int keyLength, out int valueLength, out ulong sequence, out EntryKind kind)
     {
@@ -194,8 +193,8 @@ internal sealed class SkipList
         return order != 0 ? order < 0 : ((uint)fields[4] | ((ulong)(uint)fields[5] << 32)) > sequence;
     }
 
-    // Within a key space, a version mostly belongs next to the last one: after it with a new id, before it for a counter. The hint of a
-    // level never lies after that of level 0, so one comparison shows that all of them lie before the key.
+    // Within a key space, a version usually belongs next to the previous one: after it for a new id, before it for a counter. No level's
+    // hint lies after the hint of level 0, so one comparison shows that all hints lie before the key.
     private bool TryAdvance(Span<int> before, ReadOnlySpan<byte> key, Prefix prefix, ulong sequence)
     {
         if (before[0] != Head && !IsBefore(before[0], key, prefix, sequence))
@@ -219,7 +218,7 @@ internal sealed class SkipList
         return true;
     }
 
-    // The nodes after which the new one comes, on all levels.
+    // Finds the new node's predecessor on every level.
     private void FindBefore(Span<int> before, ReadOnlySpan<byte> key, Prefix prefix, ulong sequence)
     {
         int node = Head;
@@ -300,7 +299,8 @@ internal sealed class SkipList
         Volatile.Write(ref _data, chunks);
     }
 
-    // One in four nodes reaches each further level. The sequence is the same in every list: chance shapes the list, never its content.
+    // One in four nodes reaches each further level. Every list uses the same random sequence, which affects only its shape, never its
+    // content.
     private int NextHeight()
     {
         int height = 1;

@@ -1,8 +1,8 @@
-// Going back costs a search each: the list has no links that way. Never waits, so all moves end at once.
+// Each backward move costs a search, because the list has no backward links. All moves complete synchronously.
 
 namespace SimGraph.Storage.Lsm.Memtables;
 
-/// <summary>A cursor over a skip list that may grow meanwhile; versions added behind the position may appear.</summary>
+/// <summary>A cursor over a skip list that may grow concurrently; versions added after the position may appear.</summary>
 internal sealed class SkipListCursor(SkipList list) : EntryCursor
 {
     private int _node;

@@ -1,5 +1,5 @@
-// Prefix compression reads forward only: the key of an entry is made from the key before. To go backward, the entries from a restart point
-// up to where the cursor is are read once and kept, with their keys, and then handed out last to first.
+// Prefix-compressed entries can be decoded only forward, because each key is built from the previous one. To move backward, the entries
+// from a restart point up to the cursor are decoded once and kept with their keys, then returned in reverse order.
 
 namespace SimGraph.Storage.Lsm.Tables;
 
@@ -10,7 +10,6 @@ internal sealed class BackwardRun
     private byte[] _keys = new byte[256];
     private int _keysLength;
 
-    /// <summary>Entries in it.</summary>
     public int Count => _steps.Count;
 
     /// <summary>Holds all keys; replaced when it grows.</summary>
@@ -56,6 +55,5 @@ internal sealed class BackwardRun
         }
     }
 
-    /// <summary>One entry of a run.</summary>
     internal readonly record struct Step(int Position, int KeyOffset, int KeyLength, TableEntry Entry);
 }

@@ -1,17 +1,17 @@
-// Keeps decoded blocks up to a number of bytes. A table that is open has a blockCache with a place for each of its blocks, so a hit is one
-// array element: no hash, no lock, and no way to meet another table's block. A lock guards only what changes: taking a block in, and
-// pushing others out. What goes is chosen by CLOCK: a hand goes round all cached blocks, and a block goes that was not read since the hand
-// came by last. A block that was pushed out lives on as long as somebody holds a slice of it.
+// Caches decoded blocks up to a byte limit. Each open table has a TableBlockCache with one slot per block, so a hit is one array access: no
+// hash, no lock, and no way to get another table's block. A lock guards only insertion and eviction. Eviction uses CLOCK: a hand sweeps
+// over all cached blocks and evicts a block that was not read since the previous sweep. An evicted block stays alive as long as a reader
+// holds a slice of it.
 // Source: Corbató, "A Paging Experiment with the Multics System" (1968).
 
 using SimGraph.Runtime;
 
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>Blocks of tables that were read lately, up to a number of bytes. Thread-safe.</summary>
+/// <summary>Recently read table blocks, up to a byte limit. Thread-safe.</summary>
 internal sealed class BlockCache
 {
-    // What a block costs beside its bytes: three small objects.
+    // Memory that a block costs in addition to its bytes: three small objects.
     private const int OverheadBytes = 160;
     private readonly object _gate = new();
     private CachedBlock? _hand;
@@ -27,35 +27,29 @@ internal sealed class BlockCache
         CapacityBytes = capacityBytes;
     }
 
-    /// <summary>Bytes it may hold.</summary>
     public long CapacityBytes { get; }
 
-    /// <summary>Bytes it holds.</summary>
     public long Bytes => Interlocked.Read(ref _bytes);
 
-    /// <summary>Blocks it holds.</summary>
     public long Count => Interlocked.Read(ref _count);
 
-    /// <summary>Blocks found in it so far.</summary>
     public long Hits => Interlocked.Read(ref _hits);
 
-    /// <summary>Blocks that had to be read so far.</summary>
     public long Misses => Interlocked.Read(ref _misses);
 
-    /// <summary>Blocks pushed out by others so far.</summary>
     public long Evictions => Interlocked.Read(ref _evictions);
 
     internal void CountHit() => Interlocked.Increment(ref _hits);
 
     internal void CountMiss() => Interlocked.Increment(ref _misses);
 
-    /// <summary>Takes a block in, unless it is there already, is too large, or its table is closed. Returns the block to use.</summary>
+    /// <summary>Caches a block, unless it is already cached, is too large, or its table is closed. Returns the block to use.</summary>
     internal TableBlock Add(TableBlockCache blockCache, int index, TableBlock block)
     {
         long bytes = block.Array.Length + OverheadBytes;
         lock (_gate)
         {
-            // One block does not push out a whole working set.
+            // A single block must not evict an entire working set.
             if (blockCache.IsClosed || bytes > CapacityBytes / 4)
             {
                 return block;
@@ -74,7 +68,7 @@ internal sealed class BlockCache
         }
     }
 
-    /// <summary>Forgets all blocks of a table, and takes none of them any more.</summary>
+    /// <summary>Evicts all blocks of a table, and refuses any further ones.</summary>
     internal void Close(TableBlockCache blockCache)
     {
         lock (_gate)
@@ -90,7 +84,7 @@ internal sealed class BlockCache
         }
     }
 
-    // Readers may set marks as fast as the hand clears them, so it goes round at most twice before marks stop counting.
+    // Readers may set marks as fast as the hand clears them, so marks are ignored after two full sweeps.
     private void MakeRoom(long bytes)
     {
         long spared = 2 * _count;
@@ -113,7 +107,7 @@ internal sealed class BlockCache
     {
         if (_hand is { } hand)
         {
-            // Behind the hand: it comes by last.
+            // Insert just before the hand in the ring, so that the hand reaches this block last.
             cached.Next = hand;
             cached.Previous = hand.Previous;
             hand.Previous.Next = cached;

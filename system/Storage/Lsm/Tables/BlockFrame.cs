@@ -2,17 +2,17 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>The header of a block. Its checksum covers which table and which place the block is of.</summary>
+/// <summary>The header of a block. Its checksum also covers the table's number and the block's offset.</summary>
 internal static class BlockFrame
 {
     public const int HeaderBytes = 12;
 
-    /// <summary>Fills in the header of a block whose payload stands behind it.</summary>
+    /// <summary>Fills in the header of a block whose payload is already in place.</summary>
     /// <param name="block">The block, header included.</param>
     /// <param name="number">The table's number.</param>
     /// <param name="offset">Where in the file the block begins.</param>
-    /// <param name="kind">What it holds.</param>
-    /// <param name="encoding">How its payload is stored.</param>
+    /// <param name="kind">The type of the block.</param>
+    /// <param name="encoding">How the payload is stored.</param>
     /// <param name="decodedBytes">Length of the payload once decoded.</param>
     public static void Seal(Span<byte> block, ulong number, long offset, BlockKind kind, BlockEncoding encoding, int decodedBytes)
     {
@@ -23,7 +23,9 @@ internal static class BlockFrame
         BinaryPrimitives.WriteUInt32LittleEndian(block, ChecksumOf(block, number, offset));
     }
 
-    /// <summary>What is wrong with a block, or null. A whole one says how its payload is stored.</summary>
+    /// <summary>
+    /// Validates a block. Returns the reason if it is invalid; otherwise returns null and reports how the payload is stored.
+    /// </summary>
     public static string? Check(
         ReadOnlySpan<byte> block, ulong number, long offset, BlockKind kind, out BlockEncoding encoding, out int decodedBytes)
     {
@@ -36,7 +38,7 @@ internal static class BlockFrame
 
         if (BinaryPrimitives.ReadUInt32LittleEndian(block) != ChecksumOf(block, number, offset))
         {
-            return $"the checksum of a block does not hold, for table {number} and this place";
+            return $"the checksum of a block does not match for table {number} and this offset";
         }
 
         encoding = (BlockEncoding)block[5];
@@ -51,7 +53,7 @@ internal static class BlockFrame
         };
         return block[4] == (byte)kind && BinaryPrimitives.ReadUInt16LittleEndian(block[6..]) == 0 && fits
             ? null
-            : $"the header of a block ({kind}) makes no sense";
+            : $"the header of a block ({kind}) is invalid";
     }
 
     private static uint ChecksumOf(ReadOnlySpan<byte> block, ulong number, long offset)

@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>What a block of a table holds. The values are part of the format.</summary>
+/// <summary>The type of a table block. The values are part of the format.</summary>
 internal enum BlockKind : byte
 {
     Data = 1,

@@ -1,7 +1,7 @@
-// Says of most absent keys that they are absent. All probes of a key fall into one line of 64 bytes: one cache miss for a question.
-// The table's number is mixed into the hash of the key, so the filter of another table answers by chance, and its block's checksum refuses
-// it before. Source: Putze, Sanders, Singler, "Cache-, Hash- and Space-Efficient Bloom Filters" (2007), blocked filters; the finisher of
-// MurmurHash3 (public domain).
+// Rules out most absent keys. All probes of a key fall into one 64-byte line, so a lookup costs one cache miss. The table's number is mixed
+// into the key's hash, so another table's filter would give random answers, but the block's checksum rejects such a filter first. Sources:
+// Putze, Sanders, Singler, "Cache-, Hash- and Space-Efficient Bloom Filters" (2007), blocked filters; the finalizer of MurmurHash3 (public
+// domain).
 
 using System.Buffers.Binary;
 using System.IO.Hashing;
@@ -29,13 +29,13 @@ internal sealed class BloomFilter
     public static ulong HashOf(ReadOnlySpan<byte> key) => XxHash3.HashToUInt64(key);
 
     /// <summary>Writes the payload of a filter.</summary>
-    /// <param name="target">Where.</param>
+    /// <param name="target">Receives the payload.</param>
     /// <param name="hashes">Hash of each key.</param>
-    /// <param name="bitsPerKey">Size; 0 for no filter.</param>
+    /// <param name="bitsPerKey">Filter bits per key; 0 for no filter.</param>
     /// <param name="number">The table's number.</param>
     public static void Build(OutputBuffer target, IReadOnlyList<ulong> hashes, int bitsPerKey, ulong number)
     {
-        // 69 % of the bits for each key are the best number of probes; a line's uneven load asks for a little less.
+        // The optimal number of probes is 69% of the bits per key; the uneven load of the lines calls for slightly fewer.
         int probes = bitsPerKey == 0 || hashes.Count == 0 ? 0 : Math.Clamp((int)(bitsPerKey * 0.65), 1, TableLimits.ProbesMax);
         target.WriteUInt32((uint)probes);
         if (probes == 0)
@@ -64,7 +64,7 @@ internal sealed class BloomFilter
         target.Advance(bytes);
     }
 
-    /// <summary>A filter from its payload; null if that makes no sense.</summary>
+    /// <summary>Parses a filter's payload; returns null if it is invalid.</summary>
     public static BloomFilter? TryRead(ReadOnlyMemory<byte> payload, ulong number)
     {
         if (payload.Length < sizeof(uint))
@@ -78,7 +78,7 @@ internal sealed class BloomFilter
         return fits ? new BloomFilter(lines, (int)probes, number) : null;
     }
 
-    /// <summary>False: no key of this hash is in the table.</summary>
+    /// <summary>Returns false only if the table has no key with this hash.</summary>
     public bool MayContain(ulong hash)
     {
         if (_probes == 0)

@@ -1,9 +1,9 @@
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>A block's place in the ring of a <see cref="BlockCache"/>, whose lock guards the links.</summary>
+/// <summary>A block's entry in the ring of a <see cref="BlockCache"/>, whose lock guards the links.</summary>
 internal sealed class CachedBlock
 {
-    /// <summary>Set by readers without a lock; cleared when the hand comes by.</summary>
+    /// <summary>Set by readers without a lock; cleared when the clock hand passes.</summary>
     public bool WasRead;
 
     public CachedBlock(TableBlockCache blockCache, int index, TableBlock block, long bytes)

@@ -23,7 +23,7 @@ internal sealed class DataBlockBuilder(OutputBuffer target, int restartInterval)
         _start = target.Length;
     }
 
-    /// <summary>Adds a version; <paramref name="lastKey"/> is the key of the one before, of this block or the block before.</summary>
+    /// <summary>Adds a version; <paramref name="lastKey"/> is the key of the previous version, in this block or the previous one.</summary>
     public void Add(ReadOnlySpan<byte> lastKey, ReadOnlySpan<byte> key, ulong sequence, EntryKind kind, ReadOnlySpan<byte> value)
     {
         int shared = 0;
@@ -49,10 +49,10 @@ internal sealed class DataBlockBuilder(OutputBuffer target, int restartInterval)
         target.Advance(length + unshared + value.Length);
     }
 
-    /// <summary>The block has moved towards the front of the buffer.</summary>
+    /// <summary>Adjusts for the block having moved towards the front of the buffer.</summary>
     public void MoveBack(int count) => _start -= count;
 
-    /// <summary>Adds the restart points: the payload is whole.</summary>
+    /// <summary>Appends the restart points, which completes the payload.</summary>
     public void End()
     {
         int bytes = (_restarts.Count + 1) * sizeof(uint);
