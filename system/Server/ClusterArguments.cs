@@ -6,7 +6,7 @@ using SimGraph.Runtime.Production;
 
 namespace SimGraph.Server;
 
-/// <summary>The options of the command line that say how a command for data reaches the cluster.</summary>
+/// <summary>The command-line options with which import and export reach the cluster.</summary>
 internal sealed class ClusterArguments
 {
     private readonly Option<string[]> _from;
@@ -18,14 +18,13 @@ internal sealed class ClusterArguments
 
     private readonly TlsArguments _tls = new();
 
-    /// <param name="option">Name of the option with the members.</param>
+    /// <param name="option">The name of the option that lists the members.</param>
     public ClusterArguments(string option) => _from = new Option<string[]>(option)
     {
         Description = "A member as HOST:PORT; once for each that may be asked. Any member serves: it names the leader.",
         Required = true,
     };
 
-    /// <summary>Adds the options to a command.</summary>
     public void AddTo(Command command)
     {
         command.Options.Add(_from);
@@ -33,14 +32,11 @@ internal sealed class ClusterArguments
         _tls.AddTo(command);
     }
 
-    /// <summary>The members that are named.</summary>
-    /// <exception cref="FormatException">One is not an address.</exception>
     public ImmutableArray<NetworkAddress> Addresses(ParseResult parsed) => [.. parsed.GetValue(_from)!.Select(NetworkAddress.Parse)];
 
-    /// <summary>The name of the cluster.</summary>
     public string Cluster(ParseResult parsed) => parsed.GetValue(_cluster)!;
 
-    /// <summary>A platform that reaches the cluster, with a folder of this machine as its disk.</summary>
+    /// <summary>Creates a platform that can reach the cluster, with a local folder as its disk.</summary>
     public async Task<ProductionPlatform> OpenAsync(
         ParseResult parsed, string folder, ILoggerFactory logging, CancellationToken cancellationToken)
     {

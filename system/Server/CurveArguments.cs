@@ -3,7 +3,7 @@ using SimGraph.ZeroMq;
 
 namespace SimGraph.Server;
 
-/// <summary>The two options that turn CURVE on between a publishing node and its read replicas.</summary>
+/// <summary>The two options that enable CURVE between a publishing node and its read replicas.</summary>
 internal sealed class CurveArguments
 {
     private readonly Option<string?> _key;
@@ -27,7 +27,6 @@ internal sealed class CurveArguments
         new("--curve-server") { Description = "File with the public key that belongs to the nodes' --curve-key." },
         peersMax: 1);
 
-    /// <summary>Adds the options to a command.</summary>
     public void AddTo(Command command)
     {
         command.Options.Add(_key);

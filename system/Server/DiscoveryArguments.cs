@@ -5,7 +5,7 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Server;
 
-/// <summary>The options of the command line that turn discovery on.</summary>
+/// <summary>The command-line options that enable discovery.</summary>
 internal sealed class DiscoveryArguments
 {
     private static readonly string[] AnyHost = ["*", "0.0.0.0", "::", "[::]"];
@@ -28,7 +28,6 @@ internal sealed class DiscoveryArguments
         Description = "A DNS name and a port, as NAME:PORT: every address of the name is a seed. It is resolved again each time.",
     };
 
-    /// <summary>Adds the options to a command.</summary>
     public void AddTo(Command command)
     {
         command.Options.Add(_listen);
@@ -36,10 +35,10 @@ internal sealed class DiscoveryArguments
         command.Options.Add(_names);
     }
 
-    /// <summary>What the command line says; null for no discovery.</summary>
+    /// <summary>Reads the options; returns null if discovery is disabled.</summary>
     /// <param name="parsed">The command line.</param>
-    /// <param name="own">The host under which others reach this node; null if it is not known.</param>
-    /// <exception cref="FormatException">Seeds without a place to listen, or something that is no address.</exception>
+    /// <param name="own">The host name by which other nodes reach this one; null if unknown.</param>
+    /// <exception cref="FormatException">Seeds are given without a listen address, or an address is invalid.</exception>
     public NodeDiscoveryOptions? Read(ParseResult parsed, string? own)
     {
         ImmutableArray<NetworkAddress> seeds = ReadAll("--seed", parsed.GetValue(_seeds));

@@ -1,15 +1,15 @@
 namespace SimGraph.Server;
 
-/// <summary>What the process tells its caller.</summary>
+/// <summary>The exit codes of the process.</summary>
 internal static class ExitCodes
 {
-    /// <summary>Stopped as asked.</summary>
+    /// <summary>Stopped on request.</summary>
     public const int Stopped = 0;
 
-    /// <summary>The arguments make no sense.</summary>
+    /// <summary>The arguments are invalid.</summary>
     public const int Usage = 1;
 
-    /// <summary>The node could not start or could not go on.</summary>
+    /// <summary>The node failed to start, or failed while running.</summary>
     public const int Failed = 6;
 
     /// <summary>Interrupted from the keyboard.</summary>

@@ -9,7 +9,7 @@ internal static class ExitMessage
     /// <summary>Writes the message, but does not wait for a reader that has stalled.</summary>
     public static async Task WriteAsync(string message)
     {
-        // A write to a full pipe blocks its thread until somebody reads, and cannot be cancelled. The end of the process ends it.
+        // A write to a full pipe blocks its thread until the pipe is read, and cannot be cancelled. Process exit ends it.
         Task written = Task.Run(() => Console.Error.WriteLine($"simgraph-server: {message}"));
         await Task.WhenAny(written, Task.Delay(ReaderLimit));
     }

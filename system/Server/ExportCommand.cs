@@ -52,7 +52,7 @@ internal sealed class ExportCommand : Command
             throw new FormatException("an export is one file of .jsonl or .graphml, or two files of .csv");
         }
 
-        // A file that has its name is whole, also after a power failure.
+        // Write under a temporary name, so that a file with the final name is always complete, even after a power failure.
         List<FileStream> targets = [];
         try
         {
@@ -97,7 +97,7 @@ internal sealed class ExportCommand : Command
         DirectoryInfo folder = Directory.CreateTempSubdirectory("simgraph-export-");
         try
         {
-            // What backup and restore log would be in the way of the result.
+            // The logs of backup and restore would clutter the output.
             IPlatform platform = await _cluster.OpenAsync(parsed, folder.FullName, NullLoggerFactory.Instance, cancellationToken);
             GraphContent content = await new GraphExporter(platform).ExportAsync(
                 await LeaderFirstAsync(platform, parsed, cancellationToken), _cluster.Cluster(parsed), writer, cancellationToken);
@@ -110,7 +110,7 @@ internal sealed class ExportCommand : Command
         }
     }
 
-    /// <summary>The leader has every write that was acknowledged; another member may lag.</summary>
+    /// <summary>Puts the leader first, because it has every acknowledged write and other members may lag.</summary>
     private async Task<ImmutableArray<NetworkAddress>> LeaderFirstAsync(
         IPlatform platform, ParseResult parsed, CancellationToken cancellationToken)
     {

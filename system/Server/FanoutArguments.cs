@@ -8,7 +8,7 @@ using SimGraph.ZeroMq;
 
 namespace SimGraph.Server;
 
-/// <summary>The addresses of the fan-out on the command line: three ports in a row, of which the first is named.</summary>
+/// <summary>The command-line options for fan-out, which uses three consecutive ports. Only the first is given.</summary>
 internal sealed class FanoutArguments
 {
     private readonly Option<string?> _publish = new("--publish")
@@ -25,7 +25,6 @@ internal sealed class FanoutArguments
 
     private readonly CurveArguments _curve = CurveArguments.OfNode();
 
-    /// <summary>Adds the options to a command.</summary>
     public void AddTo(Command command)
     {
         command.Options.Add(_publish);
@@ -33,11 +32,11 @@ internal sealed class FanoutArguments
         _curve.AddTo(command);
     }
 
-    /// <summary>What the command line says; null for no publishing.</summary>
+    /// <summary>Reads the options; returns null if publishing is disabled.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="node">The node that publishes.</param>
     /// <param name="isProtected">Whether the node has TLS or tokens.</param>
-    /// <exception cref="FormatException">No address, one without room for three ports, or invalid keys.</exception>
+    /// <exception cref="FormatException">The address is invalid or leaves no room for three ports, or the keys are invalid.</exception>
     public Publishing? Read(ParseResult parsed, ReplicaOptions node, bool isProtected)
     {
         CurveKeys? keys = _curve.Read(parsed);
@@ -62,8 +61,8 @@ internal sealed class FanoutArguments
         return new Publishing(options, keys);
     }
 
-    /// <summary>Members that publish, each by the address of its --publish.</summary>
-    /// <exception cref="FormatException">One is no such address.</exception>
+    /// <summary>Parses the --publish addresses of members.</summary>
+    /// <exception cref="FormatException">An address is invalid.</exception>
     public static ImmutableArray<FanoutSource> ReadSources(string option, IEnumerable<string> given) =>
         [.. given.Select(text => ReadFirst(option, text)).Select(static publish => new FanoutSource(publish, Next(publish, 1)))];
 

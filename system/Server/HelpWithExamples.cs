@@ -4,10 +4,10 @@ using System.CommandLine.Invocation;
 
 namespace SimGraph.Server;
 
-/// <summary>The usual help, and after it the examples of a command that has some.</summary>
+/// <summary>Prints the standard help, followed by the command's examples if it has any.</summary>
 internal sealed class HelpWithExamples(HelpAction usual) : SynchronousCommandLineAction
 {
-    /// <summary>Puts it in the place of the usual help of a program.</summary>
+    /// <summary>Replaces the standard help action of a program.</summary>
     public static void AddTo(RootCommand root)
     {
         HelpOption help = root.Options.OfType<HelpOption>().Single();

@@ -1,17 +1,17 @@
-// What every process that runs until it is told to stop has in common: it hears the signals from the beginning, a signal during the start
-// ends the start, what it opened is closed whatever happens, and a failure is one line and an exit code.
+// Shared by all long-running processes: signals are handled from the start, a signal during startup aborts it, opened resources are always
+// closed, and a failure becomes one line of output and an exit code.
 
 using Microsoft.Extensions.Logging;
 
 namespace SimGraph.Server;
 
-/// <summary>Runs a component until a signal, or the component itself, ends it.</summary>
+/// <summary>Runs a component until it ends by itself or a signal arrives.</summary>
 internal static class HostedProcess
 {
     /// <summary>Returns the exit code.</summary>
-    /// <param name="options">How it logs.</param>
-    /// <param name="serve">Runs until the task given to it has ended, or fails.</param>
-    /// <param name="cancellationToken">Counts as SIGINT.</param>
+    /// <param name="options">The logging options.</param>
+    /// <param name="serve">Runs the component until the given task completes or the component fails.</param>
+    /// <param name="cancellationToken">Treated as SIGINT.</param>
     public static async Task<int> RunAsync(
         ProcessOptions options, Func<ILoggerFactory, Task, Task> serve, CancellationToken cancellationToken)
     {
@@ -28,7 +28,7 @@ internal static class HostedProcess
             await serve(logging, signals.First);
             return await signals.First;
         }
-#pragma warning disable CA1031 // The last place where a failure can be told; the exit code tells it to the caller.
+#pragma warning disable CA1031 // The top-level handler; the failure is reported through the exit code.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
@@ -37,10 +37,10 @@ internal static class HostedProcess
         }
     }
 
-    /// <summary>Waits for the start, and then for the end, but for no longer than until the signal.</summary>
-    /// <param name="started">The start; its failure is thrown.</param>
-    /// <param name="completion">Ends, or fails, when the component ends from within.</param>
-    /// <param name="signalled">The signal.</param>
+    /// <summary>Waits for startup and then for completion, returning early on a signal.</summary>
+    /// <param name="started">The startup task; its failure is rethrown.</param>
+    /// <param name="completion">Completes or faults when the component ends by itself.</param>
+    /// <param name="signalled">Completes when a signal arrives.</param>
     public static async Task UntilSignalledAsync(Task started, Task completion, Task signalled)
     {
         await Task.WhenAny(started, signalled);
@@ -51,7 +51,7 @@ internal static class HostedProcess
         }
     }
 
-    /// <summary>Throws what ended a component from within, unless it was told to stop.</summary>
+    /// <summary>Rethrows the failure of a component, unless a signal has arrived.</summary>
     public static async Task ThrowIfFailedAsync(Task completion, Task signalled)
     {
         if (completion.IsFaulted && !signalled.IsCompleted)

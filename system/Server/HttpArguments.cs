@@ -4,7 +4,7 @@ using SimGraph.Server.Http;
 
 namespace SimGraph.Server;
 
-/// <summary>Where a node or a read replica answers HTTP, on the command line.</summary>
+/// <summary>The command-line options for the HTTP port of a node or a read replica.</summary>
 internal sealed class HttpArguments
 {
     private readonly Option<string?> _http = new("--http")
@@ -30,14 +30,13 @@ internal sealed class HttpArguments
         Description = "Record in the folder 'audit' of the data who asked for which change over HTTP, before the answer; see /audit.",
     };
 
-    /// <summary>Adds the options to the command of a node.</summary>
     public void AddTo(Command command)
     {
         AddToReadReplica(command);
         command.Options.Add(_audit);
     }
 
-    /// <summary>Adds the options to the command of a read replica, which takes no changes that could be recorded.</summary>
+    /// <summary>Adds all options except --audit, because a read replica accepts no changes.</summary>
     public void AddToReadReplica(Command command)
     {
         command.Options.Add(_http);
@@ -45,8 +44,8 @@ internal sealed class HttpArguments
         command.Options.Add(_tokens);
     }
 
-    /// <summary>What the command line says; null for no HTTP.</summary>
-    /// <exception cref="FormatException">Not an address, not a name, or an option that needs HTTP without it.</exception>
+    /// <summary>Reads the options; returns null if HTTP is disabled.</summary>
+    /// <exception cref="FormatException">An address or name is invalid, or an option that needs --http is given without it.</exception>
     public HttpFrontOptions? Read(ParseResult parsed)
     {
         bool isAudited = parsed.GetValue(_audit);

@@ -50,7 +50,7 @@ internal sealed class ImportCommand : Command
             Waiting = new WaitingReport(TimeProvider.System),
         };
 
-        // Nothing is ever asked of its disk.
+        // The disk is never used.
         IPlatform platform = await _cluster.OpenAsync(parsed, Path.GetTempPath(), logging, cancellationToken);
         GraphClient[] clients = [.. Enumerable.Range(0, Clients).Select(_ => new GraphClient(platform, options))];
         try

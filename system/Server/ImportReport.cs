@@ -3,20 +3,20 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Server;
 
-/// <summary>Tells on standard error how far an import is, no more often than a person can read.</summary>
+/// <summary>Reports the progress of an import on standard error, throttled to a readable rate.</summary>
 internal sealed class ImportReport(TimeProvider clock) : IProgress<ImportProgress>
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
-    private long _toldAt = clock.GetTimestamp();
+    private long _reportedAt = clock.GetTimestamp();
 
     public void Report(ImportProgress value)
     {
-        if (clock.GetElapsedTime(_toldAt) < Pause)
+        if (clock.GetElapsedTime(_reportedAt) < Pause)
         {
             return;
         }
 
-        _toldAt = clock.GetTimestamp();
+        _reportedAt = clock.GetTimestamp();
         Console.Error.WriteLine(value.IsChecking
             ? string.Create(CultureInfo.InvariantCulture, $"checked {value.Nodes:N0} nodes and {value.Edges:N0} edges")
             : string.Create(

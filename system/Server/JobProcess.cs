@@ -8,10 +8,10 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Server;
 
-/// <summary>Runs something that ends by itself; a signal ends it sooner.</summary>
+/// <summary>Runs a job that ends by itself, or earlier on a signal.</summary>
 internal static class JobProcess
 {
-    /// <summary>Runs a job and tells how it ended by the exit code.</summary>
+    /// <summary>Runs a job and returns its exit code.</summary>
     public static async Task<int> RunAsync(Func<ILoggerFactory, CancellationToken, Task> job, CancellationToken cancellationToken)
     {
         using ILoggerFactory logging = ServerLogging.Default.Create();
@@ -32,7 +32,7 @@ internal static class JobProcess
             await ExitMessage.WriteAsync(exception.Message);
             return ExitCodes.Usage;
         }
-#pragma warning disable CA1031 // The last place where a failure can be told; the exit code tells it to the caller.
+#pragma warning disable CA1031 // The top-level handler; the failure is reported through the exit code.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
@@ -46,7 +46,7 @@ internal static class JobProcess
     private static PosixSignalRegistration Register(PosixSignal signal, CancellationTokenSource interrupted) =>
         PosixSignalRegistration.Create(signal, context =>
         {
-            // The process ends by itself once the job has.
+            // Suppress the default termination; the process exits once the job has ended.
             context.Cancel = true;
             interrupted.Cancel();
         });

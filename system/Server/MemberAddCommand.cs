@@ -38,7 +38,7 @@ internal sealed class MemberAddCommand : Command
         NetworkAddress address = NodeArguments.ReadAddress("--address", parsed.GetValue(_address)!);
         ClusterDescription added = await administrator.AddLearnerAsync(node, address, parsed.GetValue(_priority), cancellationToken);
 
-        // To add a member again changes nothing, not its address either.
+        // Adding an existing member changes nothing, not even its address.
         if (added.Membership.Find(node) is { } member && member.Address != address.ToString())
         {
             throw new RequestRefusedException($"node {node} is a member already, at {member.Address}");

@@ -1,6 +1,5 @@
-// What all member commands have in common: how the cluster is reached, how long that may take, and what an operator is told meanwhile.
-// Results go to standard output, everything else to standard
-// error, so that a result can be piped.
+// Shared by all member commands: the connection options, the timeout and progress reporting. Results go to standard output and everything
+// else to standard error, so that results can be piped.
 
 using System.CommandLine;
 using Microsoft.Extensions.Logging;
@@ -12,7 +11,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Server;
 
-/// <summary>Reads how to reach the cluster from the command line, and runs an administrator's job there.</summary>
+/// <summary>Reads the connection options from the command line and runs an administrative job against the cluster.</summary>
 internal sealed class MemberConnection
 {
     private readonly Option<string[]> _from = new("--from")
@@ -30,14 +29,14 @@ internal sealed class MemberConnection
     private readonly Option<string> _timeLimit;
     private readonly TlsArguments _tls = new();
 
-    /// <param name="timeLimit">What the command may take if nothing else is said, such as 30s.</param>
+    /// <param name="timeLimit">The default timeout, such as 30s.</param>
     public MemberConnection(string timeLimit) => _timeLimit = new Option<string>("--time-limit")
     {
         Description = "How long the command may take, such as 30s, 10m or 1h.",
         DefaultValueFactory = _ => timeLimit,
     };
 
-    /// <summary>Adds the options to a command, and lets it run a job with them.</summary>
+    /// <summary>Adds the options to a command and sets the job as its action.</summary>
     public void AddTo(Command command, Func<ParseResult, ClusterAdministrator, CancellationToken, Task> job)
     {
         command.Options.Add(_from);
@@ -65,7 +64,7 @@ internal sealed class MemberConnection
         };
         TlsOptions? tls = _tls.Read(parsed);
 
-        // It has no files: nothing is ever asked of the disk.
+        // The disk is never used.
         INetwork network = await TlsArguments.OpenAsync(tls, logging, cancellationToken);
         var platform = new ProductionPlatform("member", network, new FileSystemDisk(Path.GetTempPath()), logging);
         var administrator = new ClusterAdministrator(platform, options);

@@ -5,18 +5,18 @@ using SimGraph.Replication.Client;
 
 namespace SimGraph.Server;
 
-/// <summary>The members of a cluster as a table of text.</summary>
+/// <summary>Formats the members of a cluster as a text table.</summary>
 internal static class MemberListing
 {
-    private static readonly string[] Heads = ["ID", "ROLE", "ADDRESS", "PRIORITY"];
+    private static readonly string[] Headers = ["ID", "ROLE", "ADDRESS", "PRIORITY"];
 
-    /// <summary>A line of heads, and one for each member in the order of numbers.</summary>
+    /// <summary>Returns a header line, then one line per member in id order.</summary>
     public static string Of(ClusterDescription cluster)
     {
         Membership members = cluster.Membership;
         IEnumerable<Member> sorted = members.Voters.Concat(members.Learners).OrderBy(static member => member.Id);
-        List<string[]> rows = [Heads, .. sorted.Select(member => Row(cluster, member))];
-        int[] widths = [.. Heads.Select((_, column) => rows.Max(row => row[column].Length))];
+        List<string[]> rows = [Headers, .. sorted.Select(member => Row(cluster, member))];
+        int[] widths = [.. Headers.Select((_, column) => rows.Max(row => row[column].Length))];
         var text = new StringBuilder();
         foreach (string[] row in rows)
         {

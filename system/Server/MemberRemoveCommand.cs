@@ -21,7 +21,7 @@ internal sealed class MemberRemoveCommand : Command
         NodeId node = NodeArguments.ReadId(parsed, _id);
         Membership members = (await administrator.DescribeAsync(cancellationToken)).Membership;
 
-        // The cluster takes it for done, but the operator may have mistaken the number.
+        // The cluster would report success, but the operator may have mistyped the number.
         if (!members.Contains(node))
         {
             throw new RequestRefusedException($"node {node} is not a member; there are {members}");

@@ -5,7 +5,7 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Server;
 
-/// <summary>Lets a member whose data is lost take its place again.</summary>
+/// <summary>Replaces a member that has lost its data.</summary>
 internal sealed class MemberReplaceCommand : Command
 {
     private readonly Option<int> _id = new("--id") { Description = "Number of the member.", Required = true };
@@ -40,7 +40,7 @@ internal sealed class MemberReplaceCommand : Command
         }
         catch (Exception exception) when (former is not null && exception is (TimeoutException or OperationCanceledException))
         {
-            // It may be no member now, and the cluster have forgotten where it is.
+            // The node may already have been removed, in which case the cluster no longer knows its address.
             string place = $"--address {address?.ToString() ?? former.Address} --priority {priority ?? former.Priority}";
             await Console.Error.WriteLineAsync($"to continue, give the same command again, with {place}");
             throw;

@@ -9,11 +9,11 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Server;
 
-/// <summary>Reads what the command line says about nodes.</summary>
+/// <summary>Parses node ids, addresses and durations from the command line.</summary>
 internal static class NodeArguments
 {
-    /// <summary>Addresses by node, each as ID=HOST:PORT.</summary>
-    /// <exception cref="FormatException">One is not of that form, or a node is given twice.</exception>
+    /// <summary>Parses node addresses of the form ID=HOST:PORT.</summary>
+    /// <exception cref="FormatException">An entry is malformed, or a node is given twice.</exception>
     public static ImmutableSortedDictionary<NodeId, NetworkAddress> ReadAddresses(string option, string[]? given)
     {
         ImmutableSortedDictionary<NodeId, NetworkAddress>.Builder addresses =
@@ -36,7 +36,7 @@ internal static class NodeArguments
         return addresses.ToImmutable();
     }
 
-    /// <summary>How a node reaches its own cluster as a client.</summary>
+    /// <summary>The client options with which a node reaches its own cluster.</summary>
     public static ClientOptions OwnCluster(ReplicaOptions node)
     {
         NetworkAddress own = node.AdvertisedAddress ?? node.Members[node.Self];
@@ -48,21 +48,21 @@ internal static class NodeArguments
         };
     }
 
-    /// <summary>The number of a node in an option that has nothing else.</summary>
-    /// <exception cref="FormatException">Below 1.</exception>
+    /// <summary>Reads a node id from an integer option.</summary>
+    /// <exception cref="FormatException">The id is less than 1.</exception>
     public static NodeId ReadId(ParseResult parsed, Option<int> option) =>
         ReadId(parsed.GetValue(option).ToString(CultureInfo.InvariantCulture), option.Name);
 
-    /// <summary>Where a node can be reached.</summary>
-    /// <exception cref="FormatException">Not an address, or one at port 0.</exception>
+    /// <summary>Parses the address of a node.</summary>
+    /// <exception cref="FormatException">The address is invalid or has port 0.</exception>
     public static NetworkAddress ReadAddress(string option, string text)
     {
         NetworkAddress address = NetworkAddress.Parse(text);
         return address.Port > 0 ? address : throw new FormatException($"{option} {text}: nobody can be reached at port 0");
     }
 
-    /// <summary>A length of time, such as 30s, 10m or 1h.</summary>
-    /// <exception cref="FormatException">Not one, or zero.</exception>
+    /// <summary>Parses a duration such as 30s, 10m or 1h.</summary>
+    /// <exception cref="FormatException">The duration is malformed or zero.</exception>
     public static TimeSpan ReadDuration(string option, string text)
     {
         TimeSpan unit = text.Length == 0 ? TimeSpan.Zero : text[^1] switch
@@ -79,8 +79,6 @@ internal static class NodeArguments
             : throw new FormatException($"{option} {text}: not a length of time such as 30s, 10m or 1h");
     }
 
-    /// <summary>The number of a node.</summary>
-    /// <exception cref="FormatException">Not one.</exception>
     public static NodeId ReadId(string text, string where) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int id) && id >= 1
             ? new NodeId(id)

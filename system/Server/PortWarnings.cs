@@ -7,16 +7,13 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Server;
 
-/// <summary>
-/// Warns about the ports through which other machines can bypass the protection that a node has. The HTTP port has a warning of its own.
-/// </summary>
+/// <summary>Warns about ports through which other machines can bypass the node's protection. The HTTP port has its own warning.</summary>
 internal sealed class PortWarnings(ReplicaOptions node, Publishing? publishing, bool hasTls, bool hasTokens)
 {
     private const string UseTls = "--tls-certificate";
     private const string UseCurve = "--curve-key";
     private static readonly TimeSpan ResolveLimit = TimeSpan.FromSeconds(5);
 
-    /// <summary>Logs one warning for each such port.</summary>
     public async Task LogAsync(ILogger logger, INameResolver names, TimeProvider clock)
     {
         (bool IsOn, string Name)[] kinds = [(hasTls, "TLS"), (hasTokens, "tokens"), (publishing?.Keys is not null, "CURVE keys")];

@@ -28,7 +28,6 @@ internal sealed class ProcessArguments(ServerConfiguration configuration)
         DefaultValueFactory = _ => (int)new TaskGrowthOptions().Window.TotalMilliseconds,
     };
 
-    /// <summary>Adds the options to a command.</summary>
     public void AddTo(Command command)
     {
         command.Options.Add(configuration.FileOption);

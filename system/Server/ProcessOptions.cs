@@ -3,6 +3,6 @@ using SimGraph.Server.Telemetry;
 
 namespace SimGraph.Server;
 
-/// <summary>How a node or a read replica is observed. A signal that is null is not exported.</summary>
+/// <summary>The logging and monitoring settings of a node or a read replica. An OTLP signal that is null is not exported.</summary>
 internal sealed record ProcessOptions(
     ServerLogging Logging, TaskGrowthOptions TaskGrowth, OtlpSignal? Metrics, OtlpSignal? Traces, IReadOnlyList<string> UnknownVariables);

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.Server;
 
-/// <summary>Hears SIGINT and SIGTERM instead of being killed by them. The process ends by itself once it has stopped.</summary>
+/// <summary>Intercepts SIGINT and SIGTERM, so that the process can shut down gracefully instead of being killed.</summary>
 internal sealed class ProcessSignals : IDisposable
 {
     private readonly TaskCompletionSource<int> _signalled = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -10,7 +10,7 @@ internal sealed class ProcessSignals : IDisposable
     private readonly PosixSignalRegistration _terminate;
     private readonly CancellationTokenRegistration _cancelled;
 
-    /// <param name="cancellationToken">Counts as SIGINT.</param>
+    /// <param name="cancellationToken">Treated as SIGINT.</param>
     public ProcessSignals(CancellationToken cancellationToken)
     {
         _interrupt = Register(PosixSignal.SIGINT, ExitCodes.Interrupted);
@@ -18,7 +18,7 @@ internal sealed class ProcessSignals : IDisposable
         _cancelled = cancellationToken.Register(() => _signalled.TrySetResult(ExitCodes.Interrupted));
     }
 
-    /// <summary>Ends with the first signal, with the exit code that it asks for.</summary>
+    /// <summary>Completes on the first signal, with the corresponding exit code.</summary>
     public Task<int> First => _signalled.Task;
 
     public void Dispose()

@@ -14,9 +14,7 @@ using SimGraph.ZeroMq;
 
 namespace SimGraph.Server;
 
-/// <summary>
-/// Runs one read replica until a signal, or the replica itself, ends it, and tells how far it is whenever that has changed.
-/// </summary>
+/// <summary>Runs one read replica until it ends by itself or a signal arrives, and logs its position whenever that changes.</summary>
 internal sealed class ReadReplicaHost(
     ReadReplicaOptions options, CurveKeys? keys, HttpFrontOptions? http, TlsOptions? tls, ProcessOptions process, string dataDirectory)
 {
@@ -34,7 +32,7 @@ internal sealed class ReadReplicaHost(
         var replica = new ReadReplica(platform, options, new FollowerTap(changes));
         await using var telemetry = new ProcessTelemetry(platform, process, (meter, tasks) => new FollowerMetrics(meter, replica, tasks));
 
-        // Open before the replica has recovered, and closed before it stops, like that of a node.
+        // As on a node, the port opens before recovery and closes before the replica stops.
         await using HttpHost? front = http is null ? null : await HttpHost.OpenAsync(http, platform, telemetry, replica, changes);
         var showing = new TaskScope(platform.Tasks, "position");
         ILogger logger = logging.CreateLogger("SimGraph.Server");

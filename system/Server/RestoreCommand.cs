@@ -5,7 +5,7 @@ using SimGraph.Runtime.Production;
 
 namespace SimGraph.Server;
 
-/// <summary>Makes the data folders of a new cluster's nodes from a backup.</summary>
+/// <summary>Creates the data folders of a new cluster's nodes from a backup.</summary>
 internal sealed class RestoreCommand : Command
 {
     private readonly Option<string> _folder = new("--folder") { Description = "Folder of the backup.", Required = true };

@@ -98,7 +98,6 @@ internal sealed class ServerCommand
         HelpWithExamples.AddTo(Root);
     }
 
-    /// <summary>To parse and invoke.</summary>
     public RootCommand Root { get; }
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
@@ -136,7 +135,7 @@ internal sealed class ServerCommand
         NetworkAddress? listen = parsed.GetValue(_listen) is { } listening ? NetworkAddress.Parse(listening) : null;
         NetworkAddress? advertised = parsed.GetValue(_advertise) is { } given ? NetworkAddress.Parse(given) : null;
 
-        // Of a voter without an address the best that is known is where it listens.
+        // For a voter without an address, the listen address is the best available guess.
         advertised ??= numbered.Contains(self) ? listen : null;
         string? host = advertised?.Host ?? (located.TryGetValue(self, out NetworkAddress own) ? own.Host : null);
         NodeDiscoveryOptions? discovery = _discovery.Read(parsed, host);

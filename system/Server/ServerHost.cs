@@ -13,7 +13,7 @@ using SimGraph.Server.Telemetry;
 
 namespace SimGraph.Server;
 
-/// <summary>Runs one node, and what it publishes and answers beside its cluster, until a signal, or the node itself, ends it.</summary>
+/// <summary>Runs one node, with its publisher and HTTP service, until it ends by itself or a signal arrives.</summary>
 internal sealed class ServerHost(
     ReplicaOptions options, Publishing? publishing, HttpFrontOptions? http, TlsOptions? tls, ProcessOptions process,
     string dataDirectory)
@@ -57,7 +57,7 @@ internal sealed class ServerHost(
         }
         finally
         {
-            // Last, as the audit log is in the folder too.
+            // Stopped last, because it releases the data folder, which also holds the audit log.
             await node.StopAsync();
         }
 
@@ -69,8 +69,8 @@ internal sealed class ServerHost(
     {
         await using var telemetry = new ProcessTelemetry(platform, process, (meter, tasks) => new NodeMetrics(meter, node, tasks));
 
-        // Open before the node has recovered, which may take long: health is asked meanwhile. Closed first, so that no request meets a
-        // node that has stopped.
+        // The port opens before recovery, which may be slow, so that health checks are answered meanwhile. It closes first, so that no
+        // request reaches a stopped node.
         await using HttpHost? front = http is null ? null : await HttpHost.OpenAsync(http, platform, telemetry, node, changes, options);
         Task started = StartAsync(node, publisher);
         try

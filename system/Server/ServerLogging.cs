@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging.Console;
 
 namespace SimGraph.Server;
 
-/// <summary>How the process logs.</summary>
+/// <summary>The logging settings of the process.</summary>
 internal sealed record ServerLogging(LogLevel Level, LogFormat Format, IEnumerable<KeyValuePair<string, LogLevel>> CategoryLevels)
 {
     private const string Timestamp = "yyyy-MM-ddTHH:mm:ss.fffZ";
@@ -12,8 +12,8 @@ internal sealed record ServerLogging(LogLevel Level, LogFormat Format, IEnumerab
     public static ServerLogging Default { get; } = new(LogLevel.Information, LogFormat.Simple, []);
 
     /// <summary>
-    /// To the console, one line each, in UTC. A node never waits for the reader of its log: messages that find the queue full are
-    /// dropped, and their number is written to standard error once the reader continues.
+    /// Creates a console logger that writes single lines with UTC times. A node never blocks on the reader of its log: messages are dropped
+    /// when the queue is full, and their count is written to standard error once the reader resumes.
     /// </summary>
     public ILoggerFactory Create() => LoggerFactory.Create(builder =>
     {

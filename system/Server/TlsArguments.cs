@@ -6,7 +6,7 @@ using SimGraph.Runtime.Production.Tls;
 
 namespace SimGraph.Server;
 
-/// <summary>The options of the command line that turn TLS on: all of them, or none.</summary>
+/// <summary>The command-line options that enable TLS. Either all or none must be given.</summary>
 internal sealed class TlsArguments
 {
     private readonly Option<string?> _certificate = new("--tls-certificate")
@@ -21,7 +21,6 @@ internal sealed class TlsArguments
         Description = "PEM file with the trusted authorities. Connections without a certificate of one of them are refused.",
     };
 
-    /// <summary>Adds the options to a command.</summary>
     public void AddTo(Command command)
     {
         command.Options.Add(_certificate);
@@ -29,8 +28,8 @@ internal sealed class TlsArguments
         command.Options.Add(_authority);
     }
 
-    /// <summary>What the command line says; null for connections in the clear.</summary>
-    /// <exception cref="FormatException">Some of the options are given, and not all.</exception>
+    /// <summary>Reads the options; returns null if TLS is disabled.</summary>
+    /// <exception cref="FormatException">Only some of the options are given.</exception>
     public TlsOptions? Read(ParseResult parsed)
     {
         string?[] given = [parsed.GetValue(_certificate), parsed.GetValue(_key), parsed.GetValue(_authority)];
@@ -50,7 +49,7 @@ internal sealed class TlsArguments
             : throw new FormatException("--tls-certificate, --tls-key and --tls-authority go together: give all of them, or none");
     }
 
-    /// <summary>The network that the options ask for.</summary>
+    /// <summary>Creates the network, with TLS if options are given.</summary>
     public static async Task<INetwork> OpenAsync(TlsOptions? options, ILoggerFactory logging, CancellationToken cancellationToken)
     {
         var sockets = new SocketNetwork();

@@ -4,7 +4,7 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Server;
 
-/// <summary>Reads every line of a node's audit log, while the node does not run, and says whether the chain is whole.</summary>
+/// <summary>Verifies the hash chain of a stopped node's audit log.</summary>
 internal sealed class VerifyAuditCommand : Command
 {
     private readonly Option<string> _data = new("--data") { Description = "Folder of the node's files.", Required = true };

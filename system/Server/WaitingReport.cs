@@ -1,21 +1,19 @@
 namespace SimGraph.Server;
 
-/// <summary>
-/// Tells on standard error what an operation waits for: when that changes, and no more often than the operator can read.
-/// </summary>
+/// <summary>Reports on standard error what an operation is waiting for, on each change but throttled to a readable rate.</summary>
 internal sealed class WaitingReport(TimeProvider clock, TextWriter? error = null) : IProgress<string>
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
-    private long _toldAt;
-    private string? _told;
+    private long _reportedAt;
+    private string? _reported;
     private string? _last;
-    private bool _hasMetHandshake;
+    private bool _sawHandshake;
 
     /// <summary>The message for an operation whose time limit has expired.</summary>
     public string ExplainTimeout(TimeSpan limit, bool usesTls)
     {
-        // A node that expects TLS says nothing that a client without it could understand.
-        string hint = !usesTls && _hasMetHandshake
+        // A node that expects TLS sends no error that a client without TLS could understand.
+        string hint = !usesTls && _sawHandshake
             ? "; if the cluster uses TLS, give --tls-certificate, --tls-key and --tls-authority"
             : string.Empty;
         return $"not done within {limit.TotalSeconds:0.###} s: {_last ?? "no member answered"}{hint}";
@@ -24,11 +22,11 @@ internal sealed class WaitingReport(TimeProvider clock, TextWriter? error = null
     public void Report(string value)
     {
         _last = value;
-        _hasMetHandshake |= value.Contains("handshake", StringComparison.Ordinal);
-        if (value != _told && (_told is null || clock.GetElapsedTime(_toldAt) >= Pause))
+        _sawHandshake |= value.Contains("handshake", StringComparison.Ordinal);
+        if (value != _reported && (_reported is null || clock.GetElapsedTime(_reportedAt) >= Pause))
         {
-            _told = value;
-            _toldAt = clock.GetTimestamp();
+            _reported = value;
+            _reportedAt = clock.GetTimestamp();
             (error ?? Console.Error).WriteLine($"waiting: {value}");
         }
     }

@@ -10,7 +10,6 @@ internal sealed class ZeroMqSockets(CurveKeys? keys) : IAsyncDisposable
 {
     private readonly NetMqSockets _sockets = new() { Keys = keys };
 
-    /// <summary>For the platform.</summary>
     public IMessageSockets Sockets => _sockets;
 
     public ValueTask DisposeAsync() => _sockets.DisposeAsync();

@@ -1,6 +1,6 @@
 namespace SimGraph.Transfer;
 
-/// <summary>How a file describes a graph.</summary>
+/// <summary>The file formats for import and export.</summary>
 internal enum FileFormat
 {
     /// <summary>JSON lines, see docs/formats.md.</summary>
@@ -9,12 +9,11 @@ internal enum FileFormat
     /// <summary>A table of nodes or of edges.</summary>
     Csv,
 
-    /// <summary>GraphML.</summary>
     GraphMl,
 
-    /// <summary>A number for each node, one a line (LDBC Graphalytics, <c>.v</c>).</summary>
+    /// <summary>One node number per line (LDBC Graphalytics, <c>.v</c>).</summary>
     VertexList,
 
-    /// <summary>Two numbers for each edge, and perhaps a weight, one edge a line (LDBC Graphalytics, <c>.e</c>).</summary>
+    /// <summary>One edge per line: two node numbers and an optional weight (LDBC Graphalytics, <c>.e</c>).</summary>
     EdgeList,
 }

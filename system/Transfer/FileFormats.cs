@@ -1,9 +1,8 @@
 namespace SimGraph.Transfer;
 
-/// <summary>Tells the format of a file by the end of its name.</summary>
+/// <summary>Determines the format of a file from its extension.</summary>
 internal static class FileFormats
 {
-    /// <summary>What the name of a compressed file ends with.</summary>
     public const string Compressed = ".gz";
 
     private static readonly (string End, FileFormat Format)[] Ends =
@@ -19,8 +18,6 @@ internal static class FileFormats
         (".e", FileFormat.EdgeList),
     ];
 
-    /// <summary>The format of a file.</summary>
-    /// <exception cref="FormatException">The name does not tell.</exception>
     public static FileFormat Of(string name)
     {
         string plain = IsCompressed(name) ? name[..^Compressed.Length] : name;
@@ -36,7 +33,7 @@ internal static class FileFormats
             $"{name}: the format is unknown; let the name end with {string.Join(", ", Ends.Select(static known => known.End))}");
     }
 
-    /// <summary>What an export writes between the cells of a table.</summary>
+    /// <summary>The cell separator that an export uses for this file name.</summary>
     public static char SeparatorOf(string? name) => name?.EndsWith(".tsv", StringComparison.OrdinalIgnoreCase) is true ? '\t' : ',';
 
     /// <summary>Whether the file is compressed with gzip.</summary>

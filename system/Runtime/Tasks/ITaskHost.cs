@@ -1,16 +1,16 @@
 namespace SimGraph.Runtime.Tasks;
 
-/// <summary>Where the bodies of tasks run: the thread pool in production, the scheduler of a machine in simulation. Thread-safe.</summary>
+/// <summary>Runs task bodies: on the thread pool in production, and on a machine's scheduler in simulation. Thread-safe.</summary>
 public interface ITaskHost
 {
-    /// <summary>The clock that bounds stops.</summary>
+    /// <summary>The clock for stop timeouts.</summary>
     TimeProvider Clock { get; }
 
     /// <summary>
-    /// Starts <paramref name="body"/> as a task of its own, never on the caller's stack, and returns the task that ends with it.
+    /// Starts <paramref name="body"/> as a separate task, never on the caller's stack, and returns a task that completes with it.
     /// </summary>
     Task StartAsync(ScopedTask task, Func<Task> body);
 
-    /// <summary>A task ended with an exception that its scope did not expect. Production logs it; a simulation fails the run.</summary>
+    /// <summary>Reports that a task ended with an unexpected exception. Production logs it; a simulation fails the run.</summary>
     void ReportFailure(ScopedTask task, Exception exception);
 }

@@ -1,10 +1,10 @@
 namespace SimGraph.Runtime.Tasks;
 
-/// <summary>One running piece of work: its name within its scope, and where it was started.</summary>
+/// <summary>A task in a scope, with its name and the source location that started it.</summary>
 public sealed class ScopedTask
 {
-    // Without RunContinuationsAsynchronously, as the task of an async method would be: with it, WhenAll over completions goes on through
-    // the thread pool, which no simulation sees. Whoever awaits it may so be resumed on the stack of the ending task.
+    // Created without RunContinuationsAsynchronously, like the task of an async method. With that option, WhenAll over completions would
+    // continue on the thread pool, which a simulation does not control. An awaiter may therefore resume on the stack of the ending task.
     private readonly TaskCompletionSource _completion = new();
 
     internal ScopedTask(string path, string sourceFile, int sourceLine, TimeSpan startedAt, CancellationToken stopping)
@@ -25,16 +25,16 @@ public sealed class ScopedTask
     /// <summary>Line in <see cref="SourceFile"/>.</summary>
     public int SourceLine { get; }
 
-    /// <summary>Monotonic time of the start, since the clock's own zero.</summary>
+    /// <summary>The start time on the monotonic clock.</summary>
     public TimeSpan StartedAt { get; }
 
-    /// <summary>The token that its body is given: cancelled when its scope begins to stop.</summary>
+    /// <summary>The token passed to the body, which is cancelled when its scope begins to stop.</summary>
     public CancellationToken Stopping { get; }
 
-    /// <summary>Ends when the body has ended; never faults (see <see cref="Failure"/>).</summary>
+    /// <summary>Completes when the body has ended; never faults (see <see cref="Failure"/>).</summary>
     public Task Completion => _completion.Task;
 
-    /// <summary>The exception that ended the body, if one did; null while it runs, and for a body that ended by cancellation.</summary>
+    /// <summary>The exception that ended the body; null while it runs, and if it succeeded or was cancelled.</summary>
     public Exception? Failure { get; internal set; }
 
     internal void Complete() => _completion.TrySetResult();

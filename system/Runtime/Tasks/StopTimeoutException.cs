@@ -1,8 +1,8 @@
 namespace SimGraph.Runtime.Tasks;
 
 /// <summary>
-/// A stop did not end within its limit. The message names every task that is still alive and where it was started. No task is, when what
-/// was waited for is a start that was cancelled, or another stop.
+/// A stop timed out. The message names every live task and where it was started. The list is empty if the stop was waiting for a cancelled
+/// start or for another stop.
 /// </summary>
 public sealed class StopTimeoutException(string scope, TimeSpan limit, IReadOnlyList<ScopedTask> alive)
     : Exception($"scope '{scope}' did not stop within {limit.TotalSeconds:0.###} s; still alive: {Describe(alive)}")

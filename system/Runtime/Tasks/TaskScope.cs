@@ -1,10 +1,10 @@
-// The only way to start work. A scope owns the tasks and the child scopes started in it; StopAsync closes it to new work, cancels what
-// runs and waits until all of it has ended. It answers the three patterns by which the modelled database fixed its leaks (stop channel +
-// wait group, context cancellation, callbacks that look at the stop signal first).
+// The only way to start work. A scope owns the tasks and child scopes started in it; StopAsync refuses new work, cancels running work and
+// waits for all of it to end. It replaces the three patterns with which the modelled database fixed its leaks: a stop channel with a wait
+// group, context cancellation, and callbacks that check the stop signal first.
 //
-// Concurrency model: every member may be called from any task at any time. One lock guards the lists; no call-out happens under it. The
-// races that matter are Run against StopAsync (a task is either refused or awaited, never lost) and StopAsync against itself (all callers
-// wait for the same end).
+// Concurrency model: any task may call any member at any time. One lock guards the lists, and no external code runs under it. The important
+// races are Run against StopAsync (a task is either refused or awaited, never lost) and StopAsync against itself (all callers wait for the
+// same completion).
 
 using System.Runtime.CompilerServices;
 using SimGraph.Runtime.Concurrency;
@@ -27,7 +27,7 @@ public sealed class TaskScope : IAsyncDisposable
     private bool _drained;
 
     /// <summary>Creates a root scope.</summary>
-    /// <param name="host">Where bodies run.</param>
+    /// <param name="host">Runs the task bodies.</param>
     /// <param name="name">Name for reports; short, dotted or dashed, without '/'.</param>
     public TaskScope(ITaskHost host, string name)
         : this(host, name, parent: null)
@@ -47,13 +47,13 @@ public sealed class TaskScope : IAsyncDisposable
     /// <summary>How long <see cref="StopAsync()"/> waits before it reports what is still alive: 30 s.</summary>
     public static TimeSpan DefaultStopLimit { get; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Names of this scope and its owners, joined by '/'.</summary>
+    /// <summary>The names of this scope's ancestors and its own, joined by '/'.</summary>
     public string Path { get; }
 
     /// <summary>Cancelled when the scope begins to stop.</summary>
     public CancellationToken Stopping { get; }
 
-    /// <summary>The first exception with which a task of this scope, or of a scope below it, ended; null if none did.</summary>
+    /// <summary>The first exception that ended a task in this scope or a descendant; null if there was none.</summary>
     public Exception? FirstFailure
     {
         get
@@ -65,7 +65,7 @@ public sealed class TaskScope : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts a task. Its token is cancelled when the scope stops; it must then end soon.</summary>
+    /// <summary>Starts a task. Its token is cancelled when the scope stops, and it must then end promptly.</summary>
     /// <exception cref="ScopeStoppedException">The scope is stopping or has stopped; nothing was started.</exception>
     public ScopedTask Run(
         string name,
@@ -86,14 +86,14 @@ public sealed class TaskScope : IAsyncDisposable
             _tasks.Add(task);
         }
 
-        // Outside the lock: a host may run other work on this stack. A stop that comes in between already sees the task and waits for it.
+        // Outside the lock, because a host may run other work on this stack. A concurrent stop already sees the task and waits for it.
         try
         {
             _ = _host.StartAsync(task, () => RunBodyAsync(task, body));
         }
         catch
         {
-            // The body will never run: nobody may wait for it.
+            // The body will never run, so a stop must not wait for it.
             Finished(task);
             throw;
         }
@@ -101,7 +101,7 @@ public sealed class TaskScope : IAsyncDisposable
         return task;
     }
 
-    /// <summary>Creates a scope below this one; stopping this one stops it too.</summary>
+    /// <summary>Creates a child scope, which stops when this one does.</summary>
     /// <exception cref="ScopeStoppedException">The scope is stopping or has stopped.</exception>
     public TaskScope CreateChild(string name)
     {
@@ -120,7 +120,7 @@ public sealed class TaskScope : IAsyncDisposable
         return child;
     }
 
-    /// <summary>The tasks alive now, of this scope and those below it, oldest first within each scope.</summary>
+    /// <summary>Returns the live tasks of this scope and its descendants, oldest first within each scope.</summary>
     public IReadOnlyList<ScopedTask> SnapshotAlive()
     {
         var alive = new List<ScopedTask>();
@@ -143,8 +143,8 @@ public sealed class TaskScope : IAsyncDisposable
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(limit, TimeSpan.Zero);
         BeginStop();
 
-        // A pause of the whole process (SIGSTOP, a frozen container) lets a timer expire although no task could run. It uses up only one
-        // of two halves, so the tasks still get the other.
+        // A pause of the entire process (SIGSTOP, a frozen container) can expire a timer while no task can run. Waiting in two halves means
+        // that such a pause consumes only one, and the tasks still get the other.
         TimeSpan half = limit / 2;
         while (!await _ended.WaitAsync(_host.Clock, half) && !await _ended.WaitAsync(_host.Clock, limit - half))
         {
@@ -154,7 +154,7 @@ public sealed class TaskScope : IAsyncDisposable
                 throw new StopTimeoutException(Path, limit, alive);
             }
 
-            // The last task ended between the limit and the snapshot: only its signal is missing.
+            // The last task ended between the timeout and the snapshot, and its signal is still on the way.
         }
 
         _parent?.Forget(this);
@@ -171,7 +171,7 @@ public sealed class TaskScope : IAsyncDisposable
         }
         catch (OperationCanceledException) when (Stopping.IsCancellationRequested)
         {
-            // The ordinary end of a task that was told to stop.
+            // The normal end of a cancelled task.
         }
 #pragma warning disable CA1031 // The host decides what an unexpected exception means; none is swallowed.
         catch (Exception exception)
@@ -213,7 +213,7 @@ public sealed class TaskScope : IAsyncDisposable
         }
         catch (AggregateException exception)
         {
-            // A callback on the token failed. That is its owner's bug to report, and no reason to leave tasks running.
+            // A token callback failed. Report it as a bug, but still stop the remaining tasks.
             var culprit = new ScopedTask($"{Path}/stopping-callbacks", string.Empty, 0, _host.Clock.Elapsed(), Stopping);
             RecordFailure(exception);
             _host.ReportFailure(culprit, exception);

@@ -1,19 +1,19 @@
-// Waiting by the seam's clock. Built on TimeProvider.CreateTimer and TaskCompletionSource only: Task.Delay with a TimeProvider is not
-// controlled by Coyote, and real ones would not see virtual time.
+// Built only on TimeProvider.CreateTimer and TaskCompletionSource: Coyote does not control Task.Delay with a TimeProvider, and Task.Delay
+// without one would ignore virtual time.
 
 namespace SimGraph.Runtime.Time;
 
 /// <summary>Delays and elapsed time on a <see cref="TimeProvider"/>.</summary>
 public static class ClockExtensions
 {
-    /// <summary>Monotonic time since the clock's own zero. Only differences mean anything.</summary>
+    /// <summary>The monotonic time since an arbitrary origin. Only differences are meaningful.</summary>
     public static TimeSpan Elapsed(this TimeProvider clock)
     {
         ArgumentNullException.ThrowIfNull(clock);
         return clock.GetElapsedTime(0, clock.GetTimestamp());
     }
 
-    /// <summary>Ends after <paramref name="delay"/> of the clock's monotonic time; at once for zero or less.</summary>
+    /// <summary>Completes after <paramref name="delay"/> of monotonic time, or immediately if it is zero or negative.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled first.</exception>
     public static Task DelayAsync(this TimeProvider clock, TimeSpan delay, CancellationToken cancellationToken)
     {
@@ -24,7 +24,7 @@ public static class ClockExtensions
     }
 
     /// <summary>
-    /// A task that ends, without a fault, when the token is cancelled. Unregister the registration when it is no longer wanted.
+    /// Returns a task that completes successfully when the token is cancelled. Unregister the registration when it is no longer needed.
     /// </summary>
     public static Task WhenCancelledAsync(this CancellationToken cancellationToken, out CancellationTokenRegistration registration)
     {

@@ -1,14 +1,12 @@
-// Concurrency model: the timer, the outer token and disposal may race on different threads. Disposal blocks on none of them and leaves
-// neither a timer nor a registration behind; a callback that is already running then cancels a token that nobody waits for. The source
-// itself is not disposed: without a timer or a wait handle of its own it holds nothing, and a late Cancel on it must stay harmless.
+// Concurrency model: the timer, the outer token and disposal may race on different threads. Disposal never blocks and releases both the
+// timer and the registration; a callback that is already running then cancels a token that is no longer in use. The source itself is not
+// disposed: it holds no timer or wait handle, and a late Cancel on it must stay harmless.
 
 using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Runtime.Time;
 
-/// <summary>
-/// A token that is cancelled by another token or after a time on the clock, whichever is first. Dispose it: that ends its timer.
-/// </summary>
+/// <summary>A token that is cancelled by another token or by a timeout, whichever comes first. Dispose it to release its timer.</summary>
 public sealed class Deadline : IDisposable
 {
     private readonly CancellationTokenSource _source = new();
@@ -24,16 +22,16 @@ public sealed class Deadline : IDisposable
         _subscription = outer.Subscribe(static state => ((CancellationTokenSource)state!).Cancel(), _source);
     }
 
-    /// <summary>The token to pass on.</summary>
+    /// <summary>The token that is cancelled at the deadline.</summary>
     public CancellationToken Token => _source.Token;
 
     /// <summary>True when the time ran out and the outer token was not cancelled.</summary>
     public bool Expired => _source.IsCancellationRequested && !_outer.IsCancellationRequested;
 
-    /// <summary>Starts one.</summary>
-    /// <param name="clock">Whose monotonic time counts.</param>
-    /// <param name="limit">Greater than zero.</param>
-    /// <param name="outer">Cancels the token too.</param>
+    /// <summary>Starts a deadline.</summary>
+    /// <param name="clock">The clock whose monotonic time is used.</param>
+    /// <param name="limit">The timeout; must be greater than zero.</param>
+    /// <param name="outer">Also cancels the deadline's token.</param>
     public static Deadline After(TimeProvider clock, TimeSpan limit, CancellationToken outer)
     {
         ArgumentNullException.ThrowIfNull(clock);

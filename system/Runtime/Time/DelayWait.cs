@@ -2,7 +2,7 @@ using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Runtime.Time;
 
-/// <summary>A wait for a time on a clock. Ends its timer by itself.</summary>
+/// <summary>A delay on a clock. Disposes its own timer.</summary>
 internal sealed class DelayWait : CancellableWait<bool>
 {
     private static readonly TimeSpan ShortestRest = TimeSpan.FromMilliseconds(1);
@@ -17,7 +17,7 @@ internal sealed class DelayWait : CancellableWait<bool>
         _delay = delay;
         _start = clock.GetTimestamp();
 
-        // Armed when the field is set: the callback needs it.
+        // Armed only after the field is set, because the callback uses it.
         _timer = clock.CreateTimer(
             static state => ((DelayWait)state!).OnTimer(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         _timer.Change(delay, Timeout.InfiniteTimeSpan);
@@ -26,7 +26,7 @@ internal sealed class DelayWait : CancellableWait<bool>
 
     protected override void Release() => _timer.Dispose();
 
-    // The system's timers count a coarser clock than GetTimestamp and fire up to a few milliseconds early by it.
+    // System timers use a coarser clock than GetTimestamp, and by the latter they can fire a few milliseconds early.
     private void OnTimer()
     {
         TimeSpan rest = _delay - _clock.GetElapsedTime(_start);

@@ -5,11 +5,10 @@ using Microsoft.Extensions.Logging;
 namespace SimGraph.Server.Configuration;
 
 /// <summary>
-/// Completes a command line from the environment and a file. Settings become arguments, so every option can be configured, and is
-/// validated in one place. The first source that has an option decides it: lists of members that were merged by position would found
-/// a cluster that nobody asked for.
+/// Completes a command line from the environment and a file. Settings become arguments, so every option is configurable and is validated in
+/// one place. The first source that sets an option wins, because merging member lists by position would bootstrap an unintended cluster.
 /// </summary>
-/// <param name="variables">The environment variables with <see cref="SettingsSource.Prefix"/>, without it.</param>
+/// <param name="variables">The environment variables that start with <see cref="SettingsSource.Prefix"/>, with the prefix removed.</param>
 internal sealed class ServerConfiguration(IConfiguration variables)
 {
     private const string LevelsPath = "Logging:LogLevel:";
@@ -26,15 +25,15 @@ internal sealed class ServerConfiguration(IConfiguration variables)
 
     public IReadOnlyDictionary<string, LogLevel> CategoryLevels => _levels;
 
-    /// <summary>No error, because other programs share the environment.</summary>
+    /// <summary>Unknown variables are not errors, because other programs share the environment.</summary>
     public IReadOnlyList<string> UnknownVariables => _unknown;
 
-    /// <summary>For the end of an error message: which options the user will not find on the command line.</summary>
+    /// <summary>A suffix for error messages that lists the options taken from sources other than the command line.</summary>
     public string Origins => string.Concat(
         _taken.GroupBy(static taken => taken.Source, static taken => taken.Option.Name)
             .Select(static source => $" (from {source.Key}: {string.Join(", ", source)})"));
 
-    /// <summary>Parses the completed command line; once.</summary>
+    /// <summary>Parses the completed command line. Call it only once.</summary>
     /// <exception cref="FormatException">The file cannot be read or has an unknown key, or a setting has the wrong type.</exception>
     public ParseResult Parse(Command root, string[] arguments)
     {
@@ -46,7 +45,7 @@ internal sealed class ServerConfiguration(IConfiguration variables)
             return given;
         }
 
-        // An option without its value would take the first added argument.
+        // An option that lacks its value would consume the first added argument.
         if (command.Options.FirstOrDefault(option => IsGiven(given, option) && given.GetResult(option)!.Errors.Any()) is { } wrong)
         {
             throw new FormatException(given.GetResult(wrong)!.Errors.First().Message);

@@ -7,7 +7,7 @@ namespace SimGraph.Server.Configuration;
 /// <summary>Checks a setting against the type of its option, so that an error names the key or the variable.</summary>
 internal static class SettingValues
 {
-    /// <summary>The values for the option; none for null or an empty list.</summary>
+    /// <summary>Returns the values for the option; empty for null or an empty list.</summary>
     /// <exception cref="FormatException">The setting has the wrong type.</exception>
     public static string[] Read(IConfigurationSection setting, Option option, string location)
     {
@@ -32,15 +32,15 @@ internal static class SettingValues
             TypeCode.Double when !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _) => "a number",
             TypeCode.Boolean when !bool.TryParse(value, out _) => "true or false",
 
-            // Not taken as unset: a template that lost the path of the tokens must not open the port to everybody.
+            // An empty value is not treated as unset: a template that lost the token file path must not leave the port unprotected.
             _ when string.IsNullOrWhiteSpace(value) => "a value",
             _ => null,
         };
         return expected is null ? [value] : throw new FormatException($"{location}: expected {expected}, found '{value}'");
     }
 
-    /// <summary>A member of an enumeration, by its name in any case.</summary>
-    /// <exception cref="FormatException">There is none.</exception>
+    /// <summary>Parses an enum member by its case-insensitive name.</summary>
+    /// <exception cref="FormatException">No member has that name.</exception>
     public static T ReadName<T>(string? value, string location)
         where T : struct, Enum =>
         Enum.GetNames<T>().Contains(value, StringComparer.OrdinalIgnoreCase)

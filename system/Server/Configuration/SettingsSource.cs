@@ -24,11 +24,11 @@ internal sealed partial class SettingsSource
 
     public string Name => _path ?? "the environment";
 
-    /// <param name="variables">Those with <see cref="Prefix"/>, without it.</param>
+    /// <param name="variables">The variables that start with <see cref="Prefix"/>, with the prefix removed.</param>
     public static SettingsSource OfEnvironment(IConfiguration variables) =>
         new(null, variables.GetChildren().Where(static variable => !IsForeign(variable)));
 
-    /// <exception cref="FormatException">The file cannot be read, or is no JSON object.</exception>
+    /// <exception cref="FormatException">The file cannot be read, or is not a JSON object.</exception>
     public static SettingsSource OfFile(string path)
     {
         try
@@ -54,7 +54,7 @@ internal sealed partial class SettingsSource
         }
     }
 
-    /// <summary>Where the user finds a setting.</summary>
+    /// <summary>Describes the location of a setting for error messages.</summary>
     public string Locate(IConfigurationSection setting) =>
         IsFile ? $"{_path}: {setting.Path}" : Prefix + setting.Path.Replace(":", "__", StringComparison.Ordinal);
 

@@ -1,7 +1,7 @@
-// Kestrel in front of a node's HTTP service. It carries requests and nothing else: what they mean, how many there may be and how they end
-// is the service's. Signals belong to the process, not to it.
+// Kestrel in front of a node's HTTP service. It is only the transport: routing, limits and shutdown of requests belong to the service, and
+// signal handling belongs to the process.
 //
-// With TLS the clients of HTTP show a certificate like everybody else. What they may do then is the service's business too.
+// With TLS, HTTP clients present a certificate like all other clients. Authorization is also left to the service.
 
 using System.Net;
 using Microsoft.AspNetCore.Builder;
@@ -23,22 +23,22 @@ namespace SimGraph.Server.Http;
 /// <summary>An open HTTP port.</summary>
 internal sealed class HttpFront : IAsyncDisposable
 {
-    // The service has ended every request when the port closes: what is open is idle, or holds a request that has not arrived. A client
-    // gets this long to read the last bytes of its answer.
+    // The service ends every request before the port closes, so open connections are idle or still receiving a request. A client gets this
+    // long to read the last bytes of its response.
     private static readonly TimeSpan CloseLimit = TimeSpan.FromSeconds(1);
 
-    // A stop waits for the start to end.
+    // Bounded because shutdown waits for startup to finish.
     private static readonly TimeSpan ResolveLimit = TimeSpan.FromSeconds(5);
     private readonly WebApplication _application;
 
     private HttpFront(WebApplication application) => _application = application;
 
     /// <summary>Opens the port.</summary>
-    /// <param name="address">Where to listen.</param>
-    /// <param name="tls">Null for requests in the clear.</param>
-    /// <param name="service">Answers.</param>
-    /// <param name="needsTokens">Whether it answers those with a token alone.</param>
-    /// <param name="logging">Where Kestrel's warnings go.</param>
+    /// <param name="address">The address to listen on.</param>
+    /// <param name="tls">Null for unencrypted HTTP.</param>
+    /// <param name="service">Serves the requests.</param>
+    /// <param name="needsTokens">Whether the service requires tokens.</param>
+    /// <param name="logging">Receives Kestrel's warnings.</param>
     /// <exception cref="IOException">The address is in use.</exception>
     public static async Task<HttpFront> OpenAsync(
         NetworkAddress address, TlsNetwork? tls, HttpService service, bool needsTokens, ILoggerFactory logging)
@@ -69,7 +69,7 @@ internal sealed class HttpFront : IAsyncDisposable
         return new HttpFront(application);
     }
 
-    /// <summary>Closes the port and, within a second, the connections. To be called when the service has stopped.</summary>
+    /// <summary>Closes the port and, within a second, the connections. Call it after the service has stopped.</summary>
     public async ValueTask DisposeAsync()
     {
         await _application.StopAsync();

@@ -3,9 +3,9 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Server.Http;
 
-/// <summary>How a node answers HTTP.</summary>
-/// <param name="Address">Where.</param>
-/// <param name="IsAudited">Whether changes are written down.</param>
-/// <param name="HostNames">Names by which browsers may ask it, besides those of its addresses.</param>
-/// <param name="TokensPath">File with the tokens that clients need; null when they need none.</param>
+/// <summary>The HTTP settings of a node.</summary>
+/// <param name="Address">The address to listen on.</param>
+/// <param name="IsAudited">Whether changes are recorded in the audit log.</param>
+/// <param name="HostNames">Additional host names that browsers may use.</param>
+/// <param name="TokensPath">The token file; null if clients need no token.</param>
 internal sealed record HttpFrontOptions(NetworkAddress Address, bool IsAudited, ImmutableArray<string> HostNames, string? TokensPath);

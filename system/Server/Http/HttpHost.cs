@@ -14,9 +14,7 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Server.Http;
 
-/// <summary>
-/// Everything that answers HTTP for a node or a read replica: the service, the port in front of it, and the measurements.
-/// </summary>
+/// <summary>Hosts HTTP for a node or a read replica: the service, its port and the metrics.</summary>
 internal sealed class HttpHost : IAsyncDisposable
 {
     private readonly HttpFrontOptions _http;
@@ -40,7 +38,7 @@ internal sealed class HttpHost : IAsyncDisposable
 
     /// <summary>Opens the port of a node.</summary>
     /// <exception cref="IOException">The address is in use, or the token file cannot be read.</exception>
-    /// <exception cref="FormatException">The token file is wrong.</exception>
+    /// <exception cref="FormatException">The token file is invalid.</exception>
     /// <exception cref="AuditCorruptException">The audit log is damaged.</exception>
     /// <exception cref="AuditException">The disk failed.</exception>
     public static Task<HttpHost> OpenAsync(
@@ -50,12 +48,12 @@ internal sealed class HttpHost : IAsyncDisposable
 
     /// <summary>Opens the port of a read replica.</summary>
     /// <exception cref="IOException">The address is in use, or the token file cannot be read.</exception>
-    /// <exception cref="FormatException">The token file is wrong.</exception>
+    /// <exception cref="FormatException">The token file is invalid.</exception>
     public static Task<HttpHost> OpenAsync(
         HttpFrontOptions http, ProductionPlatform platform, ProcessTelemetry telemetry, ReadReplica replica, ChangeFeed changes) =>
         new HttpHost(http, platform, telemetry).OpenAsync(host => host.ServiceOf(replica, changes));
 
-    /// <summary>Lets requests end, within a limit, and closes the port. Idempotent.</summary>
+    /// <summary>Drains the requests, with a timeout, and closes the port. Idempotent.</summary>
     public async Task StopAsync()
     {
         if (_service is not null)
@@ -132,7 +130,7 @@ internal sealed class HttpHost : IAsyncDisposable
         return new HttpService(_platform, parts, new HttpOptions { Cluster = null, HostNames = HostNames() });
     }
 
-    /// <summary>Under TLS a certificate proves the name.</summary>
+    /// <summary>Returns null under TLS, where the certificate proves the name.</summary>
     private ImmutableArray<string>? HostNames(params ReadOnlySpan<string?> own) => _platform.Network is TlsNetwork
         ? null : [_http.Address.Host, .. own.ToArray().OfType<string>(), .. _http.HostNames];
 }

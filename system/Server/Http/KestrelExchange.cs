@@ -7,7 +7,7 @@ using SimGraph.Http;
 
 namespace SimGraph.Server.Http;
 
-/// <summary>One request of Kestrel's.</summary>
+/// <summary>Adapts a Kestrel request to <see cref="IHttpExchange"/>.</summary>
 internal sealed class KestrelExchange(HttpContext context) : IHttpExchange
 {
     private const int ReadBytes = 16 * 1024;
@@ -89,7 +89,9 @@ internal sealed class KestrelExchange(HttpContext context) : IHttpExchange
 
     public void Cut() => context.Abort();
 
-    /// <summary>Clients that take the node for a proxy send the whole address. Kestrel has put its host into the header.</summary>
+    /// <summary>
+    /// Clients that treat the node as a proxy send an absolute URL. Kestrel has already put its host into the Host header.
+    /// </summary>
     private static string WithoutHost(string target)
     {
         int scheme = target.StartsWith('/') ? -1 : target.IndexOf("://", StringComparison.Ordinal);
@@ -103,7 +105,7 @@ internal sealed class KestrelExchange(HttpContext context) : IHttpExchange
         return rest.StartsWith('/') ? rest : $"/{rest}";
     }
 
-    /// <summary>A socket for both versions of IP shows the addresses of the older one in the notation of the newer one.</summary>
+    /// <summary>A dual-stack socket reports IPv4 addresses in their IPv6-mapped form.</summary>
     private static string? AddressOf(IPAddress? address) =>
         (address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address)?.ToString();
 }

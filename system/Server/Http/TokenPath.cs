@@ -3,16 +3,12 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Server.Http;
 
-/// <summary>A token file of the operating system. It is wherever its owner keeps secrets, and may be read-only.</summary>
+/// <summary>Opens a token file on the real file system. It may be outside the data folder, and read-only.</summary>
 internal static class TokenPath
 {
-    // Room for some thousand tokens; a path that names something else must not fill the memory.
+    // Enough for several thousand tokens; a path to some other file must not exhaust memory.
     private const long FileBytesMax = 1024 * 1024;
 
-    /// <summary>Reads the file, and follows it.</summary>
-    /// <exception cref="FormatException">A line is wrong.</exception>
-    /// <exception cref="IOException">The file cannot be read.</exception>
-    /// <exception cref="UnauthorizedAccessException">The file must not be read.</exception>
     public static Task<TokenFile> OpenAsync(IPlatform platform, string path) =>
         TokenFile.OpenAsync(platform, path, token => ReadAsync(path, token), CancellationToken.None);
 

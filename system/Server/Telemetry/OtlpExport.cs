@@ -43,12 +43,12 @@ internal sealed class OtlpExport : IAsyncDisposable
         }
     }
 
-    /// <summary>Sends what is left, but does not wait long for a collector.</summary>
+    /// <summary>Flushes the remaining data, waiting only briefly for the collector.</summary>
     public async ValueTask DisposeAsync()
     {
         try
         {
-            // A provider blocks its thread for the last export, and cannot be cancelled. The end of the process ends it.
+            // A provider blocks its thread during the last export and cannot be cancelled. Process exit ends it.
             await Task.WhenAll(_providers.Select(static provider => Task.Run(provider.Dispose))).WaitAsync(FlushLimit);
         }
         catch (TimeoutException)
@@ -72,7 +72,7 @@ internal sealed class OtlpExport : IAsyncDisposable
         }
     }
 
-    /// <summary>Names get the prefix that they have for Prometheus. The default buckets are for milliseconds.</summary>
+    /// <summary>Adds the same name prefix as for Prometheus, and replaces the default buckets, which assume milliseconds.</summary>
     private static MetricStreamConfiguration ViewOf(Instrument instrument)
     {
         MetricStreamConfiguration view = instrument is Histogram<double> { Unit: "s" }

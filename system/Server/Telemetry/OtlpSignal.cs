@@ -2,9 +2,9 @@ using Microsoft.Extensions.Configuration;
 
 namespace SimGraph.Server.Telemetry;
 
-/// <summary>Where metrics or traces go, by the standard variables of OpenTelemetry.</summary>
+/// <summary>The export destination for metrics or traces, from the standard OpenTelemetry variables.</summary>
 /// <param name="OwnEndpoint">The complete address for this signal; null for the common endpoint.</param>
-/// <param name="Variables">The environment, with those of this signal in place of the common ones, which the exporter reads.</param>
+/// <param name="Variables">The environment for the exporter, with this signal's variables overriding the common ones.</param>
 internal sealed record OtlpSignal(Uri? OwnEndpoint, IConfiguration Variables)
 {
     private const string Common = "OTEL_EXPORTER_OTLP_";

@@ -2,12 +2,14 @@ using System.Diagnostics;
 
 namespace SimGraph.Server.Telemetry;
 
-/// <summary>ASP.NET Core starts a span for each request, in the trace of its caller, but does not know the routes.</summary>
+/// <summary>
+/// Adds route information to the span that ASP.NET Core starts for each request, since ASP.NET Core does not know the routes.
+/// </summary>
 internal static class RequestSpan
 {
     public const string Source = "Microsoft.AspNetCore";
 
-    /// <summary>Completes the span of the current request. Its path and query hold data of the graph, and are left out.</summary>
+    /// <summary>Completes the span of the current request. The path and query are omitted because they contain graph data.</summary>
     public static void Describe(string method, string route, int status)
     {
         if (Activity.Current is { IsAllDataRequested: true, Source.Name: Source } span)

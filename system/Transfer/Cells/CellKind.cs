@@ -2,17 +2,14 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace SimGraph.Transfer.Cells;
 
-/// <summary>How the cells of a column are written.</summary>
+/// <summary>The format of the cells in a column.</summary>
 [SuppressMessage("Naming", "CA1720", Justification = "The names of types are the point.")]
 internal enum CellKind
 {
-    /// <summary>Text.</summary>
     Text,
 
-    /// <summary>Integers.</summary>
     Integer,
 
-    /// <summary>Decimal numbers.</summary>
     Number,
 
     /// <summary><c>true</c> or <c>false</c>.</summary>
@@ -24,15 +21,15 @@ internal enum CellKind
     /// <summary>Values as in docs/json-values.md.</summary>
     Json,
 
-    /// <summary>Texts with <c>;</c> between them.</summary>
+    /// <summary>Strings separated by <c>;</c>.</summary>
     Texts,
 
-    /// <summary>Integers with <c>;</c> between them.</summary>
+    /// <summary>Integers separated by <c>;</c>.</summary>
     Integers,
 
-    /// <summary>Decimal numbers with <c>;</c> between them.</summary>
+    /// <summary>Decimal numbers separated by <c>;</c>.</summary>
     Numbers,
 
-    /// <summary><c>true</c> and <c>false</c> with <c>;</c> between them.</summary>
+    /// <summary><c>true</c> and <c>false</c> values separated by <c>;</c>.</summary>
     Booleans,
 }

@@ -1,12 +1,12 @@
 namespace SimGraph.Transfer.Cells;
 
-/// <summary>Names of the kinds in a header: those of neo4j-admin, and <c>json</c>.</summary>
+/// <summary>The type names in a CSV header: those of neo4j-admin, plus <c>json</c>.</summary>
 internal static class CellKinds
 {
     private const string Array = "[]";
 
-    /// <summary>The kind that a header names.</summary>
-    /// <exception cref="FormatException">There is none of that name.</exception>
+    /// <summary>Parses a type name from a header.</summary>
+    /// <exception cref="FormatException">The type is unknown.</exception>
     public static CellKind Of(string column, string name)
     {
         bool isArray = name.EndsWith(Array, StringComparison.Ordinal);
@@ -26,7 +26,7 @@ internal static class CellKinds
         };
     }
 
-    /// <summary>The name of a kind in a header that an export writes.</summary>
+    /// <summary>The type name that an export writes for a kind.</summary>
     public static string NameOf(CellKind kind) => kind switch
     {
         CellKind.Text => "string",

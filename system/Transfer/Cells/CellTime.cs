@@ -5,10 +5,12 @@ namespace SimGraph.Transfer.Cells;
 /// <summary>Converts times, as databases and spreadsheets write them, to RFC 3339.</summary>
 internal static partial class CellTime
 {
-    /// <summary>The zone of a time that has none, as in neo4j-admin.</summary>
+    /// <summary>The default zone, as in neo4j-admin.</summary>
     public const string Utc = "Z";
 
-    /// <summary>The time in RFC 3339; or the cell itself if it is no time, so that the caller's parser refuses it.</summary>
+    /// <summary>
+    /// Returns the time in RFC 3339. A cell that is not a time is returned unchanged, so that the caller's parser refuses it.
+    /// </summary>
     /// <param name="cell">The text.</param>
     /// <param name="defaultZone">Applies if the text has no zone.</param>
     /// <exception cref="FormatException">The zone has only a name, whose offset depends on the machine's time zone database.</exception>

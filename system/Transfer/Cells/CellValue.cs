@@ -1,4 +1,5 @@
-// Property values as text in the cells of a table, and in the data of GraphML. What a kind cannot express without loss is written as JSON.
+// Converts property values to and from the text of table cells and GraphML data. A value that no other kind can express losslessly is
+// written as JSON.
 
 using System.Buffers;
 using System.Globalization;
@@ -14,8 +15,8 @@ internal static class CellValue
     private const char Between = ';';
     private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss.fffffff'Z'";
 
-    /// <summary>The value.</summary>
-    /// <exception cref="FormatException">It is none of this kind.</exception>
+    /// <summary>Parses a cell.</summary>
+    /// <exception cref="FormatException">The cell is not a valid value of this kind.</exception>
     public static PropertyValue Read(string key, CellKind kind, string cell, string defaultZone = CellTime.Utc)
     {
         try
@@ -28,8 +29,8 @@ internal static class CellValue
         }
     }
 
-    /// <summary>The items of a list in a cell.</summary>
-    /// <exception cref="FormatException">There are more than any value has.</exception>
+    /// <summary>Splits a cell into list items.</summary>
+    /// <exception cref="FormatException">The list has more items than any value can hold.</exception>
     public static string[] Split(string cell, char separator = Between, StringSplitOptions options = StringSplitOptions.None) =>
         cell.AsSpan().Count(separator) <= GraphLimits.ValueBytesMax
             ? cell.Split(separator, options)
@@ -51,7 +52,7 @@ internal static class CellValue
         _ => CellKind.Json,
     };
 
-    /// <summary>The text of a value in a column of a kind: its own, or JSON.</summary>
+    /// <summary>Formats a value for a column of the given kind, which is the value's own kind or JSON.</summary>
     public static string Write(CellKind kind, PropertyValue value) => kind switch
     {
         CellKind.Text => value.AsText(),
@@ -100,13 +101,13 @@ internal static class CellValue
         _ => PropertyValue.FromArray([.. Split(cell).Select(Boolean)]),
     };
 
-    /// <summary>pandas writes 12.0 in a column with gaps. 12.000 is refused: it may mean twelve thousand.</summary>
+    /// <summary>Accepts 12.0, which pandas writes in a column with gaps. Refuses 12.000, which may mean twelve thousand.</summary>
     private static long Integer(string text) =>
         long.TryParse(text is [.. var whole, '.', '0'] ? whole : text, NumberStyles.Integer, CultureInfo.InvariantCulture, out long value)
         ? value
         : throw new FormatException($"'{text}' is not an integer of 64 bits");
 
-    /// <summary>XML Schema, Python and R abbreviate infinity.</summary>
+    /// <summary>Also accepts "inf", the abbreviation that XML Schema, Python and R use.</summary>
     private static double Number(string text) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value)
         ? double.IsInfinity(value) && text.Any(char.IsAsciiDigit)
             ? throw new FormatException($"'{text}' does not fit into 64 bits")

@@ -3,23 +3,20 @@ using System.Text.Json;
 namespace SimGraph.Transfer.Cells;
 
 /// <summary>
-/// The labels of a node in one text of an exported file: with a separator between them, or as an array of JSON if a label has it.
+/// Encodes the labels of a node as one string for export: joined by a separator, or as a JSON array if that would be ambiguous.
 /// </summary>
 internal static class LabelCell
 {
     private const char Array = '[';
 
-    /// <summary>Writes labels.</summary>
     public static string Write(IReadOnlyList<string> labels, char separator = ';') =>
         labels.Any(label => label.Contains(separator, StringComparison.Ordinal) || label.StartsWith(Array) || !IsPlain(label))
             ? JsonSerializer.Serialize(labels)
             : string.Join(separator, labels);
 
-    /// <summary>Whether a text has only characters that each format can hold as they are.</summary>
+    /// <summary>Whether every format can hold all characters of the text without escaping.</summary>
     public static bool IsPlain(string text) => text.AsSpan().IndexOfAnyExceptInRange(' ', '\uFFFD') < 0;
 
-    /// <summary>Reads them.</summary>
-    /// <exception cref="FormatException">They are none.</exception>
     public static string[] Read(string text, char separator = ';')
     {
         try

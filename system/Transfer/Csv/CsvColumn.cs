@@ -4,13 +4,13 @@ using SimGraph.Transfer.Cells;
 namespace SimGraph.Transfer.Csv;
 
 /// <summary>A column of a CSV file.</summary>
-/// <param name="Role">What its cells are.</param>
+/// <param name="Role">The meaning of its cells.</param>
 /// <param name="Key">The property that receives its cells; empty if there is none.</param>
-/// <param name="Space">The id space of ids; empty for the one without a name.</param>
-/// <param name="Kind">How values are written.</param>
+/// <param name="Space">The id space; empty for the unnamed space.</param>
+/// <param name="Kind">The format of its values.</param>
 internal sealed partial record CsvColumn(CsvRole Role, string Key, string Space = "", CellKind Kind = CellKind.Text)
 {
-    /// <summary>Options of one column are at most this many cells of the header.</summary>
+    /// <summary>The maximum number of header cells that the options of one column may span.</summary>
     private const int OptionsMax = 8;
 
     /// <summary>Whether the header names the type of the property.</summary>
@@ -19,20 +19,20 @@ internal sealed partial record CsvColumn(CsvRole Role, string Key, string Space 
     /// <summary>The label that the option <c>label</c> gives to every node.</summary>
     public string? Label { get; init; }
 
-    /// <summary>The zone of times that have none.</summary>
+    /// <summary>The default zone for times without one.</summary>
     public string Zone { get; init; } = CellTime.Utc;
 
     /// <summary>Describes options that have no effect, because the values that they describe are imported as text.</summary>
     public string? IgnoredOptions { get; init; }
 
-    /// <summary>Reads a cell of the header of an export, where a property may have any name and always ends with its type.</summary>
+    /// <summary>Parses a header cell of an export, where a property may have any name and always ends with its type.</summary>
     /// <exception cref="FormatException">The type is unknown.</exception>
     public static CsvColumn OfExport(string cell) => cell.LastIndexOf(':') is > 0 and int colon && !cell.EndsWith('}')
         && !RoleName().IsMatch(cell.AsSpan(colon))
             ? new CsvColumn(CsvRole.Property, cell[..colon], Kind: CellKinds.Of(cell, cell[(colon + 1)..]))
             : Of(cell);
 
-    /// <summary>Reads a cell of a header: <c>NAME:TYPE{OPTIONS}</c> or <c>NAME:ROLE(SPACE){OPTIONS}</c>.</summary>
+    /// <summary>Parses a header cell: <c>NAME:TYPE{OPTIONS}</c> or <c>NAME:ROLE(SPACE){OPTIONS}</c>.</summary>
     /// <exception cref="FormatException">The type or an option is unknown.</exception>
     public static CsvColumn Of(string cell)
     {
@@ -61,7 +61,7 @@ internal sealed partial record CsvColumn(CsvRole Role, string Key, string Space 
         return column;
     }
 
-    /// <summary>Joins cells of a header that a comma between two options has divided.</summary>
+    /// <summary>Rejoins header cells that were split at a comma between two options.</summary>
     public static string[] JoinOptions(string[] cells)
     {
         List<string> joined = [];

@@ -6,12 +6,12 @@ internal enum CsvDialect
     /// <summary>The columns of neo4j-admin, or the plain names <c>id</c>, <c>from</c>, <c>to</c> and <c>type</c>.</summary>
     Standard,
 
-    /// <summary>Edges that often come without a file of nodes, as those of Gephi and SNAP do.</summary>
+    /// <summary>An edge list, often without a node file, as from Gephi and SNAP.</summary>
     EdgeList,
 
     /// <summary>Gremlin's load format: <c>~id</c>, <c>~label</c>, <c>~from</c> and <c>~to</c>.</summary>
     Gremlin,
 
-    /// <summary>An export of APOC, with nodes and edges in one table. It writes a missing value as an empty text.</summary>
+    /// <summary>An APOC export, with nodes and edges in one table. It writes a missing value as an empty string.</summary>
     Apoc,
 }

@@ -15,7 +15,7 @@ internal static class CsvDialects
         ("NODE1", "NODE2"), ("ID1", "ID2"), ("NUMERICID1", "NUMERICID2"),
     ];
 
-    /// <summary>Reads the cells of a header that no export of SimGraph wrote.</summary>
+    /// <summary>Parses a header that was not written by a SimGraph export.</summary>
     /// <exception cref="FormatException">A cell is invalid.</exception>
     public static (CsvDialect Dialect, CsvColumn[] Columns) Read(string[] cells)
     {
@@ -38,7 +38,7 @@ internal static class CsvDialects
             : (CsvDialect.Standard, columns);
     }
 
-    /// <summary>Whether the first two names are those of the ends of an edge.</summary>
+    /// <summary>Whether the first two column names denote the ends of an edge.</summary>
     public static bool BeginsWithEnds(IReadOnlyList<string> names) =>
         names.Count >= 2 && EndNames.Contains((Normalized(names[0]), Normalized(names[1])));
 
@@ -65,7 +65,9 @@ internal static class CsvDialects
         _ => CsvColumn.Of(cell),
     };
 
-    /// <summary>Only from, to, source and target count in any position: a table of nodes may well have a column "destination".</summary>
+    /// <summary>
+    /// Only from, to, source and target are recognized in any position, because a node table may well have a column named "destination".
+    /// </summary>
     private static (CsvDialect Dialect, CsvColumn[] Columns) Plain(CsvColumn[] columns)
     {
         int IndexOf(string name) => Array.FindIndex(columns, column => Is(column, name));

@@ -6,10 +6,10 @@ namespace SimGraph.Transfer.Csv;
 /// <summary>The columns of a CSV file, see docs/import-export.md.</summary>
 internal sealed class CsvHeader
 {
-    /// <summary>As many as a spreadsheet has.</summary>
+    /// <summary>The column limit of a spreadsheet.</summary>
     public const int ColumnsMax = 16_384;
 
-    /// <summary>An export has a column for each property of the graph. No more of those fit into a row.</summary>
+    /// <summary>Higher for exports, which have a column for each property of the graph. No more than this many fit into a row.</summary>
     public const int ExportedColumnsMax = 1 << 20;
 
     private CsvHeader(CsvDialect dialect, CsvColumn[] columns, int exportVersion = 0)
@@ -45,7 +45,6 @@ internal sealed class CsvHeader
 
     public CsvDialect Dialect { get; }
 
-    /// <summary>The columns in order.</summary>
     public CsvColumn[] Columns { get; }
 
     /// <summary>The version of <see cref="ExportedText"/> if an export wrote the file; otherwise 0.</summary>
@@ -63,8 +62,8 @@ internal sealed class CsvHeader
     /// <summary>The labels of every node.</summary>
     public string[] Labels { get; }
 
-    /// <summary>Reads the cells of the first row.</summary>
-    /// <exception cref="FormatException">They are not a valid header.</exception>
+    /// <summary>Parses the cells of the first row.</summary>
+    /// <exception cref="FormatException">The cells are not a valid header.</exception>
     public static CsvHeader Of(string[] cells)
     {
         if (IsTooWide(cells))
@@ -98,11 +97,11 @@ internal sealed class CsvHeader
     /// <summary>The columns of an edge list that has no header, see <see cref="IsEdgeList"/>.</summary>
     public static CsvHeader OfEdgeList(int columns) => Of(((string[])["source", "target", "weight"])[..columns]);
 
-    /// <summary>Whether a row is two integers and perhaps a weight, with blanks or tabs between them.</summary>
+    /// <summary>Whether a row is two integers and an optional weight, separated by spaces or tabs.</summary>
     public static bool IsEdgeList(string[] cells, char separator) => separator is ' ' or '\t' && cells.Length is 2 or 3
         && Array.TrueForAll(cells, IsNumber) && cells[0].All(char.IsAsciiDigit) && cells[1].All(char.IsAsciiDigit);
 
-    /// <summary>Whether the cells are a valid header that names more than properties.</summary>
+    /// <summary>Whether the cells are a valid header with at least one column that has a special role.</summary>
     public static bool HasRoles(string[] cells)
     {
         try

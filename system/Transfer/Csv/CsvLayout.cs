@@ -1,5 +1,5 @@
-// CSV does not declare its separator, its comments or its header, so they are derived from the beginning of the file. Where two readings
-// fit equally well, the file is refused: a guess would misread every row.
+// CSV does not declare its separator, comments or header, so they are inferred from the start of the file. If two interpretations fit
+// equally well, the file is refused, because a wrong guess would misread every row.
 
 using System.Text;
 using CsvHelper;
@@ -10,7 +10,7 @@ namespace SimGraph.Transfer.Csv;
 /// <param name="Start">Bytes before the first row.</param>
 /// <param name="Lines">Lines before the first row.</param>
 /// <param name="Comments">Comment lines before the first row.</param>
-/// <param name="Separator">Between two cells.</param>
+/// <param name="Separator">The cell separator.</param>
 internal sealed record CsvLayout(int Start, int Lines, int Comments, char Separator)
 {
     /// <summary>The layout is derived from this many bytes.</summary>
@@ -47,7 +47,7 @@ internal sealed record CsvLayout(int Start, int Lines, int Comments, char Separa
             table = new CsvLayout(Math.Min(table.Start + length, sample.Length), table.Lines + 1, comments.Count, table.Separator);
         }
 
-        // Without any other line, what looks like comments is the table.
+        // If there are no other lines, the apparent comments are the table.
         if (table.Start == sample.Length && comments.Count > 0)
         {
             (table, comments) = (comments[0], []);
@@ -61,7 +61,7 @@ internal sealed record CsvLayout(int Start, int Lines, int Comments, char Separa
     public static CsvReaderOptions OptionsFor(char separator) =>
         new() { HasHeader = false, Separator = separator, TrimWhitespace = separator != ' ', WhitespaceCharacters = " " };
 
-    /// <summary>Excel's line <c>sep=;</c>.</summary>
+    /// <summary>Parses Excel's separator declaration, such as <c>sep=;</c>.</summary>
     private static char? Declaration(ReadOnlySpan<byte> line) =>
         line.Trim((byte)'"') is [_, _, _, (byte)'=', < 0x80 and not (byte)'"' and var separator, .. var padding] trimmed
             && Ascii.EqualsIgnoreCase(trimmed[..3], "sep"u8) && !padding.ContainsAnyExcept(separator)
@@ -79,12 +79,12 @@ internal sealed record CsvLayout(int Start, int Lines, int Comments, char Separa
         Reading[] possible = [.. readings.Where(static reading => reading.IsPossible)];
         if (possible.Length == 0)
         {
-            // Rows that are all wider than the first one show a title above the header, which reading them reports.
+            // If all later rows are wider than the first, the first is a title above the header. Reading the rows reports that.
             bool isTyped = readings[0].First is [string only] && only.Contains(':', StringComparison.Ordinal);
             return isTyped ? ',' : Array.Find(readings, static reading => reading.HasTitle && reading.Separator != ' ')?.Separator ?? ',';
         }
 
-        // A name may contain a comma or a semicolon, but hardly a tab.
+        // A name may contain a comma or a semicolon, but rarely a tab.
         Reading[] best = Prefer(possible, static reading => reading.Misfits == 0);
         best = Prefer(best, static reading => CsvHeader.HasRoles(reading.First));
         best = Prefer(best, static reading => reading.Separator == '\t');
@@ -136,14 +136,14 @@ internal sealed record CsvLayout(int Start, int Lines, int Comments, char Separa
     private static string[] Cells(CsvReader reader) =>
         CsvColumn.JoinOptions([.. Enumerable.Range(0, reader.FieldCount).Select(i => reader.GetString(i))]);
 
-    /// <summary>The first rows, as one separator divides them.</summary>
+    /// <summary>The first rows, split by one candidate separator.</summary>
     /// <param name="Separator">The separator.</param>
     /// <param name="First">The cells of the first row.</param>
-    /// <param name="Misfits">Rows with misplaced quotes, or with another number of cells than the first.</param>
-    /// <param name="HasTitle">Whether several rows follow the first one, all with the same number of cells, which is greater.</param>
+    /// <param name="Misfits">The number of rows with misplaced quotes, or with a different number of cells from the first row.</param>
+    /// <param name="HasTitle">Whether several rows follow the first, all of the same greater width.</param>
     private sealed record Reading(char Separator, string[] First, int Misfits, bool HasTitle)
     {
-        /// <summary>Blanks are common in names, so they separate only the columns of edge lists.</summary>
+        /// <summary>Spaces are common in names, so they are accepted as separators only in edge lists.</summary>
         public bool IsPossible => First.Length > 1
             && (Separator != ' ' || CsvHeader.IsEdgeList(First, Separator) || (Misfits == 0 && CsvDialects.BeginsWithEnds(First)));
 

@@ -1,6 +1,6 @@
 namespace SimGraph.Transfer.Csv;
 
-/// <summary>What the cells of a column are.</summary>
+/// <summary>The meaning of the cells in a column.</summary>
 internal enum CsvRole
 {
     /// <summary>Values of a property.</summary>
@@ -21,9 +21,9 @@ internal enum CsvRole
     /// <summary>Types of edges.</summary>
     Type,
 
-    /// <summary>The header asks to skip it.</summary>
+    /// <summary>The header marks the column as ignored.</summary>
     Ignored,
 
-    /// <summary>The header has no name for it, so its cells must be empty, or row numbers in the first column.</summary>
+    /// <summary>The column has no name, so its cells must be empty, or row numbers if it is the first column.</summary>
     Unnamed,
 }

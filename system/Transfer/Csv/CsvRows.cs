@@ -8,14 +8,14 @@ namespace SimGraph.Transfer.Csv;
 /// <summary>Reads the header and the rows of a CSV file. Each error names its line.</summary>
 internal sealed class CsvRows : IDisposable
 {
-    /// <summary>An element has at most 1 MiB of properties, of which quotes take twice as much, and JSON six times.</summary>
+    /// <summary>An element has at most 1 MiB of properties; quoting can double that, and JSON escapes can multiply it by six.</summary>
     private const int RowBytesMax = 8 * 1024 * 1024;
 
     private readonly string _name;
     private readonly CsvLayout _layout;
     private readonly CsvReader _reader;
 
-    /// <summary>Whether the header has a blank after each separator, as people type it.</summary>
+    /// <summary>Whether the header has a space after each separator, as in hand-written files.</summary>
     private bool _isPadded;
 
     /// <summary>Whether the current row is data that <see cref="Read"/> has yet to return.</summary>
@@ -23,7 +23,7 @@ internal sealed class CsvRows : IDisposable
     private int _columns;
 
     /// <param name="name">The name of the file.</param>
-    /// <param name="text">The file at its beginning. The caller disposes it.</param>
+    /// <param name="text">The file, positioned at its start. The caller disposes it.</param>
     /// <exception cref="FormatException">The separator is ambiguous.</exception>
     public CsvRows(string name, Utf8Stream text)
     {
@@ -38,22 +38,23 @@ internal sealed class CsvRows : IDisposable
         _reader = CsvReader.Create(text, options, leaveOpen: true);
     }
 
-    /// <summary>Where the row begins, from 1.</summary>
+    /// <summary>The one-based line on which the current row starts.</summary>
     public long Line { get; private set; }
 
-    /// <summary>Comment lines so far.</summary>
+    /// <summary>The number of comment lines read so far.</summary>
     public long Comments { get; private set; }
 
-    /// <summary>How many cells the row has.</summary>
     public int Count => _reader.FieldCount;
 
-    /// <summary>The text of a cell. Blanks around quotes are padding; other blanks are only if the header has them too.</summary>
+    /// <summary>
+    /// The text of a cell. Spaces around quotes are padding; other leading spaces are padding only if the header is padded.
+    /// </summary>
     public string this[int index] => _reader.GetRawSpan(index) is var raw && raw.TrimStart((byte)' ') is [(byte)'"', ..]
         ? _reader.GetString(index)
         : Encoding.UTF8.GetString(_isPadded ? raw.TrimStart((byte)' ') : raw);
 
     /// <summary>Reads the first row.</summary>
-    /// <exception cref="ImportException">It is not a valid header.</exception>
+    /// <exception cref="ImportException">The row is not a valid header.</exception>
     public CsvHeader ReadHeader()
     {
         if (!Read())
@@ -79,7 +80,7 @@ internal sealed class CsvRows : IDisposable
     }
 
     /// <summary>Moves to the next row that is neither blank nor a comment.</summary>
-    /// <exception cref="ImportException">It is malformed.</exception>
+    /// <exception cref="ImportException">The row is malformed.</exception>
     public bool Read()
     {
         if (_isPending)
@@ -103,7 +104,7 @@ internal sealed class CsvRows : IDisposable
         return false;
     }
 
-    /// <summary>Whether a cell has nothing, not even quotes: these are an empty text.</summary>
+    /// <summary>Whether a cell is completely empty. A pair of quotes is an empty string, not an empty cell.</summary>
     public bool IsEmpty(int index) => _isPadded ? HasOnlyBlanks(index) : _reader.GetRawSpan(index).IsEmpty;
 
     public void Dispose() => _reader.Dispose();

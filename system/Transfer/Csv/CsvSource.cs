@@ -129,7 +129,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
             : new SourceEdge(from, to, type, PropertyMap.Of([.. _properties]), rows.Line);
     }
 
-    /// <summary>Collects the properties, and passes the other cells that are not empty to <paramref name="take"/>.</summary>
+    /// <summary>Collects the properties, and passes the other non-empty cells to <paramref name="take"/>.</summary>
     private void ReadCells(CsvHeader header, CsvRows rows, Action<CsvColumn, string> take)
     {
         _properties.Clear();
@@ -154,7 +154,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
                     Ignore("cells of columns marked :IGNORE");
                     break;
 
-                // pandas and R number the rows in the first column. Names of rows are data.
+                // pandas and R put row numbers in the first column. Row names, in contrast, are data.
                 case CsvRole.Unnamed when i == 0 && rows.Count > 1 && cell.All(char.IsAsciiDigit):
                     Ignore("row numbers in the unnamed first column");
                     break;

@@ -8,13 +8,13 @@ namespace SimGraph.Transfer.Csv;
 /// Writes a table with a column for each property and kind of its values. A property that has values of several kinds has several columns,
 /// and each element uses one of them.
 /// </summary>
-/// <param name="target">The file.</param>
-/// <param name="separator">Between cells.</param>
-/// <param name="idColumns">The first columns, which have ids of nodes.</param>
-/// <param name="tagColumn">The next column, which has the labels or the type.</param>
+/// <param name="target">The output stream.</param>
+/// <param name="separator">The cell separator.</param>
+/// <param name="idColumns">The names of the leading columns, which hold node ids.</param>
+/// <param name="tagColumn">The name of the next column, which holds the labels or the type.</param>
 internal sealed class CsvTable(Stream target, char separator, string[] idColumns, string tagColumn)
 {
-    // Without the byte order mark, spreadsheets read UTF-8 as the encoding of the system.
+    // Without the byte order mark, spreadsheets assume the system encoding instead of UTF-8.
     private static readonly CsvWriterOptions Options = new() { WriteByteOrderMark = true };
 
     private readonly CsvWriter _writer = CsvWriter.Create(target, Options with { Separator = separator }, leaveOpen: true);
@@ -25,7 +25,7 @@ internal sealed class CsvTable(Stream target, char separator, string[] idColumns
     /// <summary>The lowest version that protects all texts, so that scripts and older releases read the file wherever possible.</summary>
     private int _version = 1;
 
-    /// <summary>Announces an element.</summary>
+    /// <summary>Records the columns that an element needs, before anything is written.</summary>
     public void Survey(string tag, PropertyMap properties)
     {
         Survey(tag, CellKind.Text);
@@ -44,7 +44,6 @@ internal sealed class CsvTable(Stream target, char separator, string[] idColumns
         }
     }
 
-    /// <summary>Writes the header.</summary>
     public void Begin()
     {
         _columns = [.. _numbers.Keys.OrderBy(static column => column.Key, StringComparer.Ordinal).ThenBy(static column => column.Kind)];
@@ -64,7 +63,6 @@ internal sealed class CsvTable(Stream target, char separator, string[] idColumns
         _writer.EndRecord();
     }
 
-    /// <summary>Writes a row.</summary>
     public void Write(ReadOnlySpan<ElementId> ids, string tag, PropertyMap properties)
     {
         foreach (ElementId id in ids)
@@ -88,14 +86,13 @@ internal sealed class CsvTable(Stream target, char separator, string[] idColumns
         _writer.EndRecord();
     }
 
-    /// <summary>Writes what is left.</summary>
     public void End() => _writer.Dispose();
 
     private static string NameOf((string Key, CellKind Kind) column) => $"{column.Key}:{CellKinds.NameOf(column.Kind)}";
 
     private void Survey(string text, CellKind kind) => _version = _version == 1 && ExportedText.FitsFirstVersion(text, kind) ? 1 : 2;
 
-    /// <summary>Quotes mark an empty text, and keep a cell whole in a spreadsheet that accepts any separator.</summary>
+    /// <summary>Quotes mark an empty string, and keep a cell intact in a spreadsheet that accepts any separator.</summary>
     private void WriteCell(string? cell) =>
         _writer.WriteField(cell, cell is "" || cell.AsSpan().ContainsAny(",;\t") ? CsvQuoting.Always : CsvQuoting.WhenNeededOrWhitespace);
 }

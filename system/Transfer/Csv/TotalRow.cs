@@ -1,6 +1,8 @@
 namespace SimGraph.Transfer.Csv;
 
-/// <summary>Recognizes the row of sums below the table of a spreadsheet. This is a guess, so it is refused and never skipped.</summary>
+/// <summary>
+/// Recognizes the totals row below a spreadsheet table. This is a heuristic, so such a row is refused rather than skipped.
+/// </summary>
 internal static class TotalRow
 {
     /// <summary>Whether the current row has a title such as "Total", and after it only numbers, in any notation.</summary>

@@ -5,26 +5,23 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Transfer.EdgeLists;
 
-/// <summary>Reads lines of numbers with blanks between them. Empty lines, and those that begin with #, are skipped.</summary>
+/// <summary>Reads lines of whitespace-separated numbers. Skips empty lines and lines that start with #.</summary>
 internal sealed class NumberRows(ImportFile file) : IDisposable
 {
     private static readonly char[] Blanks = [' ', '\t'];
     private readonly StreamReader _reader = new(file.Open());
     private string[] _cells = [];
 
-    /// <summary>The line, from 1.</summary>
+    /// <summary>The current line number, one-based.</summary>
     public long Line { get; private set; }
 
-    /// <summary>Comment lines so far.</summary>
+    /// <summary>The number of comment lines read so far.</summary>
     public long Comments { get; private set; }
 
-    /// <summary>How many numbers it has.</summary>
     public int Count => _cells.Length;
 
-    /// <summary>The id of the node with a number.</summary>
     public static string Id(long number) => number.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>Goes to the next line.</summary>
     public bool Read()
     {
         while (_reader.ReadLine() is { } line)
@@ -42,8 +39,8 @@ internal sealed class NumberRows(ImportFile file) : IDisposable
         return false;
     }
 
-    /// <summary>Checks how many numbers the line has.</summary>
-    /// <exception cref="FormatException">Other than that.</exception>
+    /// <summary>Checks the count of numbers on the line.</summary>
+    /// <exception cref="FormatException">The count is outside the range.</exception>
     public void Require(int least, int most)
     {
         if (Count < least || Count > most)
@@ -52,13 +49,11 @@ internal sealed class NumberRows(ImportFile file) : IDisposable
         }
     }
 
-    /// <summary>An integer of the line.</summary>
     public long Integer(int index) =>
         long.TryParse(_cells[index], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out long value)
             ? value
             : throw new FormatException($"'{_cells[index]}' is not the number of a node");
 
-    /// <summary>A decimal number of the line, as the value of a property.</summary>
     public PropertyValue Number(int index, string key) => CellValue.Read(key, CellKind.Number, _cells[index]);
 
     public void Dispose() => _reader.Dispose();

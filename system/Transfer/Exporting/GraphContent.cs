@@ -2,8 +2,8 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Exporting;
 
-/// <summary>How much an export has.</summary>
-/// <param name="Nodes">Nodes.</param>
-/// <param name="Edges">Edges.</param>
+/// <summary>A summary of the contents of an export.</summary>
+/// <param name="Nodes">The number of nodes.</param>
+/// <param name="Edges">The number of edges.</param>
 /// <param name="Indexes">The indexes, in order.</param>
 internal sealed record GraphContent(long Nodes, long Edges, IReadOnlyList<IndexDefinition> Indexes);

@@ -1,5 +1,5 @@
-// An export is of one state of the cluster. Queries of a client are each answered from a newer one, so it takes a backup, restores it into
-// a folder of its own, and reads that.
+// An export must reflect a single state of the cluster, but successive client queries each see a newer one. The exporter therefore takes a
+// backup, restores it into its own folder, and reads that.
 
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
@@ -14,18 +14,18 @@ using SimGraph.Storage.Lsm;
 namespace SimGraph.Transfer.Exporting;
 
 /// <summary>Exports the graph of a running cluster.</summary>
-/// <param name="platform">Its disk is an empty folder, which the caller deletes afterwards.</param>
+/// <param name="platform">A platform whose disk is an empty folder, which the caller deletes afterwards.</param>
 internal sealed class GraphExporter(IPlatform platform)
 {
     private const string BackupFolder = "backup";
     private const string RestoredCluster = "export";
 
-    /// <summary>Writes the state as it is now, or a little later.</summary>
-    /// <param name="addresses">Members to take it from, in this order. The leader has every write that was acknowledged.</param>
+    /// <summary>Writes the current state, or a slightly later one.</summary>
+    /// <param name="addresses">The members to try, in order. The leader has every acknowledged write.</param>
     /// <param name="clusterId">Name of the cluster.</param>
-    /// <param name="writer">Gets everything.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="BackupException">No member serves.</exception>
+    /// <param name="writer">Receives the graph.</param>
+    /// <param name="cancellationToken">Cancels the export.</param>
+    /// <exception cref="BackupException">No member provided a backup.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public async Task<GraphContent> ExportAsync(
         ImmutableArray<NetworkAddress> addresses, string clusterId, GraphFileWriter writer, CancellationToken cancellationToken)
@@ -33,7 +33,7 @@ internal sealed class GraphExporter(IPlatform platform)
         var options = new BackupOptions { Addresses = addresses, ClusterId = clusterId, Folder = BackupFolder };
         await new BackupTaker(platform, options).TakeAsync(cancellationToken);
 
-        // Nobody ever starts this cluster, so it needs no address that can be reached.
+        // This cluster is never started, so its address need not be reachable.
         var self = new NodeId(1);
         var restore = new RestoreOptions
         {

@@ -6,15 +6,16 @@ using SimGraph.Transfer.Json;
 namespace SimGraph.Transfer.Exporting;
 
 /// <summary>
-/// Writes a graph in one format. It sees every element twice: first to know what comes, for a header or the columns of a table.
+/// Writes a graph in one format. It sees every element twice: a survey pass collects what the header or the table columns need, and a
+/// second pass writes.
 /// </summary>
 internal abstract class GraphFileWriter
 {
-    /// <summary>Makes the writer of a format.</summary>
+    /// <summary>Creates the writer for a format.</summary>
     /// <param name="format">The format.</param>
-    /// <param name="targets">The file; of CSV one for nodes and one for edges. They are not closed.</param>
-    /// <param name="names">Of the files, if they have any.</param>
-    /// <exception cref="FormatException">Exports are not written in this format, or not to so many files.</exception>
+    /// <param name="targets">The output stream; for CSV, one for nodes and one for edges. The streams are not closed.</param>
+    /// <param name="names">The file names, if any.</param>
+    /// <exception cref="FormatException">The format cannot be exported, or the number of files is wrong.</exception>
     public static GraphFileWriter Of(FileFormat format, IReadOnlyList<Stream> targets, string[]? names = null) => (format, targets) switch
     {
         (FileFormat.JsonLines, [var lines]) => new JsonLinesWriter(lines),
@@ -26,21 +27,18 @@ internal abstract class GraphFileWriter
         _ => throw new FormatException("an export is a file of JSON lines (.jsonl), GraphML (.graphml), or two of CSV (.csv)"),
     };
 
-    /// <summary>Such a node will come.</summary>
     public abstract void Survey(GraphNode node);
 
-    /// <summary>Such an edge will come.</summary>
     public abstract void Survey(GraphEdge edge);
 
-    /// <summary>Everything was surveyed.</summary>
+    /// <summary>Called after the survey pass, before the first write.</summary>
     public abstract void Begin(GraphContent content);
 
-    /// <summary>Writes a node; all of them come before the edges.</summary>
+    /// <summary>Writes a node. All nodes precede the edges.</summary>
     public abstract void Write(GraphNode node);
 
-    /// <summary>Writes an edge.</summary>
     public abstract void Write(GraphEdge edge);
 
-    /// <summary>Everything was written.</summary>
+    /// <summary>Called after the last element is written.</summary>
     public abstract void End();
 }

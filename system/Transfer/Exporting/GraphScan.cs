@@ -1,4 +1,4 @@
-// What an export has of one state: everything but the records of imports, and the edges that these had while they were not complete.
+// An export contains everything in one snapshot except import records and the edges that they have while an import is incomplete.
 
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
@@ -6,16 +6,16 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Transfer.Exporting;
 
-/// <summary>Writes one state of a graph store. Used once.</summary>
+/// <summary>Exports one snapshot of a graph store. Used once.</summary>
 /// <param name="store">The graph.</param>
-/// <param name="at">Its state.</param>
-/// <param name="drain">Awaited after each element, to pass on what was written; null if the target blocks instead.</param>
+/// <param name="at">The snapshot to read.</param>
+/// <param name="drain">Awaited after each element to flush the output; null if the target blocks instead.</param>
 internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask>? drain = null)
 {
     private static readonly ElementId Last = new(ulong.MaxValue - 1);
     private readonly HashSet<ElementId> _records = [];
 
-    /// <summary>Writes all of it; returns how much there was.</summary>
+    /// <summary>Writes the graph and returns a summary of it.</summary>
     public async Task<GraphContent> WriteAsync(GraphFileWriter writer, CancellationToken cancellationToken)
     {
         long nodes = await ScanNodesAsync(writer.Survey, cancellationToken);

@@ -5,8 +5,8 @@ using System.Xml;
 namespace SimGraph.Transfer.GraphMl;
 
 /// <summary>The content of a <c>data</c>, <c>default</c> or <c>desc</c> element.</summary>
-/// <param name="Text">The text, including any markup. For a drawing, its captions, one on each line.</param>
-/// <param name="IsDrawing">Whether the content is a drawing of yEd.</param>
+/// <param name="Text">The text, including any markup. For a drawing, its captions, one per line.</param>
+/// <param name="IsDrawing">Whether the content is a yEd drawing.</param>
 internal readonly record struct GraphMlContent(string Text, bool IsDrawing)
 {
     /// <summary>Reads the current element to its end.</summary>

@@ -7,9 +7,9 @@ namespace SimGraph.Transfer.GraphMl;
 /// <summary>A property that a GraphML file declares.</summary>
 /// <param name="Id">The name by which data refers to the key.</param>
 /// <param name="Name">The property.</param>
-/// <param name="Kind">How its values are written.</param>
+/// <param name="Kind">The format of its values.</param>
 /// <param name="IsList">Whether each value is a JSON array of that kind, as APOC writes lists.</param>
-/// <param name="Default">The value of elements that have none; null for none.</param>
+/// <param name="Default">The value for elements that have none; null if there is no default.</param>
 internal sealed record GraphMlKey(string Id, string Name, CellKind Kind, bool IsList = false, string? Default = null)
 {
     /// <summary>The namespace that exports of SimGraph declare.</summary>

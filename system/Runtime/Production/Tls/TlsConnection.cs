@@ -1,19 +1,19 @@
-// One connection under TLS, with the promises of the seam. A cancelled read loses nothing: what was asked of the stream goes on, and the
-// next read takes it. A half-close is TLS's own close_notify, then that of the connection below. An abort is that of the connection below:
-// the other end sees a reset.
+// Implements the IConnection contract over TLS. A cancelled read loses nothing: the underlying stream read continues, and the next read
+// takes its result. A half-close sends close_notify and then half-closes the inner connection. An abort aborts the inner connection, so the
+// peer sees a reset.
 
 using System.Net.Security;
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Runtime.Production.Tls;
 
-/// <summary>A connection whose handshake is done. Owns both.</summary>
+/// <summary>A TLS connection that has completed its handshake. Owns the inner connection and the stream.</summary>
 internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConnection
 {
-    // The largest record of TLS: a read takes one at most.
+    // The maximum TLS record size; a read returns at most one record.
     private const int RecordBytesMax = 16 * 1024;
 
-    // What it takes to send an alert when the kernel's buffer is not full. When it is, the other side does without.
+    // Enough time to send close_notify unless the kernel's buffer is full, in which case the peer does not get it.
     private static readonly TimeSpan FarewellLimit = TimeSpan.FromMilliseconds(100);
 
     private readonly byte[] _received = new byte[RecordBytesMax];
@@ -21,7 +21,7 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
     private int _start;
     private int _end;
     private Task<int>? _reading;
-    private Task? _farewell;
+    private Task? _closeNotify;
     private bool _isWriting;
     private bool _writesCompleted;
     private int _closed;
@@ -102,7 +102,7 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
             }
 
             _writesCompleted = true;
-            _farewell = SayFarewellAsync();
+            _closeNotify = SendCloseNotifyAsync();
         }
     }
 
@@ -118,20 +118,20 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
         {
             if (HasUnread)
             {
-                // As the kernel does it: the other side must not believe that it was heard.
+                // Reset, as the kernel does, so that the peer does not assume its data was read.
                 inner.Abort();
             }
             else
             {
                 CompleteIfIdle();
-                await EndOfAsync(_farewell, FarewellLimit);
+                await EndOfAsync(_closeNotify, FarewellLimit);
             }
         }
 
         await inner.DisposeAsync();
 
-        // Nothing waits below any more.
-        await EndOfAsync(_farewell, Timeout.InfiniteTimeSpan);
+        // The inner connection is closed, so these waits cannot block.
+        await EndOfAsync(_closeNotify, Timeout.InfiniteTimeSpan);
         await EndOfAsync(_reading, Timeout.InfiniteTimeSpan);
         bool isWriting;
         lock (_gate)
@@ -162,7 +162,7 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
         }
     }
 
-    // A stream that is disposed refuses at once instead of by its task.
+    // Async so that a disposed stream's synchronous exception is captured in the task.
     private async Task<int> ReadRecordAsync() => await stream.ReadAsync(_received, CancellationToken.None);
 
     private void CompleteIfIdle()
@@ -175,11 +175,11 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
             }
 
             _writesCompleted = true;
-            _farewell = SayFarewellAsync();
+            _closeNotify = SendCloseNotifyAsync();
         }
     }
 
-    private async Task SayFarewellAsync()
+    private async Task SendCloseNotifyAsync()
     {
         try
         {
@@ -187,7 +187,7 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
         }
         catch (Exception failure) when (IsOfConnection(failure))
         {
-            // Reset or closed already: the next read says so.
+            // Already reset or closed; the next read reports it.
         }
 
         inner.CompleteWrites();
@@ -206,7 +206,7 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
         }
         catch (Exception failure) when (failure is TimeoutException || IsOfConnection(failure))
         {
-            // It was told to whoever began it, or nobody waits for it any more.
+            // The failure was already reported to the original caller, or that caller is no longer waiting.
         }
     }
 

@@ -1,7 +1,6 @@
-// The handshake of TLS with certificates on both sides. In TLS 1.3 the connecting end is done before the accepting end has looked at its
-// certificate; a refusal would come as the failure of some later read. So the accepting end sends one byte when it is content, and the
-// connecting end waits for that: a connection that is handed out is one that both ends want. It also means that nothing of the protocol
-// lies unread when a connection is closed, which would turn its end into a reset.
+// The mutual TLS handshake. In TLS 1.3 the client finishes before the server has checked its certificate, so a refusal would surface only
+// as the failure of a later read. The server therefore sends one byte once it accepts, and the client waits for it, so both ends have
+// accepted every connection that is returned. This also leaves no protocol data unread at close, which would turn the close into a reset.
 
 using System.Globalization;
 using System.Net.Security;
@@ -11,17 +10,16 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Runtime.Production.Tls;
 
-/// <summary>One handshake.</summary>
 internal sealed class TlsHandshake(TlsCertificates certificates, TlsOptions options, TimeProvider clock)
 {
     private const byte Ready = 1;
     private const string ServerPurpose = "1.3.6.1.5.5.7.3.1";
 
-    // Why the other end's certificate was refused; the exception of SslStream says less.
+    // The reason for refusing the peer's certificate, which SslStream's exception does not give in full.
     private string? _refusal;
 
-    /// <summary>The connecting side. Whatever it throws, the connection is closed.</summary>
-    /// <exception cref="NetworkException">One side does not want the other, or the connection broke.</exception>
+    /// <summary>Runs the client side. The connection is closed on any exception.</summary>
+    /// <exception cref="NetworkException">One side refused the other, or the connection broke.</exception>
     public Task<TlsConnection> ConnectAsync(IConnection connection, string host, CancellationToken cancellationToken) => RunAsync(
         connection,
         async (stream, token) =>
@@ -33,7 +31,7 @@ internal sealed class TlsHandshake(TlsCertificates certificates, TlsOptions opti
                     TargetHost = host,
                     ClientCertificateContext = identity.Context,
                     CertificateChainPolicy = identity.CreatePolicy(ServerPurpose),
-                    RemoteCertificateValidationCallback = Judge,
+                    RemoteCertificateValidationCallback = ValidateCertificate,
                     AllowRenegotiation = false,
                     AllowTlsResume = false,
                 },
@@ -46,14 +44,14 @@ internal sealed class TlsHandshake(TlsCertificates certificates, TlsOptions opti
         },
         cancellationToken);
 
-    /// <summary>The accepting side. Whatever it throws, the connection is closed.</summary>
-    /// <exception cref="NetworkException">One side does not want the other, or the connection broke.</exception>
+    /// <summary>Runs the server side. The connection is closed on any exception.</summary>
+    /// <exception cref="NetworkException">One side refused the other, or the connection broke.</exception>
     public Task<TlsConnection> AcceptAsync(IConnection connection, CancellationToken cancellationToken) => RunAsync(
         connection,
         async (stream, token) =>
         {
             SslServerAuthenticationOptions server = await certificates.ServerOptionsAsync(token);
-            server.RemoteCertificateValidationCallback = Judge;
+            server.RemoteCertificateValidationCallback = ValidateCertificate;
             await stream.AuthenticateAsServerAsync(server, token);
             await stream.WriteAsync(new byte[] { Ready }, token);
         },
@@ -88,7 +86,7 @@ internal sealed class TlsHandshake(TlsCertificates certificates, TlsOptions opti
         {
             if (!isDone)
             {
-                // Not an abort: it would overtake the alert that tells the other side why.
+                // Close instead of aborting, because a reset would overtake the alert that gives the peer the reason.
                 await stream.DisposeAsync();
                 await connection.DisposeAsync();
             }
@@ -119,7 +117,7 @@ internal sealed class TlsHandshake(TlsCertificates certificates, TlsOptions opti
         return ReferenceEquals(cause, exception) ? exception.Message : $"{exception.Message} ({cause.Message})";
     }
 
-    private bool Judge(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
+    private bool ValidateCertificate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
         if (errors == SslPolicyErrors.None)
         {

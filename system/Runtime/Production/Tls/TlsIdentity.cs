@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace SimGraph.Runtime.Production.Tls;
 
-/// <summary>What one end shows and whom it trusts. Immutable; connections that began with it keep it.</summary>
+/// <summary>The certificate that one end presents and the authorities that it trusts. Immutable; open connections keep theirs.</summary>
 internal sealed class TlsIdentity
 {
     private readonly X509Certificate2Collection _authorities;
@@ -15,18 +15,16 @@ internal sealed class TlsIdentity
         _authorities = authorities;
     }
 
-    /// <summary>The own certificate, with its key and those between it and the authority.</summary>
+    /// <summary>This end's certificate, with its key and intermediate certificates.</summary>
     public SslStreamCertificateContext Context { get; }
 
-    /// <summary>Whom the own certificate names.</summary>
     public string Subject => Context.TargetCertificate.Subject;
 
-    /// <summary>When it ends.</summary>
     public DateTimeOffset Expires => Context.TargetCertificate.NotAfter;
 
-    /// <summary>Reads PEM texts.</summary>
-    /// <exception cref="CryptographicException">They hold no certificate, no key, or not the key of the certificate.</exception>
-    /// <exception cref="ArgumentException">They hold no certificate, or no key.</exception>
+    /// <summary>Parses the PEM texts.</summary>
+    /// <exception cref="CryptographicException">A certificate or the key is missing, or the key does not match the certificate.</exception>
+    /// <exception cref="ArgumentException">The certificate or the key is missing.</exception>
     public static TlsIdentity Parse(string certificatePem, string keyPem, string authorityPem)
     {
         var chain = new X509Certificate2Collection();
@@ -34,7 +32,7 @@ internal sealed class TlsIdentity
         X509Certificate2 own = X509Certificate2.CreateFromPem(certificatePem, keyPem);
         if (OperatingSystem.IsWindows())
         {
-            // Its TLS takes no key that lives in memory only.
+            // TLS on Windows does not accept ephemeral keys.
             using X509Certificate2 inMemory = own;
             own = X509CertificateLoader.LoadPkcs12(inMemory.Export(X509ContentType.Pkcs12), password: null);
         }
@@ -50,7 +48,7 @@ internal sealed class TlsIdentity
         return new TlsIdentity(SslStreamCertificateContext.Create(own, chain, offline: true), authorities);
     }
 
-    /// <summary>Who is trusted: the given authorities and nobody else.</summary>
+    /// <summary>Creates a policy that trusts only the configured authorities.</summary>
     public X509ChainPolicy CreatePolicy(string purpose)
     {
         var policy = new X509ChainPolicy

@@ -1,5 +1,5 @@
-// Accepts connections and shakes hands with all of them at once, so that one that stalls holds up nobody; hands out those with whom it
-// agreed. The bound on connections that are in their handshake or wait counts for both together: more stay with the listener below.
+// Runs handshakes concurrently, so that a stalled one delays no other, and returns the connections that succeed. One bound covers both the
+// connections in a handshake and those waiting to be accepted; any more stay in the inner listener's backlog.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime.Concurrency;
@@ -9,7 +9,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Runtime.Production.Tls;
 
-/// <summary>A listener whose connections have proved who they are.</summary>
+/// <summary>A listener that returns only authenticated connections.</summary>
 internal sealed class TlsListener : IListener
 {
     private static readonly TimeSpan AcceptRetryDelay = TimeSpan.FromMilliseconds(50);

@@ -1,4 +1,4 @@
-// TLS with certificates on both sides, around another network. Everything above stays as it is: frames over byte streams.
+// Wraps another network in mutual TLS. The layers above are unaffected, because they still see byte streams.
 
 using System.Net.Security;
 using Microsoft.Extensions.Logging;
@@ -8,8 +8,8 @@ using SimGraph.Runtime.Tasks;
 namespace SimGraph.Runtime.Production.Tls;
 
 /// <summary>
-/// Connections that are encrypted, and whose ends have shown each other a certificate of an authority that the other trusts. The
-/// connecting end also wants the other's certificate to name the host that it dialled. The files are read anew while it runs.
+/// Encrypted connections on which each end presents a certificate from an authority that the other trusts. The connecting end also requires
+/// the peer's certificate to name the dialled host. The files are reloaded at run time.
 /// </summary>
 public sealed class TlsNetwork : INetwork
 {
@@ -28,17 +28,18 @@ public sealed class TlsNetwork : INetwork
         _logger = logger;
     }
 
-    /// <summary>Reads the certificates.</summary>
-    /// <param name="inner">What carries the bytes.</param>
+    /// <summary>Loads the certificates and creates the network.</summary>
+    /// <param name="inner">The underlying network.</param>
     /// <param name="options">Validated here.</param>
-    /// <param name="clock">For limits, and for looking at the files again.</param>
-    /// <param name="logging">Where logs go.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <param name="clock">Used for timeouts and the reload interval.</param>
+    /// <param name="logging">The logger factory.</param>
+    /// <param name="cancellationToken">Cancels reading the files.</param>
+    /// <exception cref="ArgumentException">An option is invalid.</exception>
     /// <exception cref="IOException">A file cannot be read.</exception>
-    /// <exception cref="UnauthorizedAccessException">A file must not be read.</exception>
-    /// <exception cref="System.Security.Cryptography.CryptographicException">The files do not hold what they should, or do not fit
-    /// together.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access to a file is denied.</exception>
+    /// <exception cref="System.Security.Cryptography.CryptographicException">
+    /// The files have invalid content or do not match each other.
+    /// </exception>
     public static async Task<TlsNetwork> OpenAsync(
         INetwork inner, TlsOptions options, TimeProvider clock, ILoggerFactory logging, CancellationToken cancellationToken)
     {
@@ -67,8 +68,8 @@ public sealed class TlsNetwork : INetwork
     }
 
     /// <summary>
-    /// For a server of another protocol that does its handshakes itself: the same certificate, as it is now, and the same demand for one
-    /// of the client. Ask anew for each connection.
+    /// Returns handshake options for a server of another protocol, with the current certificate and the same client certificate
+    /// requirement. Call it again for each connection.
     /// </summary>
     public Task<SslServerAuthenticationOptions> ServerOptionsAsync(CancellationToken cancellationToken) =>
         _certificates.ServerOptionsAsync(cancellationToken);

@@ -1,36 +1,38 @@
 namespace SimGraph.Runtime.Production.Tls;
 
-/// <summary>Where the certificates of one end are, and its limits. <see cref="Validate"/> says what is wrong with it.</summary>
+/// <summary>The certificate files and limits of one end. <see cref="Validate"/> checks them.</summary>
 public sealed record TlsOptions
 {
     /// <summary>
-    /// PEM file with this end's certificate, and behind it those between it and the authority. It must be good for a server and for a
-    /// client: members are both.
+    /// The PEM file with this end's certificate, followed by any intermediate certificates. It must be valid for both server and client
+    /// use, because members act as both.
     /// </summary>
     public required string CertificatePath { get; init; }
 
-    /// <summary>PEM file with the private key of the certificate, not encrypted.</summary>
+    /// <summary>The PEM file with the certificate's unencrypted private key.</summary>
     public required string KeyPath { get; init; }
 
     /// <summary>
-    /// PEM file with the certificates of the authorities that this end trusts. Whoever has a certificate of theirs may connect; the
-    /// authorities of the system count for nothing.
+    /// The PEM file with the trusted certificate authorities. Any peer with a certificate from one of them may connect; the system trust
+    /// store is ignored.
     /// </summary>
     public required string AuthorityPath { get; init; }
 
-    /// <summary>How long a handshake may take. 5 s.</summary>
+    /// <summary>The handshake timeout. Default 5 s.</summary>
     public TimeSpan HandshakeLimit { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// The files are looked at again with the first handshake after this long; connections that are open go on as they began. 10 s.
+    /// The files are checked again at the first handshake after this interval; open connections are unaffected. Default 10 s.
     /// </summary>
     public TimeSpan ReloadInterval { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Connections of one listener that are in their handshake or wait to be accepted; more wait in the kernel. 256.</summary>
+    /// <summary>
+    /// Maximum connections per listener that are in a handshake or waiting to be accepted; more wait in the kernel. Default 256.
+    /// </summary>
     public int PendingConnectionsMax { get; init; } = 256;
 
-    /// <summary>Throws if the options make no sense.</summary>
-    /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
+    /// <summary>Throws if an option is invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option.</exception>
     public void Validate()
     {
         Require(!string.IsNullOrEmpty(CertificatePath), "CertificatePath is empty");
