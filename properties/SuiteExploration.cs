@@ -12,15 +12,15 @@ internal sealed class SuiteExploration(SuiteRequest request)
     // Spreads consecutive seeds, and those of shards and changes, over all 64 bits.
     private const ulong GoldenRatio = 0x9E3779B97F4A7C15;
 
-    /// <summary>Null in an ordinary run of the tests.</summary>
+    /// <summary>The current session, or null in an ordinary test run.</summary>
     public static SuiteExploration? Current => Environment.GetEnvironmentVariable(SuiteRequest.Variable) is { Length: > 0 } text
         ? new SuiteExploration(JsonSerializer.Deserialize<SuiteRequest>(text)!) : null;
 
     public int Processor => request.Processor;
 
-    /// <summary>Reports the test, and explores it if the session has requested that.</summary>
-    /// <param name="name">Of the test. A session explores one that begins with "planted" only if the user names it.</param>
-    /// <param name="runBatch">Receives 64 well-distributed bits as its seed.</param>
+    /// <summary>Reports the test to the session, and explores it if the session requested that.</summary>
+    /// <param name="name">The test's name. A session explores a test whose name begins with "planted" only if the user names it.</param>
+    /// <param name="runBatch">Runs one batch with a well-distributed 64-bit seed.</param>
     public void Serve(string name, Func<ulong, SuiteBatch> runBatch)
     {
         string test = string.Join('-', name.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries));

@@ -11,7 +11,7 @@ namespace SimGraph.Properties;
 internal static class DiskFailures
 {
     /// <summary>
-    /// Errors without stalls. They are more frequent than those of the cluster scenario, because read replicas, audit logs and uploads
+    /// Draws disk errors without stalls. They are more frequent than in the cluster scenario, because read replicas, audit logs and uploads
     /// make few disk calls.
     /// </summary>
     public static DiskFaultOptions Draw(FaultDraws faults) => DiskFaultOptions.None with
@@ -23,7 +23,7 @@ internal static class DiskFailures
         MetadataErrorPartsPerMillion = faults.Rate("disk.metadata-error", 20_000),
     };
 
-    /// <summary>True if the exception, or one of its causes, says that the disk failed.</summary>
+    /// <summary>True if the exception, or one of its causes, indicates a disk failure.</summary>
     public static bool Explain(Exception exception)
     {
         for (Exception? cause = exception; cause is not null; cause = cause.InnerException)

@@ -10,7 +10,9 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Properties;
 
-/// <summary>Addresses and options of a cluster whose members, n1, n2 and so on, never change: for scenarios of what uses it.</summary>
+/// <summary>
+/// Addresses and options of a cluster with fixed members (n1, n2 and so on), for scenarios that test the cluster's clients.
+/// </summary>
 internal sealed class FixedCluster(int count, int flushEntries)
 {
     public const string Id = "simulated";
@@ -22,7 +24,7 @@ internal sealed class FixedCluster(int count, int flushEntries)
     private readonly ImmutableSortedDictionary<NodeId, NetworkAddress> _members = Enumerable.Range(1, count)
         .ToImmutableSortedDictionary(static number => new NodeId(number), static number => new NetworkAddress($"n{number}", NodePort));
 
-    /// <summary>Of members and read replicas.</summary>
+    /// <summary>The state machine options of members and read replicas.</summary>
     public StateMachineOptions State { get; init; } = new();
 
     public IEnumerable<string> Hosts => _members.Values.Select(static address => address.Host);

@@ -3,16 +3,16 @@ using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Properties;
 
-/// <summary>What the programs that machines boot have in common, as hosts of the components under test.</summary>
+/// <summary>Shared helpers for the programs that host the components under test on simulated machines.</summary>
 internal static class HostedPrograms
 {
     /// <summary>
-    /// Runs a program until it ends or is asked to stop, then stops everything as any host would, and only then throws what ended it.
+    /// Runs a program until it ends or a stop is requested, stops everything as a host would, and only then rethrows any failure.
     /// </summary>
-    /// <param name="platform">The machine's.</param>
+    /// <param name="platform">The machine's platform.</param>
     /// <param name="run">Starts the components and waits.</param>
-    /// <param name="end">Stops them, in whatever state they are.</param>
-    /// <param name="stop">Asks to stop.</param>
+    /// <param name="end">Stops the components, whatever their state.</param>
+    /// <param name="stop">Signals a stop request.</param>
     public static async Task RunAsync(IPlatform platform, Func<Task> run, Func<Random, Task> end, CancellationToken stop)
     {
         Exception? failure = null;
@@ -22,9 +22,9 @@ internal static class HostedPrograms
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // Asked to stop while starting.
+            // The stop was requested during startup.
         }
-#pragma warning disable CA1031 // Thrown again below.
+#pragma warning disable CA1031 // Rethrown below.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
@@ -38,7 +38,7 @@ internal static class HostedPrograms
         }
     }
 
-    /// <summary>Waits until the component ends from within, and then throws what ended it, or the program is asked to stop.</summary>
+    /// <summary>Waits until a stop is requested or the component ends by itself, and rethrows the component's failure.</summary>
     public static async Task UntilEitherAsync(Task completion, CancellationToken stop)
     {
         var either = new TaskCompletionSource();
@@ -53,7 +53,7 @@ internal static class HostedPrograms
         }
     }
 
-    /// <summary>Stops as hosts do: once, twice in a row, or twice at the same time.</summary>
+    /// <summary>Stops a component as hosts may: once, twice in a row, or twice concurrently.</summary>
     public static async Task StopAsync(Func<Task> stop, Random random)
     {
         switch (random.Next(4))

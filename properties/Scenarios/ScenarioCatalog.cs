@@ -25,6 +25,6 @@ public static class ScenarioCatalog
         .. InterleavingScenarios.Broken, .. InterleavingScenarios.Repaired,
     ];
 
-    /// <summary>What <c>bench cluster</c> measures.</summary>
+    /// <summary>The benchmark that <c>bench cluster</c> runs.</summary>
     public static IClusterBench? ClusterBench { get; } = new ClusterBench();
 }

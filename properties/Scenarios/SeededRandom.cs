@@ -2,7 +2,7 @@ using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Properties;
 
-/// <summary>Random numbers that follow from a seed. As choices of the world, each would cost as much as the step that it decides.</summary>
+/// <summary>A seeded random generator. If each draw were a world choice, it would cost as much as the step that it decides.</summary>
 internal sealed class SeededRandom(int seed) : ChoiceRandom
 {
     private ulong _state = StableHash.Mix((ulong)seed);

@@ -9,7 +9,7 @@ using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties;
 
-/// <summary>A run whose servers may end because their disks fail. They are restarted, as by a service manager.</summary>
+/// <summary>A run whose servers may exit because their disks fail. They are restarted, as a service manager would do.</summary>
 internal abstract class SupervisedRun(World world, IPlatform harness, IScriptedPlan plan, DiskFaultOptions disk)
     : ScriptedRun(world, harness, plan)
 {
@@ -20,7 +20,7 @@ internal abstract class SupervisedRun(World world, IPlatform harness, IScriptedP
         disk with { StallPartsPerMillion = 0, StallTimeMax = DiskFaultOptions.None.StallTimeMax } != DiskFaultOptions.None
         || plan.Triggers.Any(static fault => fault.Kind == FailedDiskCall);
 
-    /// <summary>Faults at events and at rare sites, of all kinds that such a run survives.</summary>
+    /// <summary>Draws faults at events and at rare sites, of every kind that such a run survives.</summary>
     public static IReadOnlyList<TriggeredFault<MachineFaultKind>> DrawTriggers(
         FaultDraws faults, TimeSpan during, IReadOnlyList<string> probes) =>
     [

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Stops;
 
-/// <summary>A process that is paused while a scope stops cannot end its tasks, so the pause alone is no reason for a timeout.</summary>
+/// <summary>A process that is paused while a scope stops cannot end its tasks, so the pause alone must not cause a timeout.</summary>
 public sealed class PausedStopTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
@@ -15,7 +15,7 @@ public sealed class PausedStopTests
     [Theory]
     [InlineData(10, false, 10.95)]
     [InlineData(1000, true, 12.05)]
-    public void After_a_pause_the_tasks_have_half_of_the_limit(int steps, bool timesOut, double endSeconds)
+    public void After_a_pause_the_tasks_get_half_of_the_timeout(int steps, bool timesOut, double endSeconds)
     {
         Exception? failure = null;
         TimeSpan end = default;

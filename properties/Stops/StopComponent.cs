@@ -7,39 +7,41 @@ namespace SimGraph.Tests.Stops;
 /// <summary>One component that is started, used and stopped.</summary>
 internal abstract class StopComponent
 {
-    /// <summary>Tasks that use it at the same time.</summary>
+    /// <summary>The number of tasks that use the component concurrently.</summary>
     public virtual int Operators => 0;
 
-    /// <summary>What it is doing now, for <see cref="StopSubject.States"/>.</summary>
+    /// <summary>The component's current activity, for <see cref="StopSubject.States"/>.</summary>
     public virtual string State => "running";
 
-    /// <summary>Starts it; called once, or again after the stop, to be refused.</summary>
+    /// <summary>Starts the component. Called once, and again after the stop, when it must be refused.</summary>
     public abstract Task StartAsync(CancellationToken cancellationToken);
 
-    /// <summary>Uses it once. Ends with an answer, by returning or by an exception that <see cref="IsAnswer"/> knows.</summary>
-    public virtual Task OperateAsync(int who) => Task.CompletedTask;
+    /// <summary>Performs one operation. It either returns or throws an exception that <see cref="IsAnswer"/> accepts.</summary>
+    public virtual Task OperateAsync(int user) => Task.CompletedTask;
 
-    /// <summary>What a host does before it stops it, of which the stop promises nothing.</summary>
+    /// <summary>Work that a host does before the stop, which does not count towards the stop's bound.</summary>
     public virtual Task BeforeStopAsync() => Task.CompletedTask;
 
-    /// <summary>Stops it, in one of the ways that there are.</summary>
+    /// <summary>Stops the component in one of its supported ways.</summary>
     public abstract Task StopAsync(int way);
 
-    /// <summary>An exception that a call may end with while it runs, is stopped, or after what was done to it.</summary>
+    /// <summary>
+    /// Whether a call may end with this exception during normal operation, during a stop, or because of the injected fault.
+    /// </summary>
     public abstract bool IsAnswer(Exception exception);
 
-    /// <summary>An exception that says that it is stopped and nothing was done.</summary>
+    /// <summary>Whether the exception means that the component is stopped and the call had no effect.</summary>
     public abstract bool IsRefusal(Exception exception);
 
-    /// <summary>Whether something alive is the component's and must have ended with it; the rest is what the test put beside it.</summary>
+    /// <summary>Whether a live resource belongs to the component and must end with it. The others belong to the test.</summary>
     public virtual bool Owns(LedgerEntry entry) => true;
 
-    /// <summary>After the stop: what it was trusted with is where it belongs. Leaves nothing open.</summary>
+    /// <summary>Checks after the stop that the component's data is intact. Leaves nothing open.</summary>
     public virtual Task AuditAsync(IPlatform platform) => Task.CompletedTask;
 
-    /// <summary>Ends what was put beside it.</summary>
+    /// <summary>Stops the supporting parts that the test created for the component.</summary>
     public virtual Task CloseAsync() => Task.CompletedTask;
 
-    /// <summary>A failure of the disk, as it comes through.</summary>
+    /// <summary>Whether the exception is a disk failure or wraps one.</summary>
     protected static bool IsOfDisk(Exception exception) => exception is DiskException || exception.InnerException is DiskException;
 }

@@ -8,7 +8,7 @@ using Xunit;
 namespace SimGraph.Tests.Stops;
 
 /// <summary>
-/// The property can fail: it finds a component that breaks any one of the promises of a stop, and lets the one pass that keeps them.
+/// Shows that the property can fail: it detects a component that breaks any one guarantee of a stop, and passes one that keeps them all.
 /// </summary>
 public sealed class StopControlTests
 {
@@ -16,15 +16,15 @@ public sealed class StopControlTests
 
     [Theory]
     [InlineData(nameof(Promise.None), "")]
-    [InlineData(nameof(Promise.TasksEnd), "alive are")]
-    [InlineData(nameof(Promise.TimersEnd), "alive are")]
-    [InlineData(nameof(Promise.FilesAreClosed), "alive are")]
-    [InlineData(nameof(Promise.EndsInTime), "are its bound")]
+    [InlineData(nameof(Promise.TasksEnd), "still alive")]
+    [InlineData(nameof(Promise.TimersEnd), "still alive")]
+    [InlineData(nameof(Promise.FilesAreClosed), "still alive")]
+    [InlineData(nameof(Promise.EndsInTime), "but its bound is")]
     [InlineData(nameof(Promise.SecondIsFree), "Assert.Equal")]
     [InlineData(nameof(Promise.SecondIsNoError), "stopped before")]
     [InlineData(nameof(Promise.StartIsRefused), "a start after the stop succeeded")]
-    [InlineData(nameof(Promise.EverybodyIsAnswered), "Assert.Empty")]
-    [InlineData(nameof(Promise.UseIsRefused), "as if nothing had happened")]
+    [InlineData(nameof(Promise.EveryCallCompletes), "Assert.Empty")]
+    [InlineData(nameof(Promise.UseIsRefused), "an operation after the stop succeeded")]
     public void A_component_that_breaks_a_promise_is_found(string promise, string found)
     {
         var plan = new StopPlan(
@@ -42,7 +42,7 @@ public sealed class StopControlTests
     {
         var subject = new Subject(Promise.TasksEnd);
         string? failure = Record.Exception(() => StopProperties.Check([subject], subject.Name))?.Message;
-        Assert.Matches("(?s)alive are.*shrunk by FsCheck.*Variant = 0.*Stops = 1", failure);
+        Assert.Matches("(?s)still alive.*shrunk by FsCheck.*Variant = 0.*Stops = 1", failure);
     }
 
     private enum Promise
@@ -55,7 +55,7 @@ public sealed class StopControlTests
         SecondIsFree,
         SecondIsNoError,
         StartIsRefused,
-        EverybodyIsAnswered,
+        EveryCallCompletes,
         UseIsRefused,
     }
 
@@ -72,7 +72,7 @@ public sealed class StopControlTests
         public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(platform, broken);
     }
 
-#pragma warning disable CA1001 // Its stop is the end of it; the token source holds no timer and no handle.
+#pragma warning disable CA1001 // StopAsync ends it; the token source holds no timer and no handle.
     private sealed class Component(IPlatform platform, Promise broken) : StopComponent
 #pragma warning restore CA1001
     {
@@ -104,9 +104,9 @@ public sealed class StopControlTests
             }
         }
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
-            if (broken == Promise.EverybodyIsAnswered && ++_uses > 5)
+            if (broken == Promise.EveryCallCompletes && ++_uses > 5)
             {
                 await _never.Task;
             }

@@ -1,33 +1,32 @@
 namespace SimGraph.Tests.Stops;
 
-/// <summary>What goes wrong around a stop.</summary>
+/// <summary>The fault that is injected around a stop.</summary>
 internal enum StopFault
 {
-    /// <summary>Nothing.</summary>
     None,
 
-    /// <summary>No byte comes to the machine or from it any more, and nobody says so.</summary>
+    /// <summary>All traffic to and from the machine is silently dropped.</summary>
     Partition,
 
-    /// <summary>What the machine sends is lost; what others send still arrives.</summary>
+    /// <summary>Outgoing traffic is lost; incoming traffic still arrives.</summary>
     Deaf,
 
-    /// <summary>Every other machine is paused: their kernels take bytes, and nobody reads them.</summary>
+    /// <summary>Every other machine is paused: their kernels accept bytes, but no process reads them.</summary>
     SilentPeers,
 
     /// <summary>Every other machine is killed: connections are reset.</summary>
     DeadPeers,
 
-    /// <summary>The links are so slow that whatever is large is on its way for long.</summary>
+    /// <summary>The links are so slow that large messages stay in flight for a long time.</summary>
     SlowLinks,
 
-    /// <summary>Connections are refused, hang, stall and break by chance.</summary>
+    /// <summary>Connections are refused, hang, stall and break at random.</summary>
     BadNetwork,
 
-    /// <summary>Every call of the disk takes its time.</summary>
+    /// <summary>Every disk call is slow.</summary>
     SlowDisk,
 
-    /// <summary>The disk does not answer for a while, perhaps for longer than any stop waits.</summary>
+    /// <summary>The disk hangs for a while, possibly longer than any stop waits.</summary>
     HungDisk,
 
     /// <summary>The next flush of a file fails.</summary>

@@ -7,7 +7,7 @@ using SimGraph.Tests.Simulation;
 
 namespace SimGraph.Tests.Stops;
 
-/// <summary>The world of one stop: the machine of the component, the machines around it, and what goes wrong.</summary>
+/// <summary>The world of one stop: the component's machine, its peers, and the injected fault.</summary>
 internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
 {
     private static readonly TimeSpan SlowCall = TimeSpan.FromMilliseconds(30);
@@ -20,17 +20,16 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     public StopPlan Plan => plan;
 
     /// <summary>The machine of the component.</summary>
-    public Machine Machine => _machine ?? throw new InvalidOperationException("the machine is not there yet");
+    public Machine Machine => _machine ?? throw new InvalidOperationException("the machine has not been added yet");
 
     public IReadOnlyList<Machine> Peers => _peers;
 
-    /// <summary>Virtual time.</summary>
     public TimeSpan Now => world.Now;
 
     /// <summary>Adds the component's machine.</summary>
     public Machine AddMachine(string name) => _machine = world.AddMachine(name, new MachineOptions());
 
-    /// <summary>Boots a machine with a program that ends when it is asked to.</summary>
+    /// <summary>Boots a peer with a program that runs until it is stopped.</summary>
     public Machine BootPeer(string name, Func<IPlatform, CancellationToken, Task> program)
     {
         Machine peer = world.AddMachine(name, new MachineOptions());
@@ -41,7 +40,6 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
 
     public Task DelayAsync(TimeSpan delay) => harness.Clock.DelayAsync(delay, CancellationToken.None);
 
-    /// <summary>Waits until something is so.</summary>
     public async Task UntilAsync(Func<bool> condition)
     {
         while (!condition())
@@ -50,7 +48,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         }
     }
 
-    /// <summary>Lets the plan's fault happen.</summary>
+    /// <summary>Injects the plan's fault.</summary>
     public void Disturb()
     {
         switch (plan.Fault)
@@ -79,7 +77,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         }
     }
 
-    /// <summary>Ends every fault, and everything around the component.</summary>
+    /// <summary>Heals the network and stops all peers.</summary>
     public async Task EndAsync()
     {
         world.Network.FaultOptions = NetworkFaultOptions.None;
@@ -91,7 +89,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         }
     }
 
-    /// <summary>A program that runs something until it is asked to stop.</summary>
+    /// <summary>Waits until a stop is requested.</summary>
     public static async Task UntilStoppedAsync(CancellationToken stop) => await Worlds.UntilStoppedAsync(stop);
 
     private void DisturbDisk(SimulatedDisk disk)

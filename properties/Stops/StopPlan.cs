@@ -3,26 +3,26 @@ using FsCheck.Fluent;
 
 namespace SimGraph.Tests.Stops;
 
-/// <summary>One stop: in which run, when, in the middle of what, how often.</summary>
-/// <param name="Seed">Of the run.</param>
+/// <summary>The plan of one stop: its run, its moment, the fault around it, and the number of callers.</summary>
+/// <param name="Seed">The seed of the run.</param>
 /// <param name="Variant">Chooses among the situations that a component can be in.</param>
-/// <param name="Moment">Between the start and the stop; negative to stop first.</param>
-/// <param name="Fault">What goes wrong.</param>
-/// <param name="FaultLead">How long before the stop.</param>
+/// <param name="Moment">The time between the start and the stop; negative to stop first.</param>
+/// <param name="Fault">The injected fault.</param>
+/// <param name="FaultLead">How long before the stop the fault is injected.</param>
 /// <param name="HungTime">How long a hung disk hangs.</param>
-/// <param name="Stops">How many call for the stop, at the same time or one after the other.</param>
-/// <param name="StopSpread">Time between two of them.</param>
+/// <param name="Stops">The number of calls to stop, concurrent or consecutive.</param>
+/// <param name="StopSpread">The time between two of those calls.</param>
 internal sealed record StopPlan(
     int Seed, int Variant, TimeSpan Moment, StopFault Fault, TimeSpan FaultLead, TimeSpan HungTime, int Stops, TimeSpan StopSpread)
 {
-    // Each scale is for other states: before the start, opening files, taking ports, electing, working.
+    // Each scale reaches different states: before the start, opening files, binding ports, electing, working.
     private static readonly TimeSpan[] s_scales =
     [
         TimeSpan.FromMicroseconds(-1), TimeSpan.FromMilliseconds(2), TimeSpan.FromMilliseconds(20), TimeSpan.FromMilliseconds(500),
         TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(4), TimeSpan.FromSeconds(12),
     ];
 
-    /// <summary>Plans with faults of these kinds; simpler ones are tried when one fails.</summary>
+    /// <summary>Generates plans with these kinds of faults, and shrinks a failing plan.</summary>
     public static Arbitrary<StopPlan> Among(IReadOnlyList<StopFault> faults)
     {
         Gen<StopPlan> plans =

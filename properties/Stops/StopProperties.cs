@@ -7,9 +7,9 @@ using Xunit;
 namespace SimGraph.Tests.Stops;
 
 /// <summary>
-/// No component outlives its stop: whatever it was doing, whatever its peers and its disk were doing, however many called for it. The
-/// table of docs/architecture.md has a row for each. SIMGRAPH_STOPS_SEED and SIMGRAPH_STOPS_FACTOR change the stops and multiply them.
-/// <c>simgraph soak</c> brings seeds of its own.
+/// No component outlives its stop, whatever it, its peers and its disk were doing, and however many callers stop it. The table in
+/// docs/architecture.md has a row for each component. SIMGRAPH_STOPS_SEED sets the seed and SIMGRAPH_STOPS_FACTOR multiplies the number of
+/// stops. <c>simgraph soak</c> supplies its own seeds.
 /// </summary>
 internal static class StopProperties
 {
@@ -33,10 +33,10 @@ internal static class StopProperties
         Assert.True(batch.Failure is null, $"{component}: {batch.Failure?.Message}");
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{component}: {string.Join(", ", met.Select(state => $"{state.Value} {state.Key}"))}");
-        Assert.All(subject.States, state => Assert.True(met.ContainsKey(state), $"no stop met it {state}"));
+        Assert.All(subject.States, state => Assert.True(met.ContainsKey(state), $"no stop occurred in the state '{state}'"));
     }
 
-    // Adds to the counters the states in which the stops met the component.
+    // Also counts the states that the component was in when it was stopped.
     private static SuiteBatch Explore(StopSubject subject, ulong seed, int plans, SortedDictionary<string, long> met)
     {
         var batch = new SuiteBatch(0, TimeSpan.Zero, Failure: null);

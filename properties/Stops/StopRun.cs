@@ -1,6 +1,6 @@
-// One stop, in one world. The component is used by tasks of its own until it is stopped, once or by several at the same time. Then, at the
-// very moment of the stop's return, the machine's ledger holds nothing that is the component's; what was asked is answered; a further stop
-// takes no time; a further start and further use are refused in words. Virtual time makes the bound exact.
+// One stop in one world. Tasks use the component until it is stopped, by one caller or by several concurrently. At the moment the stop
+// returns, the machine's ledger must hold nothing of the component. Every pending call must complete, a further stop must take no time, and
+// a further start or use must be refused with a clear error. Virtual time makes the bound exact.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -33,7 +33,7 @@ internal sealed class StopRun
 
     private StopPlan Plan => _lab.Plan;
 
-    /// <summary>Runs it and says what came of it; the counters tell in which state the component was met.</summary>
+    /// <summary>Runs the plan. The result's counters show which state the component was in when it was stopped.</summary>
     public static RunResult Run(StopSubject subject, StopPlan plan) => Worlds.Run(
         (ulong)plan.Seed,
         async (world, harness) =>
@@ -57,9 +57,9 @@ internal sealed class StopRun
             await StopOnceAsync(0);
         }
 
-        for (int who = 0; who < Component.Operators; who++)
+        for (int user = 0; user < Component.Operators; user++)
         {
-            int number = who;
+            int number = user;
             operations.Run("use", _ => OperateAsync(platform, number));
         }
 
@@ -105,13 +105,13 @@ internal sealed class StopRun
 
         if (!inTime)
         {
-            // The disk answers at last: a later call waits again, and now it ends.
+            // Once the disk has recovered, another stop must succeed.
             await DelayAsync(platform, Plan.HungTime);
-            Assert.True(await StopOnceAsync(0), "a stop was late again, though the disk answers");
+            Assert.True(await StopOnceAsync(0), "a stop timed out again, although the disk has recovered");
         }
     }
 
-    // False when it said that it is late, as it may when the disk does not answer.
+    // Returns false if the stop timed out, which is allowed only while the disk hangs.
     private async Task<bool> StopOnceAsync(int way)
     {
         _isStopping = true;
@@ -129,7 +129,7 @@ internal sealed class StopRun
 
         TimeSpan took = _lab.Now - begun;
         Assert.True(
-            took <= _subject.Bound, $"a stop took {took.TotalSeconds:0.###} s, and {_subject.Bound.TotalSeconds:0.###} s are its bound");
+            took <= _subject.Bound, $"a stop took {took.TotalSeconds:0.###} s, but its bound is {_subject.Bound.TotalSeconds:0.###} s");
         return inTime;
     }
 
@@ -142,20 +142,20 @@ internal sealed class StopRun
         }
         catch (Exception exception) when (Component.IsAnswer(exception) || Component.IsRefusal(exception))
         {
-            // Stopped first, or the disk failed.
+            // The component was stopped first, or the disk failed.
             _lab.World.Count("start failed");
         }
     }
 
-    private async Task OperateAsync(IPlatform platform, int who)
+    private async Task OperateAsync(IPlatform platform, int user)
     {
         while (true)
         {
             bool wasStopped = _stopped.Task.IsCompleted;
             try
             {
-                await Component.OperateAsync(who);
-                Assert.False(wasStopped, "what was asked after the stop was answered as if nothing had happened");
+                await Component.OperateAsync(user);
+                Assert.False(wasStopped, "an operation after the stop succeeded");
                 _lab.World.Count("operations");
             }
             catch (Exception exception) when (Component.IsRefusal(exception))
@@ -168,7 +168,7 @@ internal sealed class StopRun
 
                 if (_isStopping)
                 {
-                    // Once more when the stop has returned.
+                    // Try once more after the stop has returned.
                     await _stopped.Task;
                     continue;
                 }
@@ -198,7 +198,7 @@ internal sealed class StopRun
         AssertNothingIsLeft("a start was refused");
     }
 
-    // What is stopped has nothing to wait for any more, so whoever still waits for it would do so for ever.
+    // A stopped component does no more work, so a caller that is still waiting would wait forever.
     private async Task EndOperationsAsync(IPlatform platform, TaskScope operations)
     {
         await DelayAsync(platform, Grace + _subject.AnswerLimit);
@@ -208,11 +208,11 @@ internal sealed class StopRun
 
     private void AssertNothingIsLeft(string when)
     {
-        LedgerEntry[] left = [.. _lab.Machine.Process!.Ledger.Snapshot().Where(entry => !IsOfTheTest(entry) && Component.Owns(entry))];
-        Assert.True(left.Length == 0, $"{when}, and alive are: {string.Join("; ", left.Take(8).Select(entry => entry.ToString()))}");
+        LedgerEntry[] left = [.. _lab.Machine.Process!.Ledger.Snapshot().Where(entry => !BelongsToTest(entry) && Component.Owns(entry))];
+        Assert.True(left.Length == 0, $"{when}; still alive: {string.Join("; ", left.Take(8).Select(entry => entry.ToString()))}");
     }
 
-    private static bool IsOfTheTest(LedgerEntry entry) =>
+    private static bool BelongsToTest(LedgerEntry entry) =>
         (entry.Kind == LedgerKind.Task && (entry.Name == "main" || entry.Name.StartsWith(Operations, StringComparison.Ordinal)))
         || (entry.Kind == LedgerKind.Timer && entry.CreatedBy.StartsWith(Operations, StringComparison.Ordinal));
 

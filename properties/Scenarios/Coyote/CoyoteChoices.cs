@@ -1,7 +1,6 @@
-// The seam between the two engines: the simulator keeps its own single thread, its clock and its faults, and asks Coyote for every
-// integer. Nothing is rewritten and no operation is handed from thread to thread, so a run makes about a million choices a second, and
-// Coyote's seeds, reports and traces cover all of it. Coyote draws such integers uniformly; its scheduling strategies do not apply to
-// them.
+// The interface between the two engines: the simulator keeps its own single thread, clock and faults, and requests every integer from
+// Coyote. Nothing is rewritten and no operation moves between threads, so a run makes about a million choices per second, all covered by
+// Coyote's seeds, reports and traces. Coyote draws these integers uniformly; its scheduling strategies do not apply to them.
 
 using Microsoft.Coyote.Random;
 using SimGraph.Simulation.Choices;
@@ -9,10 +8,12 @@ using SimGraph.Simulation.Choices;
 namespace SimGraph.Properties.Coyote;
 
 /// <summary>
-/// Lets Coyote's engine answer every choice of a run. Create one inside each iteration: it belongs to the engine that is running then.
+/// Lets Coyote's engine make every choice of a run. Create one inside each iteration, because it is bound to the running engine.
 /// </summary>
-/// <param name="boundMax">Larger choices are asked for as one of so many parts of their range; where in the part follows from what is
-/// asked. Without it Coyote answers every number itself.</param>
+/// <param name="boundMax">
+/// A choice with a larger bound is split into this many ranges: Coyote picks the range, and the value within it is derived from the
+/// choice's identity. By default Coyote picks every value itself.
+/// </param>
 public sealed class CoyoteChoices(uint boundMax = uint.MaxValue) : IChoiceSource
 {
     private const int Half = 1 << 16;
@@ -39,7 +40,7 @@ public sealed class CoyoteChoices(uint boundMax = uint.MaxValue) : IChoiceSource
             return (uint)_generator.NextInteger((int)bound);
         }
 
-        // Coyote's integers are signed: a larger one is made of two, the last value taking what the division leaves over.
+        // Coyote's integers are signed, so a larger one is composed of two. Results beyond the bound map to the last value.
         uint high = (uint)_generator.NextInteger((int)(((bound - 1) / Half) + 1));
         uint low = (uint)_generator.NextInteger(Half);
         return Math.Min((high * Half) + low, bound - 1);

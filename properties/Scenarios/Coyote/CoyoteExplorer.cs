@@ -1,5 +1,5 @@
-// Drives whole simulated runs by Coyote's testing engine. Each run is one operation of Coyote's that makes integer choices; a violation of
-// the run is a failed assertion of Coyote's, so it stops there, reports it and keeps a trace that replays.
+// Drives complete simulated runs with Coyote's testing engine. Each run is a single Coyote operation that makes integer choices. A
+// violation becomes a failed Coyote assertion, so Coyote stops, reports it and keeps a replayable trace.
 
 using Microsoft.Coyote;
 using Microsoft.Coyote.Logging;
@@ -11,28 +11,28 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Properties.Coyote;
 
-/// <summary>Explores and replays simulated runs by Coyote.</summary>
+/// <summary>Explores and replays simulated runs with Coyote.</summary>
 public static class CoyoteExplorer
 {
-    // An engine keeps the text of every trace it has seen until it is disposed; few runs to an engine bound that.
+    // An engine keeps the text of every trace until it is disposed, so few runs per engine bound the memory use.
     private const int RunsPerEngine = 8;
 
-    // One that learns needs runs to learn from.
+    // A learning engine needs enough runs to learn from.
     private const int RunsPerLearningEngine = 64;
     private const uint HangTimeoutMilliseconds = 600_000;
 
-    // What is learned is kept for each answer in each state, so answers must be few.
+    // Q-learning stores a value for each answer in each state, so the number of answers must be small.
     private const uint LearnedBoundMax = 16;
 
-    /// <summary>Makes runs until one fails or all are made.</summary>
-    /// <param name="options">Validated here.</param>
-    /// <param name="run">Makes one run with the given source of choices. Called once for each run.</param>
-    /// <param name="cancellationToken">Looked at between runs.</param>
+    /// <summary>Executes runs until one fails or all have completed.</summary>
+    /// <param name="options">The options, which this method validates.</param>
+    /// <param name="run">Executes one run with the given source of choices.</param>
+    /// <param name="cancellationToken">Checked between runs.</param>
     public static CoyoteFinding Explore(
         CoyoteOptions options, Func<IChoiceSource, RunResult> run, CancellationToken cancellationToken = default) =>
         Explore(options, (choices, _) => run(choices), cancellationToken);
 
-    /// <summary>As above, for runs that also note where they are, from which Q-learning learns.</summary>
+    /// <summary>Explores runs that also report their coverage state, from which Q-learning learns.</summary>
     public static CoyoteFinding Explore(
         CoyoteOptions options, Func<IChoiceSource, Coverage, RunResult> run, CancellationToken cancellationToken = default)
     {
@@ -61,7 +61,7 @@ public static class CoyoteExplorer
         return finding!;
     }
 
-    /// <summary>Makes the one run of a trace that Coyote recorded with this strategy.</summary>
+    /// <summary>Replays the run of a trace that Coyote recorded with the given strategy.</summary>
     public static CoyoteFinding Replay(string trace, Func<IChoiceSource, RunResult> run, CoyoteStrategy strategy = CoyoteStrategy.Random)
     {
         ArgumentException.ThrowIfNullOrEmpty(trace);

@@ -3,16 +3,16 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Coyote;
 
-/// <summary>What an exploration by Coyote came to.</summary>
+/// <summary>The result of an exploration with Coyote.</summary>
 public sealed record CoyoteFinding
 {
-    /// <summary>Runs made, the failing one included.</summary>
+    /// <summary>The number of runs, including the failing one.</summary>
     public required int Runs { get; init; }
 
-    /// <summary>Coyote's seed of the last run: of the failing one, if one failed.</summary>
+    /// <summary>Coyote's seed for the last run, which is the failing run if there is one.</summary>
     public required uint Seed { get; init; }
 
-    /// <summary>The last run: the failing one, if one failed. Null if the run itself could not end.</summary>
+    /// <summary>The result of the last run, which is the failing run if there is one. Null if that run did not finish.</summary>
     public required RunResult? Result { get; init; }
 
     /// <summary>The choices of the failing run, for this project's own replay and shrinking; null if none failed.</summary>
@@ -24,9 +24,8 @@ public sealed record CoyoteFinding
     /// <summary>Coyote's own trace of the failing run; null if none failed.</summary>
     public string? Trace { get; init; }
 
-    /// <summary>What Coyote says of the runs of its last engine.</summary>
+    /// <summary>Coyote's statistics for the runs of its last engine.</summary>
     public string Statistics { get; init; } = string.Empty;
 
-    /// <summary>True if a run failed.</summary>
     public bool Failed => Report is not null;
 }

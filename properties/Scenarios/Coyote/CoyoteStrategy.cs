@@ -1,14 +1,11 @@
 namespace SimGraph.Properties.Coyote;
 
-/// <summary>How Coyote's engine answers the choices of a run.</summary>
+/// <summary>How Coyote's engine makes the choices of a run.</summary>
 public enum CoyoteStrategy
 {
-    /// <summary>Uniformly.</summary>
+    /// <summary>Chooses uniformly at random.</summary>
     Random,
 
-    /// <summary>
-    /// By what it has learned of states like the present one: answers that led to states seen often are avoided (Mukherjee et al., OOPSLA
-    /// 2020).
-    /// </summary>
+    /// <summary>Learns from similar states and avoids answers that led to frequently seen states (Mukherjee et al., OOPSLA 2020).</summary>
     QLearning,
 }

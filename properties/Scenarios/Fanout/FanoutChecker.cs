@@ -1,5 +1,5 @@
-// What every member applies over TCP and every read replica applies over ZeroMQ must be one history: at each index the same term and, of
-// the whole state, the same digest. A replica applies index after index, from what its disk kept or from a state that it was sent.
+// Members (over TCP) and read replicas (over ZeroMQ) must apply the same history: at each index, the same term and the same state digest. A
+// replica applies consecutive indexes, starting from the state on its disk or from a state that it received.
 
 using System.Globalization;
 using SimGraph.Replication.StateMachine;
@@ -11,10 +11,10 @@ internal sealed class FanoutChecker(World world)
 {
     private readonly Dictionary<ulong, (ulong Term, UInt128 Digest, string By)> _states = [];
 
-    /// <summary>The highest index that anybody applied.</summary>
+    /// <summary>The highest index that any member has applied.</summary>
     public ulong Newest { get; private set; }
 
-    /// <summary>A state was reached, by applying, by recovery or by installation.</summary>
+    /// <summary>Checks a state that a machine reached by applying an entry, by recovery or by installing a snapshot.</summary>
     public void Reached(string machine, ReplicatedStateMachine state, bool isMember)
     {
         ulong index = state.AppliedIndex;

@@ -10,7 +10,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>A read replica: the machine, its program, and a reader that asks it all the time.</summary>
+/// <summary>The program of a read replica's machine, with a reader that queries the replica continuously.</summary>
 internal sealed class FanoutFollower(
     World world, Machine machine, ReadReplicaOptions options, FanoutChecker checker, IReadOnlyList<WriterHistory> writers)
     : IMachineProgram
@@ -22,16 +22,15 @@ internal sealed class FanoutFollower(
 
     public bool MayLoseDisk => true;
 
-    /// <summary>The running replica.</summary>
     public ReadReplica? Replica { get; private set; }
 
-    /// <summary>What the running process has applied.</summary>
+    /// <summary>The index applied by the running process.</summary>
     public ulong AppliedIndex { get; private set; }
 
-    /// <summary>What any of its processes has applied.</summary>
+    /// <summary>The highest index applied by any process of this machine.</summary>
     public ulong HighestIndex { get; private set; }
 
-    /// <summary>The last answers to the reader: what each writer's counter was, and of which state.</summary>
+    /// <summary>The reader's latest results: for each writer, the index of the state and the counter's value.</summary>
     public IReadOnlyList<(ulong At, long Value)> Answers { get; private set; } = [];
 
     public string Describe() => machine.IsOn ? $"{machine.Name}: {Replica?.Status.ToString() ?? "starting"}" : $"{machine.Name}: off";
@@ -62,13 +61,13 @@ internal sealed class FanoutFollower(
             {
                 if (Replica is { Completion.IsFaulted: true })
                 {
-                    // A replica that has failed leaves no caller waiting, also before it is stopped.
+                    // A failed replica must not leave a caller waiting, even before it is stopped.
                     await TryAskAsync(replica, writers[0], CancellationToken.None);
                 }
 
                 if (random.Next(2) == 0)
                 {
-                    // Answers to a reader that still asks.
+                    // Stop the replica while the reader is still querying it.
                     await HostedPrograms.StopAsync(replica.StopAsync, random);
                 }
 
@@ -147,5 +146,5 @@ internal sealed class FanoutFollower(
     }
 
     private void Fail(ulong index) => world.Fail(
-        ViolationClass.Safety, "fanout.not-in-order", $"{machine.Name} applied entry {index} behind entry {AppliedIndex}");
+        ViolationClass.Safety, "fanout.not-in-order", $"{machine.Name} applied entry {index} after entry {AppliedIndex}");
 }

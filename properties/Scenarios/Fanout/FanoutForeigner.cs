@@ -1,5 +1,5 @@
-// A member of another cluster that a read replica knows by mistake. It answers whatever it is asked, and its history is further on: a
-// replica that takes anything from it, an entry or only the news that there are more, is wrong from then on.
+// A member of another cluster that a read replica is configured with by accident. It answers every request, and its log is further ahead. A
+// replica that accepts anything from it, whether an entry or just the news that more exist, is wrong from then on.
 
 using SimGraph.Replication.Fanout;
 using SimGraph.Replication.Fanout.Health;
@@ -13,7 +13,6 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>The machine and its program.</summary>
 internal sealed class FanoutForeigner(Machine machine)
 {
     private static readonly LogPosition Last = new(1_000_000, 1_000_000);
@@ -41,7 +40,7 @@ internal sealed class FanoutForeigner(Machine machine)
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // The end of the run.
+            // The run has ended.
         }
     }
 

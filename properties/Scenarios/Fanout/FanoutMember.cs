@@ -10,7 +10,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>A member that publishes: the machine and its program.</summary>
+/// <summary>The program of a member that publishes its entries.</summary>
 internal sealed class FanoutMember(Machine machine, ReplicaOptions options, PublisherOptions publishing, FanoutChecker checker)
     : IMachineProgram
 {
@@ -18,10 +18,9 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
 
     public Machine Machine => machine;
 
-    /// <summary>The state that the running process applies to.</summary>
+    /// <summary>The state machine of the running process.</summary>
     public ReplicatedStateMachine? State { get; private set; }
 
-    /// <summary>The running publisher.</summary>
     public CommittedPublisher? Publisher { get; private set; }
 
     public string Describe() => machine.IsOn ? $"{machine.Name}: {State?.AppliedIndex}" : $"{machine.Name}: off";
@@ -50,14 +49,14 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
             {
                 if (random.Next(4) == 0)
                 {
-                    // The other order must be safe too: the publisher then asks a node that is gone.
+                    // The other order must be safe too: the publisher then calls a node that has stopped.
                     await node.StopAsync();
                 }
 
                 await HostedPrograms.StopAsync(publisher.StopAsync, random);
                 if (random.Next(2) == 0)
                 {
-                    // The node must go on without its publisher.
+                    // The node must keep running without its publisher.
                     await platform.Clock.DelayAsync(NodeOutlivesPublisher, CancellationToken.None);
                 }
 

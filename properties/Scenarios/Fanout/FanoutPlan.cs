@@ -18,16 +18,14 @@ public sealed record FanoutPlan : IScriptedPlan
     /// <summary>Whether the last replica is in another data centre: it binds, and the members connect out to it.</summary>
     public bool OtherCentre { get; init; }
 
-    /// <summary>
-    /// Whether every replica also knows a publisher of a newer program, whose entries are of a kind that it cannot apply.
-    /// </summary>
+    /// <summary>Whether every replica also subscribes to a newer version's publisher, whose entries it cannot apply.</summary>
     public bool Stranger { get; init; }
 
-    /// <summary>Whether every replica that connects also knows a member of another cluster, of which it must take nothing.</summary>
+    /// <summary>Whether every connecting replica is also configured with a member of another cluster, which it must ignore.</summary>
     public bool Foreigner { get; init; }
 
     /// <summary>
-    /// From when on no name is resolved until everything heals; zero for never. It counts with <see
+    /// The time from which name resolution hangs until everything heals; zero for never. Applies only with <see
     /// cref="NetworkOptions.ResolvesNames"/>.
     /// </summary>
     public TimeSpan NamesSilentFrom { get; init; }
@@ -63,16 +61,16 @@ public sealed record FanoutPlan : IScriptedPlan
 
     public int ChunkBytes { get; init; } = 4096;
 
-    /// <summary>Entries after which a member flushes, and then cuts its log.</summary>
+    /// <summary>The number of entries after which a member flushes and truncates its log.</summary>
     public int FlushEntries { get; init; } = 200;
 
-    /// <summary>Whether the members keep one session less than there are writers, so that these evict each other.</summary>
+    /// <summary>Whether the members keep one session fewer than there are writers, so that the writers evict each other.</summary>
     public bool EvictsSessions { get; init; }
 
-    /// <summary>Further nodes that each writer creates, so that the transfer of a state takes long.</summary>
+    /// <summary>Additional nodes that each writer creates, to make state transfers slow.</summary>
     public int Companions { get; init; }
 
-    /// <summary>Share of the writes that are given up within <see cref="ReplyLimit"/>, in percent.</summary>
+    /// <summary>Percentage of writes that are cancelled within <see cref="ReplyLimit"/>.</summary>
     public int ImpatiencePercent { get; init; }
 
     public ulong IndexesBehindMax { get; init; } = 1000;
@@ -81,10 +79,10 @@ public sealed record FanoutPlan : IScriptedPlan
 
     public NetworkOptions Network { get; init; } = new();
 
-    /// <summary>Whether the first host of a member's name refuses connections. Otherwise it is silent.</summary>
+    /// <summary>Whether the first host that a member's name resolves to refuses connections. Otherwise it does not respond.</summary>
     public bool FirstHostRefuses { get; init; }
 
-    /// <summary>Of members and read replicas.</summary>
+    /// <summary>The disk faults of members and read replicas.</summary>
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
     public IReadOnlyList<MachineFault> Faults { get; init; } = [];
@@ -94,6 +92,6 @@ public sealed record FanoutPlan : IScriptedPlan
     /// <summary>How long a stop may take.</summary>
     public TimeSpan StopLimit { get; } = TimeSpan.FromSeconds(20);
 
-    /// <summary>How long everything may take to be whole again once all faults have healed.</summary>
+    /// <summary>How long recovery may take once all faults have healed.</summary>
     public TimeSpan LivenessLimit { get; } = TimeSpan.FromMinutes(5);
 }

@@ -6,9 +6,7 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>
-/// Draws a plan from the run's choices: the shape, which kinds of faults there are at all, how bad they are, the script.
-/// </summary>
+/// <summary>Draws a plan from the run's choices: the shape, the enabled kinds of faults, their intensity, and the fault script.</summary>
 internal sealed class FanoutPlanner(PlanChoices choices, string profile)
 {
     // When a late replica starts, as a share of the time with faults.
@@ -80,8 +78,8 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
     };
 
     /// <summary>
-    /// Requests of read replicas then wait for a member's log, and the members stop while a late replica catches up. The stalls are too
-    /// short to make a stop time out.
+    /// Adds disk stalls, so that requests of read replicas wait for a member's log, and stops the members while a late replica catches up.
+    /// The stalls are too short to make a stop time out.
     /// </summary>
     private FanoutPlan AddStalls(FanoutPlan plan)
     {
@@ -102,7 +100,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
         };
     }
 
-    /// <summary>In some runs connections and message sockets are as bad as those of Linux and NetMQ.</summary>
+    /// <summary>In some runs, connections and message sockets have the same quirks as those of Linux and NetMQ.</summary>
     private NetworkOptions AddFaults(NetworkOptions network)
     {
         NetworkFaultOptions faults = _faults.OfNetwork();

@@ -1,6 +1,6 @@
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>What a campaign of some hundred faulty runs must reach, or it proves too little.</summary>
+/// <summary>The probes that a campaign of a few hundred runs with faults must reach to be meaningful.</summary>
 internal static class FanoutProbes
 {
     public static IReadOnlyList<string> Required { get; } =

@@ -1,5 +1,5 @@
-// One run of the fan-out scenario: writers write, some by forwarding, while the script plays. When everything has healed, every member and
-// every read replica must come to the newest entry with the same digest, and every replica must be healthy again.
+// One run of the fan-out scenario: writers write, some by forwarding, while the fault script runs. Once everything has healed, every member
+// and read replica must reach the newest entry with the same digest, and every replica must be healthy again.
 
 using System.Collections.Immutable;
 using SimGraph.Replication.Client;
@@ -94,7 +94,7 @@ internal sealed class FanoutRun : SupervisedRun
 
     protected override async Task RecoverAsync()
     {
-        // With too few sessions, fast writers may evict that of a slow one before each of its writes. So one leaves.
+        // With too few sessions, fast writers may evict a slow writer's session before each of its writes, so one writer is stopped.
         bool leaves = _plan.EvictsSessions && _writers.Count > 1;
         await (leaves ? _writers[^1].Machine.StopAsync(Times.Stop) : Task.CompletedTask);
         await ProgressAsync(() => _histories.SkipLast(leaves ? 1 : 0).Select(static history => history.Acknowledged), "fanout.no-progress");
@@ -122,7 +122,7 @@ internal sealed class FanoutRun : SupervisedRun
         }
     }
 
-    /// <summary>What a publisher was told must be true: nobody claims to have applied what was dropped on its way.</summary>
+    /// <summary>Checks that no replica reports to a publisher an index that it has not applied, such as that of a dropped entry.</summary>
     private async Task WatchAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -138,7 +138,7 @@ internal sealed class FanoutRun : SupervisedRun
                         World.Fail(
                             ViolationClass.Safety,
                             "fanout.claimed-more-than-applied",
-                            $"{standing.Name} told {member.Machine.Name} that it applied entry {standing.AppliedIndex}, and has applied "
+                            $"{standing.Name} reported entry {standing.AppliedIndex} to {member.Machine.Name}, but has only applied "
                                 + $"{applied}");
                     }
                 }
@@ -152,11 +152,11 @@ internal sealed class FanoutRun : SupervisedRun
             () => _members.TrueForAll(member => member.State?.AppliedIndex >= _checker.Newest)
                 && _followers.TrueForAll(follower => follower.AppliedIndex >= _checker.Newest),
             "fanout.no-convergence",
-            () => $"entry {_checker.Newest} is applied, and not everywhere");
+            () => $"entry {_checker.Newest} is not applied everywhere");
         await UntilAsync(
             () => _followers.TrueForAll(follower => follower.Replica?.Status.Health == ReplicaHealth.Healthy),
             "fanout.not-healthy",
-            () => "a read replica that has everything is not healthy");
+            () => "a read replica that has caught up is not healthy");
         await UntilAsync(
             () => _followers.TrueForAll(
                 follower => follower.Answers.Count == _histories.Count && follower.Answers.All(answer => answer.At >= _checker.Newest)),
@@ -197,7 +197,7 @@ internal sealed class FanoutRun : SupervisedRun
         }
     }
 
-    /// <summary>Each member has a name that stands for a machine that is gone or does not listen, too: that one comes first.</summary>
+    /// <summary>Each member's name first resolves to a machine that is down or does not listen, and then to the member.</summary>
     private void AddNames()
     {
         if (_plan.Network.ResolvesNames)

@@ -5,9 +5,7 @@ using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>
-/// A cluster that publishes over ZeroMQ to read replicas, near and in another data centre, and takes forwarded writes, under faults.
-/// </summary>
+/// <summary>A cluster that publishes over ZeroMQ to local and remote read replicas and accepts forwarded writes, under faults.</summary>
 public sealed class FanoutScenario : ScriptedScenario<FanoutPlan>
 {
     public override string Name => "fanout";

@@ -1,6 +1,6 @@
-// A publisher of a newer program, as there is one in the middle of an upgrade: what it publishes comes at the index and term that each
-// read replica waits for, in a kind that this program does not know. It answers nothing, so that replicas leave it again. Fault model: a
-// peer that is not wrong, and not understood.
+// A publisher of a newer version, as during an upgrade. It publishes at the index and term that each read replica expects next, with an
+// entry kind that this version does not know. It answers no requests, so replicas switch away from it. Fault model: a peer that is correct
+// but not understood.
 
 using SimGraph.Replication.Fanout;
 using SimGraph.Replication.Fanout.Wire;
@@ -12,7 +12,6 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>The machine and its program.</summary>
 internal sealed class FanoutStranger(Machine machine, IReadOnlyList<FanoutFollower> followers)
 {
     private const LogEntryKind Unknown = (LogEntryKind)200;
@@ -42,7 +41,7 @@ internal sealed class FanoutStranger(Machine machine, IReadOnlyList<FanoutFollow
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // The end of the run.
+            // The run has ended.
         }
     }
 }

@@ -8,7 +8,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>Increments its counter over and over, by TCP as any client or by forwarding over ZeroMQ.</summary>
+/// <summary>Increments its counter repeatedly, either as an ordinary TCP client or by forwarding over ZeroMQ.</summary>
 internal sealed class FanoutWriter(
     World world, Machine machine, FanoutPlan plan, ClientOptions? client, ForwardingOptions? forwarding, WriterHistory history)
     : IMachineProgram
@@ -35,7 +35,7 @@ internal sealed class FanoutWriter(
                 await platform.Clock.DelayAsync(plan.ThinkTimeMax * random.NextDouble(), stop);
                 history.Sent();
 
-                // Commands differ in their length, so that the answer to another one shows.
+                // Commands vary in length, so that a response to a different command is detected.
                 var increment = new IncrementNodeProperty(history.Node!.Value, WriterHistory.Key, 1);
                 var nothing = new IncrementNodeProperty(history.Node.Value, WriterHistory.Key, 0);
                 GraphCommand command = new([increment, .. Enumerable.Repeat(nothing, random.Next(2))]);
@@ -52,7 +52,7 @@ internal sealed class FanoutWriter(
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // The end of the workload.
+            // The workload has ended.
         }
 
         if (direct is not null)

@@ -4,7 +4,9 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>A writer increments a counter of its own, one after the other: what it was told bounds what anybody may read.</summary>
+/// <summary>
+/// Tracks a writer that increments its own counter sequentially. The responses that it received bound the values that any reader may see.
+/// </summary>
 internal sealed class WriterHistory(World world, string name)
 {
     public const string Key = "count";
@@ -13,17 +15,16 @@ internal sealed class WriterHistory(World world, string name)
     private long _possible;
     private long _lastValue;
 
-    /// <summary>Increments that were acknowledged.</summary>
     public long Acknowledged => _acknowledged;
 
-    /// <summary>The writer's counter; null before it exists.</summary>
+    /// <summary>The node that holds the writer's counter; null before it exists.</summary>
     public ElementId? Node
     {
         get => _node;
         set => _node = value;
     }
 
-    /// <summary>Asks for the counter.</summary>
+    /// <summary>The query that reads the counter.</summary>
     public GraphQuery Query => new GetNode(_node ?? default);
 
     public void Sent() => _possible++;
@@ -45,7 +46,7 @@ internal sealed class WriterHistory(World world, string name)
         }
     }
 
-    /// <summary>What a replica answered: never more than was sent.</summary>
+    /// <summary>Returns the counter in a replica's answer, and checks that it does not exceed the increments sent.</summary>
     public long Read(string replica, ReplicaAnswer answer)
     {
         long value = answer.Answer is NodeAnswer { Node: { } node } && node.Properties.TryGet(Key, out PropertyValue count)
@@ -58,12 +59,12 @@ internal sealed class WriterHistory(World world, string name)
         return value;
     }
 
-    /// <summary>What a replica that has everything answered: nothing acknowledged is missing.</summary>
+    /// <summary>Checks that a replica that has caught up is missing no acknowledged increment.</summary>
     public void Audit(string replica, long value)
     {
         if (value < _acknowledged)
         {
-            Fail("fanout.acknowledged-write-lost", $"{replica} reads {value} in the end, but {_acknowledged} were acknowledged");
+            Fail("fanout.acknowledged-write-lost", $"{replica} reads {value} at the end, but {_acknowledged} were acknowledged");
         }
     }
 

@@ -2,20 +2,22 @@ using System.Collections.Immutable;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>An import that must be refused, and leave no element.</summary>
-/// <param name="Request">Has a correct line before the faulty one, where the whole file must be refused.</param>
-/// <param name="Status">Of the answer.</param>
-/// <param name="Reason">Part of its text.</param>
+/// <summary>An import that must be refused without leaving any element.</summary>
+/// <param name="Request">The request. A valid line precedes the faulty one, to check that the entire file is refused.</param>
+/// <param name="Status">The expected response status.</param>
+/// <param name="Reason">Text that the response must contain.</param>
 internal sealed record FaultyFile(HttpRequest Request, int Status, string Reason)
 {
-    /// <summary>Of the nodes in these files.</summary>
+    /// <summary>The label of the nodes in these files.</summary>
     public const string Label = "faulty";
 
     private const string Multipart = "Content-Type: multipart/form-data; boundary=part";
     private const string Header = """{"format":"simgraph-graph","version":1,"nodes":2,"edges":0,"indexes":0}""";
     private const string Node = $$$"""{"node":"1","labels":["{{{Label}}}"],"properties":{}}""";
 
-    /// <summary>A node with a default, a list, markup, a yEd caption and an unknown element; then too deep a nesting.</summary>
+    /// <summary>
+    /// A node with a default, a list, markup, a yEd caption and an unknown element, followed by nesting that is too deep.
+    /// </summary>
     private static readonly string OfOtherPrograms = $"""
         <graphml xmlns:y="http://www.yworks.com/xml/graphml"><key id="a"><default>x</default></key><key id="l" attr.list="string"/>
         <key id="y" yfiles.type="nodegraphics"/><key id="id"/><graph><node id="1" labels=":{Label}"><data key="l">["a"]</data>
@@ -23,7 +25,7 @@ internal sealed record FaultyFile(HttpRequest Request, int Status, string Reason
         <data key="id">1</data><other/></node><node id="2"><data key="m">{string.Concat(Enumerable.Repeat("<a>", 200))}
         """;
 
-    /// <summary>The first one is faulty only if there is an index on the key <c>indexed</c>.</summary>
+    /// <summary>All faulty files. The first is faulty only if there is an index on the key <c>indexed</c>.</summary>
     public static ImmutableArray<FaultyFile> All { get; } =
     [
         Csv($"id,indexed\n1,{new string('x', 5_000)}\n", "line 2"),

@@ -6,13 +6,13 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Compares the members' audit logs with what clients were told: each increment that one of them was told of is in one.</summary>
+/// <summary>Checks that every increment acknowledged to a client is in a member's audit log.</summary>
 internal sealed class HttpAuditCheck(World world, AuditOptions options, bool needsTokens)
 {
     private readonly HashSet<(string Actor, string Node, long Request)> _written = [];
     private readonly HashSet<(string Node, long Request)> _attempted = [];
 
-    /// <summary>Reads a member's log, as an auditor would who comes to the machine when its program has ended.</summary>
+    /// <summary>Reads a member's audit log after its program has ended, as an auditor would.</summary>
     public async Task ReadAsync(Machine machine) => await machine.Boot(ReadAsync).Exited;
 
     private async Task ReadAsync(IPlatform platform, CancellationToken stop)
@@ -34,7 +34,7 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
         await log.StopAsync();
     }
 
-    /// <summary>Judges a counter, when every log was read.</summary>
+    /// <summary>Checks a counter, after all logs have been read.</summary>
     public void Check(HttpCounter counter)
     {
         if (counter.Node is not { } node)
@@ -49,11 +49,11 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
         {
             world.Fail(
                 ViolationClass.Safety, "http.change-unaudited",
-                $"increments {string.Join(", ", missing)} of node {node} by {actor} were acknowledged, and are in no audit log");
+                $"increments {string.Join(", ", missing)} of node {node} by {actor} were acknowledged, but are in no audit log");
         }
     }
 
-    /// <summary>If no member has crashed or failed, each applied increment has a line, also one whose client did not wait.</summary>
+    /// <summary>If no member has crashed or failed, every applied increment has a line, even if its client did not wait.</summary>
     public void CheckUnanswered(HttpCounter counter)
     {
         int lines = _attempted.Count(attempt => attempt.Node == counter.Node);
@@ -61,7 +61,7 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
         {
             world.Fail(
                 ViolationClass.Safety, "http.change-unaudited",
-                $"{counter.Highest} increments of node {counter.Node} were applied, and the audit logs have {lines}");
+                $"{counter.Highest} increments of node {counter.Node} were applied, but the audit logs have {lines}");
         }
     }
 

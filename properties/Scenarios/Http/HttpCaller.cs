@@ -5,22 +5,22 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Asks members, each time over a connection of its own; may read slowly, and hang up.</summary>
+/// <summary>Sends requests to members, each on a new connection. It may read slowly or disconnect early.</summary>
 internal sealed class HttpCaller(IPlatform platform, HttpPlan plan)
 {
-    /// <summary>No part of a request or response is longer.</summary>
+    /// <summary>The maximum length of one part of a request or response.</summary>
     public const int MessageBytesMax = 1 << 24;
 
-    /// <summary>The last part of a whole answer, like the last chunk of HTTP: a crash may close the connection in order too.</summary>
+    /// <summary>Marks a complete response, like HTTP's last chunk: a crash can also close the connection cleanly.</summary>
     public static ReadOnlyMemory<byte> EndOfAnswer { get; } = new byte[] { 0 };
 
-    /// <summary>Sends a request and takes the answer, or what there is of it when the time is up.</summary>
+    /// <summary>Sends a request and returns the response, or the part of it that arrived before the timeout.</summary>
     public async Task<HttpReply> AskAsync(NetworkAddress address, HttpRequest request, TimeSpan patience, CancellationToken stop)
     {
         using Deadline deadline = Deadline.After(platform.Clock, patience, stop);
         bool wasSent = false;
-        var pieces = new List<string>();
-        bool isWhole = false;
+        var chunks = new List<string>();
+        bool isComplete = false;
         try
         {
             IConnection connection = await platform.Network.ConnectAsync(address, deadline.Token);
@@ -45,15 +45,15 @@ internal sealed class HttpCaller(IPlatform platform, HttpPlan plan)
                 await messages.SendAsync(body, deadline.Token);
             }
 
-            while (await messages.ReceiveAsync(deadline.Token) is { } piece)
+            while (await messages.ReceiveAsync(deadline.Token) is { } chunk)
             {
-                if (piece.Span.SequenceEqual(EndOfAnswer.Span))
+                if (chunk.Span.SequenceEqual(EndOfAnswer.Span))
                 {
-                    isWhole = pieces.Count > 0;
+                    isComplete = chunks.Count > 0;
                     break;
                 }
 
-                pieces.Add(Encoding.UTF8.GetString(piece.Span));
+                chunks.Add(Encoding.UTF8.GetString(chunk.Span));
                 if (plan.ReadTimeMax > TimeSpan.Zero)
                 {
                     await platform.Clock.DelayAsync(plan.ReadTimeMax * platform.Random.Get("reader").NextDouble(), deadline.Token);
@@ -62,15 +62,15 @@ internal sealed class HttpCaller(IPlatform platform, HttpPlan plan)
         }
         catch (NetworkException)
         {
-            // What came is what there is.
+            // Return the part that has arrived.
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            // No more patience.
+            // The client timed out.
         }
 
         return new HttpReply(
-            wasSent, pieces.Count == 0 ? 0 : int.Parse(pieces[0], System.Globalization.CultureInfo.InvariantCulture),
-            string.Concat(pieces.Skip(1)), isWhole);
+            wasSent, chunks.Count == 0 ? 0 : int.Parse(chunks[0], System.Globalization.CultureInfo.InvariantCulture),
+            string.Concat(chunks.Skip(1)), isComplete);
     }
 }

@@ -2,12 +2,14 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>A number that one client alone increments, by one each time: what it was told bounds what anybody may see.</summary>
+/// <summary>
+/// A counter that a single client increments by one at a time. The responses that it received bound the values that any reader may see.
+/// </summary>
 internal sealed class HttpCounter(World world, string name)
 {
     public const string Key = "count";
 
-    /// <summary>Property that says which increment was the last: it tells them apart in the audit logs.</summary>
+    /// <summary>The property that holds the number of the last increment, which identifies increments in the audit logs.</summary>
     public const string RequestKey = "request";
 
     private readonly List<long> _acknowledged = [];
@@ -21,25 +23,24 @@ internal sealed class HttpCounter(World world, string name)
     /// <summary>Other nodes that the client created.</summary>
     public IReadOnlyList<string> Companions { get; set; } = [];
 
-    /// <summary>All that is known to be there.</summary>
+    /// <summary>All nodes that are known to exist.</summary>
     public IEnumerable<string> Known => Node is { } node ? Companions.Prepend(node) : Companions;
 
-    /// <summary>Increments that were acknowledged.</summary>
     public long Acknowledged => _acknowledged.Count;
 
-    /// <summary>Their numbers.</summary>
+    /// <summary>The numbers of the acknowledged increments.</summary>
     public IReadOnlyList<long> AcknowledgedRequests => _acknowledged;
 
-    /// <summary>Increments that were asked for.</summary>
+    /// <summary>The number of increments requested.</summary>
     public long Asked { get; private set; }
 
-    /// <summary>Increments that may have been applied, the acknowledged ones among them.</summary>
+    /// <summary>The number of increments that may have been applied, including the acknowledged ones.</summary>
     public long Possible { get; private set; }
 
-    /// <summary>The highest value that anybody saw: so many increments were applied at least.</summary>
+    /// <summary>The highest value observed; at least this many increments were applied.</summary>
     public long Highest { get; private set; }
 
-    /// <summary>Another increment is asked for; returns its number.</summary>
+    /// <summary>Records that an increment is sent, and returns its number.</summary>
     public long Sent()
     {
         Possible++;
@@ -54,10 +55,10 @@ internal sealed class HttpCounter(World world, string name)
         Saw("an increment", Acknowledged, value);
     }
 
-    /// <summary>Somebody saw a value.</summary>
-    /// <param name="where">Who.</param>
-    /// <param name="least">What had been acknowledged before it asked; 0 for a state that may be old.</param>
-    /// <param name="value">The value.</param>
+    /// <summary>Checks an observed value.</summary>
+    /// <param name="where">Where the value was observed.</param>
+    /// <param name="least">The increments acknowledged before the read began; 0 for a read that may be stale.</param>
+    /// <param name="value">The observed value.</param>
     public void Saw(string where, long least, long value)
     {
         Highest = Math.Max(Highest, value);
@@ -65,13 +66,13 @@ internal sealed class HttpCounter(World world, string name)
         {
             world.Fail(
                 ViolationClass.Safety, "http.acknowledged-write-lost",
-                $"{name}: {where} says {value}, and {least} increments had been acknowledged");
+                $"{name}: {where} shows {value}, but {least} increments had been acknowledged");
         }
 
         if (value > Possible)
         {
-            world.Fail(ViolationClass.Safety, "http.applied-too-often", $"{name}: {where} says {value}, and of all increments at most "
-                + $"{Possible} can have been applied, by what was said of the others");
+            world.Fail(ViolationClass.Safety, "http.applied-too-often", $"{name}: {where} shows {value}, but at most "
+                + $"{Possible} increments can have been applied");
         }
     }
 }

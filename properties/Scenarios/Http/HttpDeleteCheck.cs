@@ -1,5 +1,6 @@
-// A client creates a hub, which is a node with many edges, and deletes it until that is acknowledged. In most runs the service does that in
-// steps, as for a node with a million edges. In between, the edges of the hub's neighbour must agree with every answer so far.
+// A client creates a hub, which is a node with many edges, and retries deleting it until the deletion is acknowledged. In most runs the
+// service deletes in steps, as it would for a node with a million edges. In between, the edges of the hub's neighbour must be consistent
+// with every response so far.
 
 using System.Globalization;
 using System.Text.Json;
@@ -7,7 +8,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Creates and deletes hubs, and searches for their vectors. Outlives the boots of its client.</summary>
+/// <summary>Creates and deletes hubs, and searches for their vectors. Survives reboots of its client.</summary>
 internal sealed class HttpDeleteCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
     private const int UnusedProperties = 8;
@@ -74,10 +75,10 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         {
             int edges = reply.Json.GetProperty("neighbours").GetArrayLength();
             world.Count(edges > 0 && edges < hub.Edges ? "http.hubs-partly-deleted" : "http.hubs");
-            Require(!hub.IsDeleted || edges == 0, "http.edge-of-deleted-node", $"node {hub.Node} is deleted, and still has {edges} edges");
+            Require(!hub.IsDeleted || edges == 0, "http.edge-of-deleted-node", $"node {hub.Node} is deleted, but still has {edges} edges");
             Require(
                 !hub.IsIntact || edges == hub.Edges, "http.refused-delete-applied",
-                $"every deletion of node {hub.Node} was refused, and it has {edges} of {hub.Edges} edges");
+                $"every deletion of node {hub.Node} was refused, but it has {edges} of {hub.Edges} edges");
         }
     }
 
@@ -112,7 +113,7 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
             "http.nearest-missed", $"{nearest} does not find node {hub.Node} first");
     }
 
-    /// <summary>Each property needs a vector index of its own, so that others are evicted.</summary>
+    /// <summary>Each property needs its own vector index, so these searches evict other indexes.</summary>
     private async Task SearchUnusedAsync(int number, CancellationToken stop)
     {
         string query = $$"""{"nodes":{},"nearest":{"property":"unused-{{number}}","to":[1,0],"approximate":true},"limit":4}""";
@@ -139,7 +140,7 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
 
     private sealed record Hub(string Node, string Neighbour, int Round, int Edges)
     {
-        /// <summary>True while no request can have changed it.</summary>
+        /// <summary>True while no request can have changed the hub.</summary>
         public bool IsIntact { get; set; } = true;
 
         public bool IsDeleted { get; set; }

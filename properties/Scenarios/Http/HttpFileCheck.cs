@@ -1,5 +1,5 @@
 // A client imports one value of each kind, exports the graph as CSV and GraphML, and imports its own lines of those files under other
-// labels. Every copy must equal the original, and exist once: although imports are repeated, interrupted, and run twice at the same time.
+// labels. Every copy must equal the original and exist exactly once, even though imports are repeated, interrupted and run concurrently.
 
 using System.Collections.Immutable;
 using System.Text.Json;
@@ -8,12 +8,12 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Round trips of files, and files that must be refused. Outlives the boots of its client.</summary>
+/// <summary>Checks file round trips and files that must be refused. Survives reboots of its client.</summary>
 internal sealed class HttpFileCheck
 {
     private const string GraphMlEnd = "</graph></graphml>";
 
-    /// <summary>In the form that answers have (docs/json-values.md).</summary>
+    /// <summary>Values in the form that responses use (docs/json-values.md).</summary>
     private static readonly ImmutableArray<string> Values =
     [
         """{"text":"=1+1"}""", """{"text":"'-x"}""", """{"text":" a,\"b\";<c>&"}""", """{"text":""}""", """{"int64":-9007199254740993}""",
@@ -35,7 +35,7 @@ internal sealed class HttpFileCheck
         _ask = ask;
         _name = $"file-{client}";
 
-        // Five of the largest texts are more than one batch of an import.
+        // Five of the largest texts exceed one import batch.
         IEnumerable<string> values = Values.Where(_ => random.Next(4) > 0)
             .Concat(Enumerable.Repeat($$"""{"text":"{{new string('x', 60_000)}}"}""", isLarge ? 5 : 0));
         _properties = """{"indexed":{"int64":1}""" + string.Concat(values.Select(static (value, i) => $",\"p{i}\":{value}")) + "}";
@@ -72,7 +72,7 @@ internal sealed class HttpFileCheck
         {
             _world.Count("http.files-imported");
             int elements = reply.Json.GetProperty("nodes").GetInt32() + reply.Json.GetProperty("edges").GetInt32();
-            Require(elements == import.Elements, "http.import-miscounted", $"{import.Label} is answered by {reply.Text}");
+            Require(elements == import.Elements, "http.import-miscounted", $"{import.Label} returned {reply.Text}");
             import.Index = Math.Max(import.Index, reply.Json.GetProperty("index").GetUInt64());
         }
     }
@@ -92,7 +92,9 @@ internal sealed class HttpFileCheck
         }
     }
 
-    /// <summary>The file is kept, because a later export may have other columns, and would be another import.</summary>
+    /// <summary>
+    /// Exports a file and keeps it for importing, because a later export may have other columns and would count as a different import.
+    /// </summary>
     private async Task CopyAsync(string format, CancellationToken stop)
     {
         bool isCsv = format == "csv";
@@ -134,7 +136,7 @@ internal sealed class HttpFileCheck
 
     private async Task SendFaultyAsync(Random random, CancellationToken stop)
     {
-        // A value that is too long for an index is refused only once there is the index.
+        // A value that is too long for an index is refused only once the index exists.
         FaultyFile file = FaultyFile.All[random.Next(_imports[0].Index == 0 ? 1 : 0, FaultyFile.All.Length)];
         HttpReply reply = await _ask(file.Request, stop);
         if (!reply.IsCausedByFault)
@@ -142,7 +144,7 @@ internal sealed class HttpFileCheck
             _world.Count("http.files-refused");
             Require(
                 reply.Status == file.Status && reply.Text.Contains(file.Reason, StringComparison.Ordinal), "http.faulty-file-misjudged",
-                $"{Shortened(file.Request.Body)} is answered by {reply.Status} {reply.Text}, not {file.Status} with '{file.Reason}'");
+                $"{Shortened(file.Request.Body)} returned {reply.Status} {reply.Text}, not {file.Status} with '{file.Reason}'");
         }
     }
 
@@ -152,7 +154,7 @@ internal sealed class HttpFileCheck
 
     private static string Shortened(string text) => text[..Math.Min(text.Length, 2_000)];
 
-    /// <summary>Null if a fault prevented the answer.</summary>
+    /// <summary>Returns the response, or null if a fault prevented it.</summary>
     private async Task<HttpReply?> AskAsync(HttpRequest request, CancellationToken stop)
     {
         HttpReply reply = await _ask(request, stop);
@@ -170,7 +172,7 @@ internal sealed class HttpFileCheck
 
     private sealed record FileImport(string Label, HttpRequest Request, int Elements)
     {
-        /// <summary>The log index of an acknowledgement; 0 before the first.</summary>
+        /// <summary>The highest log index that acknowledged the import; 0 until then.</summary>
         public ulong Index { get; set; }
     }
 }

@@ -1,5 +1,5 @@
-// A client repeats one import until it is acknowledged, sometimes twice at once, and sometimes after that. An export never has an element
-// twice, and from the index of the acknowledgement on, exports and searches show exactly the model.
+// A client repeats one import until it is acknowledged, sometimes twice concurrently, and sometimes again afterwards. An export never
+// contains an element twice, and from the acknowledged index onwards, exports and searches match the model exactly.
 
 using System.Text.Json;
 using SimGraph.Runtime.Concurrency;
@@ -7,7 +7,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Imports a graph, and compares exports and searches with it. Outlives the boots of its client.</summary>
+/// <summary>Imports a graph and compares exports and searches with it. Survives reboots of its client.</summary>
 internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
     private readonly HttpValueCheck _values = new(world, ask);
@@ -46,7 +46,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         }
 
         world.Count("http.imports");
-        Require(!wasImported || summary.GetProperty("repeated").GetBoolean(), "http.imported-twice", $"a repetition says {summary}");
+        Require(!wasImported || summary.GetProperty("repeated").GetBoolean(), "http.imported-twice", $"a retry returned {summary}");
         _importedAt = _importedAt == 0 ? summary.GetProperty("index").GetUInt64() : _importedAt;
     }
 
@@ -59,7 +59,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
 
         Require(
             lines.Length == Count("nodes") + Count("edges") + Count("indexes"), "http.part-for-the-whole",
-            $"an export that ended in order has {lines.Length} lines after {header}");
+            $"an export that ended normally has {lines.Length} lines after {header}");
         Dictionary<string, int> positions = [];
         List<string> found = [];
         List<string> edges = [];
@@ -84,10 +84,10 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         string[] missing = [.. graph.Elements.Where(element => !found.Remove(element))];
         Require(
             found.Count == 0 && (_importedAt == 0 || missing.Length == 0), "http.export-differs",
-            $"an export has the surplus [{string.Join(", ", found)}], and lacks [{string.Join(", ", missing)}]");
+            $"an export has the extra elements [{string.Join(", ", found)}] and lacks [{string.Join(", ", missing)}]");
         Require(
             _possibleImports > 0 || missing.Length == graph.Elements.Count(), "http.refused-import-applied",
-            "every import was answered as not applied, and an export has elements of it");
+            "every import was reported as not applied, but an export contains imported elements");
         _edges = _importedAt == 0 ? [] : [.. edges];
 
         int Count(string kind) => header.GetProperty(kind).GetInt32();
@@ -151,7 +151,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
 
     private static string Text(JsonElement line, string member) => line.GetProperty(member).GetString()!;
 
-    /// <summary>The lines of a successful answer; none if a fault prevented it.</summary>
+    /// <summary>Returns the lines of a successful response, or none if a fault prevented it.</summary>
     private async Task<JsonElement[]> AskAsync(HttpRequest request, CancellationToken stop) =>
         await SendAsync(request, stop) is { IsWhole: true, Status: 200 } reply ? reply.Lines : [];
 

@@ -16,7 +16,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>A member that answers HTTP: the machine and its program.</summary>
+/// <summary>The program of a member that serves HTTP.</summary>
 internal sealed class HttpMember(
     Machine machine, HttpPlan plan, FixedCluster cluster, HttpOptions http, string tokens, AuditOptions audit)
     : IMachineProgram
@@ -29,7 +29,7 @@ internal sealed class HttpMember(
 
     public NetworkAddress Address => new(machine.Name, Port);
 
-    /// <summary>Whether each of its processes has ended by a graceful stop.</summary>
+    /// <summary>Whether all of its processes ended with a graceful stop.</summary>
     public bool HasAlwaysStopped => _exits.TrueForAll(static exit => exit is { IsCompleted: true, Result.Kind: ProcessExitKind.Returned });
 
     public void Boot() => _exits.Add(machine.Boot(RunAsync).Exited);
@@ -76,7 +76,7 @@ internal sealed class HttpMember(
             {
                 if (random.Next(4) == 0)
                 {
-                    // The other order must be safe too: requests then meet a node that is gone.
+                    // The other order must be safe too: requests then reach a node that has stopped.
                     await node.StopAsync();
                 }
 

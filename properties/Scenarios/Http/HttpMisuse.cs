@@ -1,16 +1,16 @@
-// Requests besides those of an ordinary workload: half a body, a web page under a name of its own, a HEAD request.
+// Requests outside the ordinary workload: a half-sent body, a web page with a foreign host name, and a HEAD request.
 
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Sends such requests, and judges the answers.</summary>
-/// <param name="world">Is told of violations.</param>
-/// <param name="name">Of the client.</param>
+/// <summary>Sends unusual requests and checks the responses.</summary>
+/// <param name="world">Receives violations.</param>
+/// <param name="name">The client's name.</param>
 /// <param name="ask">Sends a request to any member.</param>
 internal sealed class HttpMisuse(World world, string name, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
-    /// <summary>Does one of them.</summary>
+    /// <summary>Sends one of the unusual requests at random.</summary>
     public Task TryAsync(Random random, string node, CancellationToken stop) => random.Next(3) switch
     {
         0 => StallAsync(node, stop),
@@ -19,7 +19,7 @@ internal sealed class HttpMisuse(World world, string name, Func<HttpRequest, Can
     };
 
     /// <summary>
-    /// The cluster has nothing to do with a body that does not come: the client is at fault, or the node stops or is busy.
+    /// A body that never arrives is not a cluster failure: the status must blame the client, or report that the node is stopping or busy.
     /// </summary>
     private async Task StallAsync(string node, CancellationToken stop)
     {
@@ -29,7 +29,8 @@ internal sealed class HttpMisuse(World world, string name, Func<HttpRequest, Can
     }
 
     /// <summary>
-    /// The name of a page resolves to the member (DNS rebinding): the browser sends what it would send to the page's own server.
+    /// A page's host name resolves to the member (DNS rebinding), so the browser sends the request that it would send to the page's own
+    /// server.
     /// </summary>
     private async Task AskAsPageAsync(Random random, string node, CancellationToken stop)
     {
@@ -53,7 +54,7 @@ internal sealed class HttpMisuse(World world, string name, Func<HttpRequest, Can
     {
         if (reply.Status != 0 && !statuses.Contains(reply.Status))
         {
-            world.Fail(ViolationClass.Safety, violation, $"{name}: {what} was answered by {reply.Status}: {reply.Text}");
+            world.Fail(ViolationClass.Safety, violation, $"{name}: {what} returned {reply.Status}: {reply.Text}");
         }
     }
 }

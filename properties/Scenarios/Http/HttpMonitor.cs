@@ -5,7 +5,7 @@ using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Restarts a member that reports a failed audit log. One that does not report it refuses changes for ever.</summary>
+/// <summary>Restarts a member that reports a failed audit log. A member that does not report the failure refuses changes forever.</summary>
 internal sealed class HttpMonitor(Machine machine, HttpPlan plan, IReadOnlyList<HttpMember> members) : IMachineProgram
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);

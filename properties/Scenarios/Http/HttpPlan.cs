@@ -20,13 +20,13 @@ public sealed record HttpPlan : IScriptedPlan
 
     public TimeSpan ThinkTimeMax { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How often a client hangs up before its answer is there.</summary>
+    /// <summary>Percentage of requests whose client disconnects before the response arrives.</summary>
     public int ImpatiencePercent { get; init; }
 
-    /// <summary>Nodes that each client creates beside its own, so that streams are long.</summary>
+    /// <summary>Additional nodes that each client creates, to make streams long.</summary>
     public int Companions { get; init; }
 
-    /// <summary>How fast clients take the pieces of a stream.</summary>
+    /// <summary>The longest time that a client takes to read one chunk of a stream.</summary>
     public TimeSpan ReadTimeMax { get; init; }
 
     /// <summary>True when members answer only requests with a token.</summary>
@@ -35,7 +35,7 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>True when clients also import, export and search small graphs.</summary>
     public bool Imports { get; init; }
 
-    /// <summary>True when an import writes two elements per command, which get consecutive ids, and not one.</summary>
+    /// <summary>True when an import writes two elements per command, with consecutive ids, instead of one.</summary>
     public bool ImportsPairs { get; init; }
 
     /// <summary>True when clients also import exported files with all kinds of values, and faulty files.</summary>
@@ -53,45 +53,45 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>Whether the clients stop first, so that the servers can be checked for memory leaks.</summary>
     public bool EndsIdle { get; init; }
 
-    /// <summary>Elements in a step of deleting a node or building an index; 0 for no steps.</summary>
+    /// <summary>Elements per step when deleting a node or building an index; 0 for no steps.</summary>
     public int StepSize { get; init; }
 
-    /// <summary>Bytes of an export that gather before they are sent.</summary>
+    /// <summary>Bytes of an export that are buffered before they are sent.</summary>
     public int ExportPieceBytes { get; init; } = 32 * 1024;
 
-    /// <summary>Whether states cache no blocks, so that reads wait for the disk and may fail.</summary>
+    /// <summary>Whether the block cache is disabled, so that reads wait for the disk and may fail.</summary>
     public bool ReadsFromDisk { get; init; }
 
     /// <summary>True when clients write to the members and read from a read replica, which may also lose its disk.</summary>
     public bool ReadReplica { get; init; }
 
-    /// <summary>Requests that a member answers at a time.</summary>
+    /// <summary>The maximum number of concurrent requests per member.</summary>
     public int RequestsMax { get; init; } = 256;
 
-    /// <summary>Clients of the cluster in each member.</summary>
+    /// <summary>The number of cluster clients in each member.</summary>
     public int ClusterClients { get; init; } = 4;
 
-    /// <summary>Changes that wait for one who follows them.</summary>
+    /// <summary>The maximum number of changes queued for a subscriber.</summary>
     public int ChangesMax { get; init; } = 1024;
 
-    /// <summary>After which the members' audit logs begin another file.</summary>
+    /// <summary>The size at which the members' audit logs start a new file.</summary>
     public int AuditFileBytes { get; init; } = 1 << 20;
 
     public TimeSpan RequestLimit { get; init; } = TimeSpan.FromSeconds(10);
 
     public TimeSpan DrainLimit { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Entries after which a member flushes, and then cuts its log.</summary>
+    /// <summary>The number of entries after which a member flushes and truncates its log.</summary>
     public int FlushEntries { get; init; } = 200;
 
     public bool ChancePoints { get; init; }
 
-    /// <summary>How long members' disks take for a flush.</summary>
+    /// <summary>How long a flush takes on the members' disks.</summary>
     public TimeSpan FlushTime { get; init; } = TimeSpan.FromMicroseconds(500);
 
     public NetworkOptions Network { get; init; } = new();
 
-    /// <summary>Of members and read replicas.</summary>
+    /// <summary>The disk faults of members and read replicas.</summary>
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
     public IReadOnlyList<MachineFault> Faults { get; init; } = [];
@@ -101,6 +101,6 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>How long a stop may take.</summary>
     public TimeSpan StopLimit { get; } = TimeSpan.FromSeconds(20);
 
-    /// <summary>How long everything may take to be whole again once all faults have healed.</summary>
+    /// <summary>How long recovery may take once all faults have healed.</summary>
     public TimeSpan LivenessLimit { get; } = TimeSpan.FromMinutes(5);
 }

@@ -5,9 +5,7 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>
-/// Draws a plan from the run's choices: the shape, which kinds of faults there are at all, how bad they are, the script.
-/// </summary>
+/// <summary>Draws a plan from the run's choices: the shape, the enabled kinds of faults, their intensity, and the fault script.</summary>
 internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnlyList<string> probes)
 {
     public const int ClusterClientsMax = 4;
@@ -22,11 +20,11 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
     {
         HttpPlan shape = DrawShape();
 
-        // In a small window, a large command takes longer than an election timeout.
+        // With a small TCP window, a large command takes longer than an election timeout.
         shape = shape with { LargeElements = shape.Files && shape.Network.WindowBytes == Windows[0] && Draw("files.large", 3) == 1 };
 
-        // Clients of a read replica follow its changes only where that leaves room for their other requests. With short logs, it installs
-        // states meanwhile.
+        // Clients follow a read replica's changes only if that leaves room for their other requests. Short logs make the replica install
+        // snapshots while they do.
         bool isFollowed = shape.ReadReplica && Draw("read-replica.followed", 3) > 0;
         shape = isFollowed ? shape with { RequestsMax = Requests.Max(), FlushEntries = Flushes.Min() } : shape;
         return profile == Profiles.Performance ? shape : AddFaults(shape);
@@ -41,7 +39,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
             Triggers = SupervisedRun.DrawTriggers(_faults, shape.SafetyTime, probes),
         };
 
-        // A crash hides what an earlier fault has leaked or left out of the audit log. So some runs have only the triggered faults.
+        // A crash hides what an earlier fault leaked or left out of the audit log, so some runs have only the triggered faults.
         return profile == Profiles.Swarm && Draw("triggers-alone", 4) == 1 ? plan : plan with
         {
             Network = shape.Network with { Faults = _faults.OfNetwork() },

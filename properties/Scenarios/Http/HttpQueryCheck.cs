@@ -7,7 +7,7 @@ namespace SimGraph.Properties.Http;
 /// <summary>Compares queries, upserts, and exports as CSV and GraphML with the model of a graph that has been imported.</summary>
 internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
-    // A shorter export comes in one piece, so it is complete if any of it arrives.
+    // A shorter export is sent as one chunk, so it is complete if any of it arrives.
     private const int ExportLengthMax = 16_000;
 
     private string? _upserted;
@@ -77,7 +77,7 @@ internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<Http
         && element.Attributes().Select(static one => one.Value).Concat(element.Elements().Select(static one => one.Value))
             .Any(value => value.TrimStart(':') == graph.Name);
 
-    // However often it is sent, and whatever becomes of each attempt, there is one node.
+    // However often the upsert is sent, and whatever the outcome of each attempt, only one node exists.
     private async Task UpsertAsync(CancellationToken stop)
     {
         string command = $$$"""{"operations":[{"upsert-node":{"label":"upserted","key":"{{{graph.Name}}}","value":"unique"}}]}""";
@@ -102,7 +102,7 @@ internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<Http
         }
     }
 
-    /// <summary>Null if a fault prevented the answer.</summary>
+    /// <summary>Returns the response, or null if a fault prevented it.</summary>
     private async Task<HttpReply?> AskAsync(HttpRequest request, CancellationToken stop) =>
         await ask(request, stop) is { IsWhole: true, Status: 200 } reply ? reply : null;
 

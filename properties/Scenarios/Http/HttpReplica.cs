@@ -11,7 +11,7 @@ using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>A read replica that answers HTTP: the machine and its program.</summary>
+/// <summary>The program of a read replica that serves HTTP.</summary>
 internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, HttpOptions http, string tokens)
     : IMachineProgram
 {

@@ -1,5 +1,5 @@
-// Each write increments the client's counter and creates a node, whose id tells the log index of the write. An answer of the read replica
-// names the index of its state, so the model knows which acknowledged writes it must show and which it must not.
+// Each write increments the client's counter and creates a node whose id reveals the write's log index. The read replica's responses
+// include the index of its state, so the model knows which acknowledged writes they must and must not show.
 
 using System.Collections.Immutable;
 using System.Globalization;
@@ -13,7 +13,7 @@ using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>A client that writes to the members, and checks what a read replica shows of it.</summary>
+/// <summary>A client that writes to the members and checks how a read replica shows its writes.</summary>
 internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, ImmutableArray<NetworkAddress> members, HttpReplica replica)
     : IMachineProgram
 {
@@ -60,14 +60,16 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // The end of the workload.
+            // The workload has ended.
         }
     }
 
-    /// <summary>Each acknowledged write is told, or said to be missed: also while the read replica installs a state.</summary>
+    /// <summary>
+    /// Checks that every acknowledged write is streamed or reported as missed, even while the read replica installs a snapshot.
+    /// </summary>
     private async Task FollowAsync(IPlatform platform, HttpCaller caller, CancellationToken stop)
     {
-        // A stream takes one of the service's places for as long as it lasts.
+        // A stream occupies one of the service's request slots for as long as it lasts.
         while (plan.RequestsMax > 2 * plan.Clients)
         {
             await platform.Clock.DelayAsync(FollowPause, stop);
@@ -81,7 +83,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
                 ulong first = line.TryGetProperty("missed-from", out JsonElement missed) ? missed.GetUInt64() : index;
                 if (_writes.Exists(write => write.Index > last && write.Index < first))
                 {
-                    Fail("http.change-untold", $"after entry {last} it is told {line}; acknowledged: {string.Join(' ', _writes)}");
+                    Fail("http.change-untold", $"after entry {last} the stream has {line}; acknowledged: {string.Join(' ', _writes)}");
                 }
 
                 last = index;
@@ -159,7 +161,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
         }
     }
 
-    /// <summary>A read replica that is ready has a state.</summary>
+    /// <summary>Checks that a read replica that reports ready has a state.</summary>
     private async Task CheckHealthAsync(HttpCaller caller, CancellationToken stop)
     {
         Incarnation? process = replica.Machine.Process;
@@ -169,7 +171,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
             && await AskAsync(caller, status, [200], stop) is { } reply
             && process is { IsAlive: true } && reply.Json.GetProperty("applied").GetUInt64() == 0)
         {
-            Fail("http.replica-ready-without-state", $"the read replica was ready, and its status is {reply.Text}");
+            Fail("http.replica-ready-without-state", $"the read replica was ready, but its status is {reply.Text}");
         }
     }
 
@@ -180,7 +182,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
         _ => AskAsync(caller, new HttpRequest("POST", "/nodes", "{}") { Token = WriteToken }, [421], stop),
     };
 
-    /// <summary>Null if a fault prevented the answer.</summary>
+    /// <summary>Returns the response, or null if a fault prevented it.</summary>
     private async Task<HttpReply?> AskAsync(HttpCaller caller, HttpRequest request, int[] expected, CancellationToken stop)
     {
         HttpReply reply = await caller.AskAsync(replica.Address, request, Patience, stop);
@@ -194,7 +196,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
             return reply;
         }
 
-        Fail("http.unexpected-answer", $"the read replica answered {request.Method} {request.Target} by {reply.Status}: {reply.Text}");
+        Fail("http.unexpected-answer", $"the read replica answered {request.Method} {request.Target} with {reply.Status}: {reply.Text}");
         return null;
     }
 

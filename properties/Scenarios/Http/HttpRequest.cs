@@ -3,34 +3,34 @@ using System.Text;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>What a client sends.</summary>
-/// <param name="Method">Such as GET.</param>
+/// <summary>A request that a client sends.</summary>
+/// <param name="Method">The method, such as GET.</param>
 /// <param name="Target">Path and query.</param>
-/// <param name="Body">Empty for none.</param>
+/// <param name="Body">The body; empty for none.</param>
 internal sealed record HttpRequest(string Method, string Target, string Body = "")
 {
-    /// <summary>A header on each line.</summary>
+    /// <summary>The headers, one per line.</summary>
     public string Headers { get; init; } = string.Empty;
 
-    /// <summary>Empty for none; null for that of an ordinary client, if members need tokens.</summary>
+    /// <summary>The bearer token. Empty for none; null for the client's ordinary token, if members require tokens.</summary>
     public string? Token { get; init; }
 
-    /// <summary>When the client hangs up; null: as the plan says.</summary>
+    /// <summary>The time after which the client disconnects; null to follow the plan.</summary>
     public TimeSpan? Patience { get; init; }
 
-    /// <summary>True when the client stops in the middle of the body, and waits for an answer all the same.</summary>
+    /// <summary>True when the client stops in the middle of the body but still waits for a response.</summary>
     public bool IsHalfSent { get; init; }
 
     public Encoding Encoding { get; init; } = Encoding.UTF8;
 
-    /// <summary>True for a body in gzip.</summary>
+    /// <summary>True for a gzip-encoded body.</summary>
     public bool IsCompressed { get; init; }
 
     public byte[] EncodeBody()
     {
         using var bytes = new MemoryStream();
 
-        // Stored blocks, because the length of compressed ones may depend on the version of zlib.
+        // Uses stored blocks, because the length of compressed blocks may depend on the zlib version.
         using (Stream target = IsCompressed ? new GZipStream(bytes, CompressionLevel.NoCompression) : bytes)
         {
             target.Write(Encoding.GetBytes(Body));

@@ -1,14 +1,14 @@
-// Requests with a token of each role, with one that no member knows, and with none. What a request needs is stated here once more, so that
-// a route whose role is wrong is a difference between two statements.
+// Sends requests with a token of each role, with an unknown token, and with none. The role that each request needs is deliberately repeated
+// here, so that a route with the wrong role shows up as a mismatch.
 
 using System.Collections.Immutable;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Sends such requests, and judges the answers.</summary>
-/// <param name="world">Is told of violations.</param>
-/// <param name="name">Of the client.</param>
+/// <summary>Checks that routes enforce their roles.</summary>
+/// <param name="world">Receives violations.</param>
+/// <param name="name">The client's name.</param>
 /// <param name="ask">Sends a request to any member.</param>
 internal sealed class HttpRoleCheck(World world, string name, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
@@ -19,7 +19,6 @@ internal sealed class HttpRoleCheck(World world, string name, Func<HttpRequest, 
         ("GET", "/status", "operate"), ("GET", "/audit?limit=1", "operate"), ("POST", "/import", "write"), ("HEAD", "/export", "read"),
     ];
 
-    /// <summary>Sends one of them.</summary>
     public async Task TryAsync(Random random, string node, CancellationToken stop)
     {
         (string method, string template, string needed) = Requests[random.Next(Requests.Length)];
@@ -34,7 +33,7 @@ internal sealed class HttpRoleCheck(World world, string name, Func<HttpRequest, 
         {
             world.Fail(
                 ViolationClass.Safety, "http.role-misjudged",
-                $"{name}: {method} {target} needs the role '{needed}', and was answered by {reply.Status} with the role '{role}'");
+                $"{name}: {method} {target} needs the role '{needed}', but returned {reply.Status} with the role '{role}'");
         }
     }
 }

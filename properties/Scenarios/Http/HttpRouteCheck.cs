@@ -5,12 +5,12 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Http;
 
 /// <summary>
-/// Takes two nodes and an edge through the routes that no other workload uses. Each request may go to another member, and must see all
-/// earlier ones. After a write with an unknown outcome, it begins again with new elements. Outlives the boots of its client.
+/// Takes two nodes and an edge through the routes that no other workload uses. Each request may go to a different member and must see all
+/// earlier ones. After a write with an unknown outcome, the check starts over with new elements. Survives reboots of its client.
 /// </summary>
 internal sealed class HttpRouteCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
-    /// <summary>Each may leave an index, of which a graph has at most 64.</summary>
+    /// <summary>Each unfinished pass may leave an index, and a graph can have at most 64.</summary>
     private const int UnfinishedCommandPassesMax = 8;
 
     private const string RemoveLabel = """ "remove-label":{"node":"$0","label":"$name"}""";
@@ -48,7 +48,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
         new("GET /count?label=$name", "", 200, """{"nodes":0}"""),
     ];
 
-    // The same by commands, with indexes and refusals. A refused command must apply none of its operations.
+    // A similar pass using commands, with indexes and refusals. A refused command must apply none of its operations.
     private static readonly ImmutableArray<Step> CommandSteps =
     [
         new("POST /nodes", """{"labels":["$name"],"properties":{"$name":"$name a","n":9223372036854775807}}""", 201),
@@ -78,7 +78,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
         new("GET /nodes?property=$name&is=1", "", 422, "no-such-index"),
     ];
 
-    // Their answers depend on no earlier request. All clients import the same files, sometimes at once.
+    // These responses depend on no earlier request. All clients import the same files, sometimes concurrently.
     private static readonly ImmutableArray<Step> Independent =
     [
         new("GET /health/ready", "", 200, "\"healthy\":true"),
@@ -108,7 +108,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
             return;
         }
 
-        // Several at a time, or few passes would reach their end.
+        // Take several steps at a time; otherwise few passes would finish.
         for (int i = 0; i < 4; i++)
         {
             await ContinuePassAsync(random, stop);
@@ -161,7 +161,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
     {
         string[] words = Fill(step.Request).Split(' ');
 
-        // Latin-1 is UTF-8 for all bodies but the one that must be refused.
+        // Latin-1 equals UTF-8 for every body except the one that must be refused.
         var request = new HttpRequest(words[0], words[1], Fill(step.Body))
         {
             Encoding = Encoding.Latin1,
@@ -190,7 +190,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
         return text.Replace("$index", $"{HttpVisitor.EntryOf(_created.LastOrDefault("0"))}").ToString();
     }
 
-    /// <summary>A request, the status of its answer, and a text that the answer contains.</summary>
+    /// <summary>A request, its expected status, and text that the response must contain.</summary>
     private sealed record Step(string Request, string Body, int Status, string Content = "")
     {
         public bool IsStream => Request.EndsWith("$index", StringComparison.Ordinal);

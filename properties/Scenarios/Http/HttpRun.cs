@@ -1,5 +1,5 @@
-// One run of the HTTP scenario: clients send requests while the script plays, and every client must get through when everything has
-// healed. The members stop in the middle of requests, or after a check for memory leaks.
+// One run of the HTTP scenario: clients send requests while the fault script runs, and every client must make progress once everything has
+// healed. The members stop either in the middle of requests or after a check for memory leaks.
 
 using System.Collections.Immutable;
 using SimGraph.Http;
@@ -36,7 +36,7 @@ internal sealed class HttpRun : SupervisedRun
         Machine AddMachine(string name) => world.AddMachine(name, StrictMachines.Options);
         if (DisksFail)
         {
-            // First, so that it has stopped when the members do.
+            // Added first, so that it stops before the members do.
             Add(new HttpMonitor(AddMachine("monitor"), plan, _members));
         }
 

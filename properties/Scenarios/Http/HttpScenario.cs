@@ -5,13 +5,13 @@ using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>A cluster whose members answer HTTP, to clients that hang up and hardly read, under faults.</summary>
+/// <summary>A cluster whose members serve HTTP, under faults, to clients that disconnect early and read slowly.</summary>
 public sealed class HttpScenario : ScriptedScenario<HttpPlan>
 {
     public override string Name => "http";
 
     public override string Description =>
-        "1 to 3 members answer HTTP to clients that hang up and read slowly, under network and machine faults; what an error says of a "
+        "1 to 3 members answer HTTP to clients that hang up and read slowly, under network and machine faults; an error's claim about a "
             + "write must be true";
 
     public override IReadOnlyList<string> RequiredProbes { get; } =

@@ -7,8 +7,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Http;
 
 /// <summary>
-/// Leaks tasks in a member for a while, beside those of its real load, and checks the alert. The checks count samples and not time, so
-/// pauses and clock faults cannot mislead them.
+/// Leaks tasks in a member for a while, on top of its real load, and checks the alert. The checks count samples rather than time, so pauses
+/// and clock faults cannot mislead them.
 /// </summary>
 internal sealed class HttpTaskLeak
 {
@@ -60,7 +60,7 @@ internal sealed class HttpTaskLeak
         return _window[^1];
     }
 
-    /// <summary>Only the clear cases have a verdict: steady growth beyond all earlier counts, and no growth.</summary>
+    /// <summary>Checks only the clear cases: steady growth beyond all earlier counts, and no growth.</summary>
     private void Check()
     {
         int[] recent = [.. _minima.TakeLast(Options.Windows + 1)];

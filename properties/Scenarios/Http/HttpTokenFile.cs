@@ -5,15 +5,15 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Http;
 
 /// <summary>
-/// A member's token file, which an operator keeps editing. In force must be the last valid content that two reads in a row returned. The
-/// clients' tokens are in each such content.
+/// A member's token file, which an operator keeps editing. The tokens in force must be those of the last valid content that two consecutive
+/// reads returned. Every such content includes the clients' tokens.
 /// </summary>
 internal sealed class HttpTokenFile(Machine machine, string clients, Random random)
 {
     private const int Invalid = -1;
     private const int HalfWritten = -2;
 
-    // A content is its number of guests, or one of the constants.
+    // The content is represented by its number of guest tokens, or by one of the constants.
     private int _content;
     private int _lastRead;
     private int _inForce;

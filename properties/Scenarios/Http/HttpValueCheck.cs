@@ -9,7 +9,7 @@ internal sealed class HttpValueCheck(World world, Func<HttpRequest, Cancellation
 {
     private const string Strings = "Prefer: large-integers=strings";
 
-    /// <summary>A value that must be refused has no returned form.</summary>
+    /// <summary>A value that must be refused has null as its returned form.</summary>
     private static readonly ImmutableArray<(string Sent, string Headers, string? Returned)> Cases =
     [
         ("""{"int64":"9007199254740993"}""", "", """{"int64":9007199254740993}"""),

@@ -1,5 +1,5 @@
-// A client that believes what it is told: an increment is applied when it was answered by 200, may be applied when the answer was
-// `outcome-unknown` or did not come whole, and is not applied otherwise. Its counter shows whether that was true.
+// A client that trusts the responses: an increment was applied if the response is 200, may have been applied if the response is
+// `outcome-unknown` or incomplete, and was not applied otherwise. Its counter shows whether that was true.
 
 using System.Collections.Immutable;
 using System.Text.Json;
@@ -55,7 +55,7 @@ internal sealed class HttpVisitor(
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // The end of the workload.
+            // The workload has ended.
         }
     }
 
@@ -66,7 +66,7 @@ internal sealed class HttpVisitor(
             return CreateAsync(stop);
         }
 
-        // Progress is measured in increments. A slow reader may rarely get to one, and a busy service refuses requests in no fair order.
+        // Progress is measured in increments. A slow reader may rarely get to send one, and a busy service does not refuse requests fairly.
         if (world.Now > plan.SafetyTime + MixedWorkloadTimeMax)
         {
             return IncrementAsync(node, stop);
@@ -129,8 +129,8 @@ internal sealed class HttpVisitor(
     }
 
     /// <summary>
-    /// A scan, or a query for the same nodes, is of one state, which may be old; nothing in it may be from the future, and one that says
-    /// that it is whole has every counter that was there then.
+    /// A scan, or a query for the same nodes, reads a single state, which may be stale. No value may exceed the increments sent, and a scan
+    /// that claims to be complete must contain every counter that existed in that state.
     /// </summary>
     private async Task ScanAsync(string node, CancellationToken stop)
     {
@@ -164,14 +164,14 @@ internal sealed class HttpVisitor(
         {
             world.Fail(
                 ViolationClass.Safety, "http.part-for-the-whole",
-                $"{machine.Name}: a scan with {seen.Count} nodes says that it is whole, and lacks '{string.Join(", ", missing)}': "
+                $"{machine.Name}: a scan with {seen.Count} nodes claims to be complete, but lacks '{string.Join(", ", missing)}': "
                     + $"{lines[^1]}");
         }
     }
 
     /// <summary>
-    /// A client that follows the changes is told of each in order, once, or that it missed some: so the increments that it sees have
-    /// no gap.
+    /// A client that follows the changes receives each one once and in order, or a notice that it missed some. So the increments that it
+    /// sees have no unreported gap.
     /// </summary>
     private async Task FollowAsync(CancellationToken stop)
     {
@@ -191,7 +191,7 @@ internal sealed class HttpVisitor(
             if (index < last || (isChange && index == last))
             {
                 world.Fail(
-                    ViolationClass.Safety, "http.changes-out-of-order", $"{machine.Name}: was told of entry {index} after entry {last}");
+                    ViolationClass.Safety, "http.changes-out-of-order", $"{machine.Name}: received entry {index} after entry {last}");
             }
 
             last = index;
@@ -224,7 +224,7 @@ internal sealed class HttpVisitor(
             {
                 world.Fail(
                     ViolationClass.Safety, "http.change-untold",
-                    $"{machine.Name}: node {node} was told to count {value} after {before}, and nothing of a gap");
+                    $"{machine.Name}: node {node} went from {before} to {value} without a reported gap");
             }
 
             values[node] = value;
@@ -262,12 +262,12 @@ internal sealed class HttpVisitor(
 
     private HttpReply Judge(string method, string target, HttpReply reply)
     {
-        // 408: a link that was cut or slow held the body back.
+        // 408 means that a cut or slow link delayed the body.
         if (reply is { IsWhole: true, Status: >= 400 and not (408 or 503 or 504) })
         {
             world.Fail(
                 ViolationClass.Safety, "http.unexpected-answer",
-                $"{machine.Name}: {method} {target} was answered by {reply.Status}: {reply.Text}");
+                $"{machine.Name}: {method} {target} returned {reply.Status}: {reply.Text}");
         }
 
         return reply;

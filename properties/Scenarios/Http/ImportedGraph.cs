@@ -4,15 +4,15 @@ using System.Globalization;
 namespace SimGraph.Properties.Http;
 
 /// <summary>
-/// The model of what one client imports: a chain of nodes, each with its position and a number. Label, edge type and the key of the
-/// number are <see cref="Name"/>.
+/// The model of one client's import: a chain of nodes, each with its position and a number. <see cref="Name"/> serves as the label, the
+/// edge type and the number's key.
 /// </summary>
 internal sealed class ImportedGraph
 {
-    /// <summary>A text of each node, which a spreadsheet would take for a formula.</summary>
+    /// <summary>A text property of each node, which a spreadsheet would interpret as a formula.</summary>
     public const string Note = "=1+1";
 
-    /// <summary>In ascending order. A decimal holds each exactly, which a double does not.</summary>
+    /// <summary>The possible numbers, in ascending order. A decimal holds each exactly; a double does not.</summary>
     public static readonly ImmutableArray<string> Numbers =
         ["-9007199254740993", "-0.5", "5", "10", "10.0", "10.5", "15", "9007199254740992.0", "9007199254740993"];
 
@@ -22,7 +22,7 @@ internal sealed class ImportedGraph
     {
         Name = $"of-{client}";
 
-        // Some have several batches for each lane of an import.
+        // Some graphs are large enough for several batches per import lane.
         int nodes = 2 + random.Next(random.Next(3) == 0 ? 24 : 6);
         _numbers = [.. Enumerable.Range(0, nodes).Select(_ => Numbers[random.Next(Numbers.Length)])];
         HttpRequest request = random.Next(3) switch { 0 => AsJsonLines(), 1 => AsCsv(random), _ => AsGraphMl() };
@@ -31,7 +31,7 @@ internal sealed class ImportedGraph
 
     public string Name { get; }
 
-    /// <summary>Imports it.</summary>
+    /// <summary>The request that imports the graph.</summary>
     public HttpRequest Request { get; }
 
     /// <summary>A line for each node and edge.</summary>
@@ -70,7 +70,7 @@ internal sealed class ImportedGraph
 
     private HttpRequest AsCsv(Random random)
     {
-        // With such a preamble, a delimiter lies across the end of a buffer of any usual size.
+        // With such a preamble, a delimiter straddles the end of a buffer of any common size.
         string preamble = random.Next(2) == 0 ? string.Empty : new string('p', (1 << random.Next(12, 16)) - random.Next(8));
         string part = $"--part\r\nContent-Disposition: form-data; name=\"{Name}\"\r\n";
         string[] lines =

@@ -6,7 +6,7 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>A request that came over a simulated connection. Its client has hung up when the connection ends.</summary>
+/// <summary>A request received over a simulated connection. The end of the connection means that the client has disconnected.</summary>
 #pragma warning disable CA1001 // The source holds no timer and no handle.
 internal sealed class WireExchange(IConnection connection, MessageConnection messages, string method, string target, string headers)
     : IHttpExchange
@@ -24,13 +24,13 @@ internal sealed class WireExchange(IConnection connection, MessageConnection mes
 
     public CancellationToken Aborted => _aborted.Token;
 
-    /// <summary>True when the answer must not look whole.</summary>
+    /// <summary>True when the response must not appear complete.</summary>
     public bool IsCut { get; private set; }
 
     public string? Header(string name) =>
         headers.Split('\n').Select(static header => header.Split(": ")).FirstOrDefault(header => header[0] == name)?[1];
 
-    /// <summary>Nobody can be told anything any more.</summary>
+    /// <summary>Signals that the client can no longer be reached.</summary>
     public void HangUp() => _aborted.Cancel();
 
     /// <summary>Receives the body, and then waits for the end of the connection.</summary>
@@ -46,7 +46,7 @@ internal sealed class WireExchange(IConnection connection, MessageConnection mes
         }
         catch (Exception exception) when (exception is NetworkException or ObjectDisposedException)
         {
-            // That is the end as well.
+            // A failure also ends the connection.
         }
 
         HangUp();
@@ -71,7 +71,7 @@ internal sealed class WireExchange(IConnection connection, MessageConnection mes
         }
         catch (OperationCanceledException)
         {
-            // A part of the status may be under way, so no other answer can follow.
+            // Part of the status may be in flight, so no other response can follow.
             Cut();
             HangUp();
             throw;

@@ -9,10 +9,10 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Properties.Http;
 
 /// <summary>
-/// Carries requests between simulated connections and a node's HTTP service, as Kestrel does between real ones: one for each connection.
-/// Messages with a length stand for HTTP's own framing, which is Kestrel's business.
+/// Carries requests between simulated connections and a node's HTTP service, as Kestrel does for real connections, with one request per
+/// connection. Length-prefixed messages stand in for HTTP framing, which is Kestrel's responsibility.
 /// </summary>
-#pragma warning disable CA1001 // StopAsync is the end of it.
+#pragma warning disable CA1001 // StopAsync releases the scope.
 internal sealed class WireFront(IPlatform platform, HttpService service, NetworkAddress address, TimeSpan stopLimit)
 #pragma warning restore CA1001
 {
@@ -84,14 +84,14 @@ internal sealed class WireFront(IPlatform platform, HttpService service, Network
                 connection.CompleteWrites();
             }
 
-            // To close at once might overtake the answer.
+            // Closing immediately might overtake the response.
             using Deadline linger = Deadline.After(platform.Clock, LingerLimit, cancellation);
             using TokenSubscription late = linger.Token.Subscribe(static state => ((IConnection)state!).Abort(), connection);
             await watch.Completion;
         }
         catch (Exception exception) when (exception is NetworkException or ScopeStoppedException)
         {
-            // The client is gone, or the front closes.
+            // The client has disconnected, or the front is stopping.
         }
     }
 

@@ -4,10 +4,10 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Properties.Interleavings;
 
-/// <summary>The tasks of a program, and what it checks.</summary>
+/// <summary>Runs the tasks of a program and reports its checks.</summary>
 internal sealed class InterleavedTasks(IPlatform platform, string name) : IAsyncDisposable
 {
-    /// <summary>Of virtual time, which passes only when no task can go on: who has not ended then never will.</summary>
+    /// <summary>In virtual time, which advances only when no task can run: a task that has not ended by then never will.</summary>
     private static readonly TimeSpan StuckLimit = TimeSpan.FromMinutes(1);
 
     private readonly TaskScope _scope = new(platform.Tasks, name);
@@ -28,13 +28,12 @@ internal sealed class InterleavedTasks(IPlatform platform, string name) : IAsync
         });
     }
 
-    /// <summary>What must hold now.</summary>
     public void Check(bool holds) => platform.Probes.Always(holds, $"interleavings.{name}");
 
-    /// <summary>Waits for all of them; that they end is part of what must hold.</summary>
+    /// <summary>Waits for all tasks, and fails the check if they do not end.</summary>
     public async Task JoinAsync() => Check(await _ended.WaitAsync(platform.Clock, StuckLimit));
 
-    /// <summary>Gives way a number of times.</summary>
+    /// <summary>Yields the given number of times.</summary>
     public static async Task StepsAsync(int steps)
     {
         for (int i = 0; i < steps; i++)

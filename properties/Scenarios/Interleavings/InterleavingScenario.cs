@@ -7,8 +7,8 @@ namespace SimGraph.Properties.Interleavings;
 /// <summary>One program, or its repaired twin, on one machine without faults.</summary>
 internal sealed class InterleavingScenario(Interleaving program, bool repaired) : IScenario
 {
-    /// <summary>Many times what the longest of them takes.</summary>
-    private const long StepsMost = 10_000;
+    /// <summary>Many times the number of steps that the longest program takes.</summary>
+    private const long StepLimit = 10_000;
 
     public string Name => $"interleavings-{program.Name}{(repaired ? "-repaired" : string.Empty)}";
 
@@ -18,14 +18,13 @@ internal sealed class InterleavingScenario(Interleaving program, bool repaired) 
 
     public IReadOnlyList<string> RequiredProbes => [];
 
-    /// <summary>The program's depth.</summary>
     public int Depth => program.Depth;
 
     public ScenarioOutcome Run(ScenarioRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);
         Profiles.Check(request.Profile);
-        var world = new World(request.ToWorldOptions() with { StepsMax = StepsMost });
+        var world = new World(request.ToWorldOptions() with { StepsMax = StepLimit });
         RunResult result = world.Run(async (_, _) =>
         {
             Machine machine = world.AddMachine("node", new MachineOptions());

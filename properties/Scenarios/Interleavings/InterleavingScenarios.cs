@@ -3,7 +3,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Properties.Interleavings;
 
-/// <summary>All programs with a bug of order, as scenarios.</summary>
+/// <summary>All programs with an ordering bug, as scenarios.</summary>
 public static class InterleavingScenarios
 {
     private static readonly Interleaving[] Programs =
@@ -23,7 +23,7 @@ public static class InterleavingScenarios
         new WrongWaiterWoken(),
     ];
 
-    /// <summary>Those with the bug, by depth.</summary>
+    /// <summary>The programs with their bugs, ordered by depth.</summary>
     public static IReadOnlyList<IScenario> Broken { get; } =
         [.. Programs.Select(program => new InterleavingScenario(program, repaired: false))];
 
@@ -31,8 +31,8 @@ public static class InterleavingScenarios
     public static IReadOnlyList<IScenario> Repaired { get; } =
         [.. Programs.Select(program => new InterleavingScenario(program, repaired: true))];
 
-    /// <summary>How many constraints of order the bug of a program needs.</summary>
+    /// <summary>The number of ordering constraints that a program's bug needs.</summary>
     public static int DepthOf(IScenario scenario) =>
         scenario is InterleavingScenario interleaving ? interleaving.Depth
-            : throw new ArgumentException("no program of this list", nameof(scenario));
+            : throw new ArgumentException("not an interleaving scenario", nameof(scenario));
 }

@@ -8,12 +8,11 @@ using SimGraph.Simulation.Linearizability.Models;
 
 namespace SimGraph.Properties.Linearizability;
 
-/// <summary>The kinds of histories that can be judged (docs/histories.md).</summary>
+/// <summary>The kinds of histories that can be checked (docs/histories.md).</summary>
 internal static class HistoryModels
 {
     private const string Unit = "line";
 
-    /// <summary>All of them.</summary>
     public static IReadOnlyList<HistoryModel> All { get; } =
     [
         new(

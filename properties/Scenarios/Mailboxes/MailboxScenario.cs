@@ -1,6 +1,6 @@
-// The small scenario: a few machines, each with producers and a consumer around a mailbox, some of which crash and come back. It needs no
-// network and no disk, runs in a millisecond, and so it is what shows within seconds that the simulator itself is sound on a machine; it
-// is also the shortest example of a scenario.
+// The smallest scenario: a few machines, each with producers and a consumer sharing a mailbox, some of which crash and restart. It needs no
+// network or disk and runs in a millisecond, so it shows within seconds that the simulator itself works on a machine. It is also the
+// shortest example of a scenario.
 
 using System.Globalization;
 using SimGraph.Runtime;
@@ -14,7 +14,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Properties.Mailboxes;
 
-/// <summary>Producers and consumers around mailboxes, on machines that crash.</summary>
+/// <summary>Producers and consumers that share mailboxes, on machines that crash.</summary>
 public sealed class MailboxScenario : IScenario
 {
     private const string FullProbe = "mailboxes.full";
@@ -24,7 +24,7 @@ public sealed class MailboxScenario : IScenario
     public string Name => "mailboxes";
 
     public string Description =>
-        "Producers and consumers around mailboxes, on machines that crash: small and quick, tests the simulator itself.";
+        "Producers and consumers sharing mailboxes, on machines that crash: small and quick, tests the simulator itself.";
 
     public IReadOnlyList<string> RequiredProbes { get; } = [FullProbe, StoppedFullProbe];
 
@@ -81,7 +81,7 @@ public sealed class MailboxScenario : IScenario
     }
 
     /// <summary>
-    /// The program of a machine: every producer's items arrive in its order, none twice and none left out, until it is told to stop.
+    /// The program of a machine. Until it is stopped, each producer's items must arrive in order, without duplicates or gaps.
     /// </summary>
     private static async Task WorkAsync(World world, IPlatform platform, int producers, int capacity, CancellationToken stop)
     {

@@ -3,12 +3,12 @@ namespace SimGraph.Properties.Primitives;
 /// <summary>How a call ends.</summary>
 internal enum CallEnd
 {
-    /// <summary>It did what it was asked.</summary>
+    /// <summary>The call succeeded.</summary>
     Done,
 
-    /// <summary>It says that it did not.</summary>
+    /// <summary>The call returned false.</summary>
     Refused,
 
-    /// <summary>Its token was cancelled before it did.</summary>
+    /// <summary>The call's token was cancelled first.</summary>
     Cancelled,
 }

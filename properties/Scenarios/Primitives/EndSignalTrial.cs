@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>Some that wait for an end within a limit.</summary>
+/// <summary>Several tasks wait for an end signal with a timeout.</summary>
 internal sealed class EndSignalTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(
     world, machine, platform, "end-signal")
 {
@@ -29,10 +29,10 @@ internal sealed class EndSignalTrial(World world, Machine machine, IPlatform pla
             bool inTime = happenedAt < from + limit;
             Check(
                 happened == inTime,
-                $"WaitAsync says {happened} where the end {(inTime ? "happened" : "did not happen")} within the limit");
+                $"WaitAsync returned {happened}, but the end {(inTime ? "happened" : "did not happen")} before the timeout");
             TimeSpan expected = !inTime ? from + limit : happenedAt > from ? happenedAt : from;
             Check(Now == expected, $"WaitAsync is {(Now - expected).TotalMilliseconds} ms late");
         });
-        Check(await end.WaitAsync(Platform.Clock, DrawLimit()), "what has happened stays so");
+        Check(await end.WaitAsync(Platform.Clock, DrawLimit()), "a signal that was set must stay set");
     }
 }

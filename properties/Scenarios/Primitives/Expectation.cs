@@ -1,6 +1,6 @@
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>What a model says of a call: how it ends, and when, once that is decided.</summary>
+/// <summary>The model's prediction for a call: how and when it ends, once that is decided.</summary>
 internal sealed class Expectation
 {
     public CallEnd? End { get; private set; }

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>Joins tasks of which some fail or are cancelled.</summary>
+/// <summary>Joins tasks, some of which fail or are cancelled.</summary>
 internal sealed class JoinTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "join")
 {
     public override async Task RunAsync()
@@ -49,10 +49,10 @@ internal sealed class JoinTrial(World world, Machine machine, IPlatform platform
                 thrown = exception;
             }
 
-            Check(open == 0, $"the join ends while {open} of {joined.Length} have not ended");
+            Check(open == 0, $"the join ended while {open} of {joined.Length} tasks were running");
             Check(
                 thrown == expected,
-                $"the join ends with {thrown?.Message ?? "nothing"} where the first failure is {expected?.Message ?? "none"}");
+                $"the join threw {thrown?.Message ?? "nothing"}, but the first failure is {expected?.Message ?? "none"}");
         });
     }
 }

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>A token that follows two others, until it is let go.</summary>
+/// <summary>A token that is linked to two others until the link is disposed.</summary>
 internal sealed class LinkTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "link")
 {
     public override Task RunAsync()
@@ -20,7 +20,7 @@ internal sealed class LinkTrial(World world, Machine machine, IPlatform platform
 
         using var link = new LinkedCancellation(first.Token, second.Token);
         CancellationToken token = link.Token;
-        Check(token.IsCancellationRequested == expected, "a link to a cancelled token is cancelled");
+        Check(token.IsCancellationRequested == expected, "a link to a cancelled token must be cancelled");
         bool released = false;
         for (int left = 1 + Draw(3); left > 0; left--)
         {

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>Some that want the lock: without a limit, until they give up, or for a time.</summary>
+/// <summary>Several tasks compete for a lock: waiting indefinitely, until cancelled, or with a timeout.</summary>
 internal sealed class LockTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "lock")
 {
     internal const string LateProbe = "primitives.lock.late";
@@ -18,7 +18,7 @@ internal sealed class LockTrial(World world, Machine machine, IPlatform platform
         _waiting.Clear();
         _held = false;
         await UseAsync(2 + Draw(4), _ => UseLockAsync());
-        Check(!_held && _waiting.Count == 0, "whoever has released the lock does not hold it");
+        Check(!_held && _waiting.Count == 0, "the lock must be free once every user has released it");
     }
 
     private async Task UseLockAsync()
@@ -26,12 +26,12 @@ internal sealed class LockTrial(World world, Machine machine, IPlatform platform
         for (int left = 1 + Draw(5); left > 0; left--)
         {
             await PauseAsync();
-            if (await (Draw(3) switch { 0 => EnterAsync(), 1 => EnterOrGiveUpAsync(), _ => TryEnterAsync() }) is { } holder)
+            if (await (Draw(3) switch { 0 => EnterAsync(), 1 => EnterOrCancelAsync(), _ => TryEnterAsync() }) is { } holder)
             {
                 await PauseAsync();
                 Release(holder);
 
-                // Somebody else may hold it by now, who is not to lose it.
+                // Another task may hold the lock by now, and a second disposal must not release it.
                 if (Percent(30))
                 {
                     await PauseAsync();
@@ -49,25 +49,25 @@ internal sealed class LockTrial(World world, Machine machine, IPlatform platform
         return holder;
     }
 
-    private async Task<AsyncLock.Holder?> EnterOrGiveUpAsync()
+    private async Task<AsyncLock.Holder?> EnterOrCancelAsync()
     {
-        using var given = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         bool before = Percent(10);
         if (before)
         {
-            given.Cancel();
+            cancellation.Cancel();
         }
 
         Expectation turn = Ask(cancelled: before);
         AsyncLock.Holder? holder = null;
-        Task entering = JudgeAsync("EnterAsync", turn, async token => (holder = await _lock.EnterAsync(token)) is not null, given.Token);
+        Task entering = JudgeAsync("EnterAsync", turn, async token => (holder = await _lock.EnterAsync(token)) is not null, cancellation.Token);
         await PauseAsync();
         if (_waiting.Remove(turn))
         {
             turn.Decide(CallEnd.Cancelled, Now);
         }
 
-        given.Cancel();
+        cancellation.Cancel();
         await entering;
         return holder;
     }
@@ -86,7 +86,7 @@ internal sealed class LockTrial(World world, Machine machine, IPlatform platform
 
         Check(
             (holder is not null) == (turn.End == CallEnd.Done),
-            $"TryEnterAsync {(holder is null ? "does not get" : "gets")} the lock where it is {turn.End}");
+            $"TryEnterAsync {(holder is null ? "does not get" : "gets")} the lock, but the model expects {turn.End}");
         Check(turn.At == Now, $"TryEnterAsync is {(Now - turn.At).TotalMilliseconds} ms late");
         await PauseAsync();
         return holder;

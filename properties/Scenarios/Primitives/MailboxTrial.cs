@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>Writers, of whom some give up, one reader, and somebody who closes it.</summary>
+/// <summary>Several writers, some of which cancel, one reader, and a task that closes the mailbox.</summary>
 internal sealed class MailboxTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "mailbox")
 {
     internal const string WithdrawnProbe = "primitives.mailbox.withdrawn";
@@ -29,7 +29,7 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
         _closed = false;
         int writers = 1 + Draw(4);
         await UseAsync(writers + 2, user => user == 0 ? ReadAsync() : user == 1 ? CloseAsync() : WriteAsync());
-        Check(_mailbox.IsClosed && _mailbox.Count == 0, "a closed mailbox that was read to its end is empty");
+        Check(_mailbox.IsClosed && _mailbox.Count == 0, "a closed mailbox must be empty once it is drained");
     }
 
     private async Task WriteAsync()
@@ -42,12 +42,12 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
             {
                 bool expected = !_closed && _waiting.Count == 0 && HasRoomFor(item);
                 Accept(item, expected);
-                Check(_mailbox.TryPost(item) == expected, "TryPost takes what there is room for");
+                Check(_mailbox.TryPost(item) == expected, "TryPost must succeed exactly when there is room");
                 CheckCount();
             }
             else if (Percent(40))
             {
-                await PostAndGiveUpAsync(item);
+                await PostAndCancelAsync(item);
             }
             else
             {
@@ -57,21 +57,21 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
         }
     }
 
-    private async Task PostAndGiveUpAsync(int item)
+    private async Task PostAndCancelAsync(int item)
     {
-        using var given = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         var post = new Expectation();
         bool before = Percent(20);
         if (before)
         {
-            GiveUp(post, given);
+            CancelPost(post, cancellation);
         }
 
-        Task posting = JudgeAsync("PostAsync", post, token => PostAsync(item, post, token), given.Token);
+        Task posting = JudgeAsync("PostAsync", post, token => PostAsync(item, post, token), cancellation.Token);
         await PauseAsync();
         if (!before)
         {
-            GiveUp(post, given);
+            CancelPost(post, cancellation);
         }
 
         await posting;
@@ -102,7 +102,7 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
         return posting;
     }
 
-    private void GiveUp(Expectation post, CancellationTokenSource given)
+    private void CancelPost(Expectation post, CancellationTokenSource cancellation)
     {
         LinkedListNode<(int Item, Expectation Post)>? place = _waiting.First;
         while (place is not null && place.Value.Post != post)
@@ -118,7 +118,7 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
             AcceptWaiting();
         }
 
-        given.Cancel();
+        cancellation.Cancel();
     }
 
     private static long WeightOf(int item) => 1 + (item * 3 % WeightsMax);
@@ -157,20 +157,20 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
     {
         while (!_closed || _items.Count > 0)
         {
-            using var given = new CancellationTokenSource();
+            using var cancellation = new CancellationTokenSource();
             var reader = new Expectation();
-            Task waiting = JudgeAsync("WaitToReceiveAsync", reader, token => WaitToReceiveAsync(reader, token), given.Token);
+            Task waiting = JudgeAsync("WaitToReceiveAsync", reader, token => WaitToReceiveAsync(reader, token), cancellation.Token);
             if (Percent(30))
             {
                 await PauseAsync();
 
-                // Who has been woken, and has not gone on yet, looks at its token again.
+                // A reader that has been woken but has not resumed yet checks its token again.
                 if (!waiting.IsCompleted)
                 {
                     reader.Decide(CallEnd.Cancelled, Now);
                 }
 
-                given.Cancel();
+                cancellation.Cancel();
             }
 
             await waiting;
@@ -185,7 +185,7 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
             }
         }
 
-        Check(!_mailbox.TryReceive(out _), "nothing is received from an empty mailbox");
+        Check(!_mailbox.TryReceive(out _), "an empty mailbox must return no item");
     }
 
     private Task<bool> WaitToReceiveAsync(Expectation reader, CancellationToken cancellationToken)
@@ -211,7 +211,7 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
         bool expected = _items.TryDequeue(out int item);
         AcceptWaiting();
         bool received = _mailbox.TryReceive(out int actual);
-        Check(received == expected && (!expected || actual == item), $"{(received ? $"item {actual}" : "nothing")} is received where "
+        Check(received == expected && (!expected || actual == item), $"{(received ? $"item {actual}" : "nothing")} was received, but "
             + $"{(expected ? $"item {item}" : "nothing")} is next");
         CheckCount();
     }
@@ -234,11 +234,11 @@ internal sealed class MailboxTrial(World world, Machine machine, IPlatform platf
             _waiting.Clear();
             Wake(_items.Count > 0 ? CallEnd.Done : CallEnd.Refused);
             _mailbox.Close();
-            Check(_mailbox.IsClosed, "a mailbox that was closed says so");
+            Check(_mailbox.IsClosed, "IsClosed must be true after Close");
             await PauseAsync();
         }
     }
 
     private void CheckCount() =>
-        Check(_mailbox.Count == _items.Count, $"the mailbox holds {_mailbox.Count} items where it holds {_items.Count}");
+        Check(_mailbox.Count == _items.Count, $"the mailbox holds {_mailbox.Count} items instead of {_items.Count}");
 }

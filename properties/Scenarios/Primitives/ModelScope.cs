@@ -2,7 +2,7 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>A scope, and what it must know of itself.</summary>
+/// <summary>A scope together with the model of its expected state.</summary>
 internal sealed class ModelScope(TaskScope scope, ModelScope? parent)
 {
     private readonly List<ModelScope> _children = [];
@@ -15,16 +15,16 @@ internal sealed class ModelScope(TaskScope scope, ModelScope? parent)
 
     public bool IsClosed { get; private set; }
 
-    /// <summary>When it was told to stop.</summary>
+    /// <summary>When its stop was requested.</summary>
     public TimeSpan ToldAt { get; private set; }
 
-    /// <summary>A failure that it must have kept; null when it has seen none.</summary>
+    /// <summary>The failure that the scope must have kept; null if there was none.</summary>
     public Exception? FirstFailure { get; private set; }
 
-    /// <summary>Whether a callback on its token has failed; the exception is one that the scope makes.</summary>
+    /// <summary>Whether the first failure was that of a callback on its token, in which case the scope creates the exception.</summary>
     public bool CallbackFailedFirst { get; private set; }
 
-    /// <summary>It and those below it.</summary>
+    /// <summary>This scope and its descendants.</summary>
     public IEnumerable<ModelScope> Subtree => [this, .. _children.SelectMany(static child => child.Subtree)];
 
     /// <summary>Tasks of the subtree that have not ended.</summary>
@@ -44,15 +44,15 @@ internal sealed class ModelScope(TaskScope scope, ModelScope? parent)
 
     public void Remove(ModelTask task) => _tasks.Remove(task);
 
-    /// <summary>Lets a callback on its token fail.</summary>
+    /// <summary>Registers a failing callback on the scope's token.</summary>
     public void AddFailingCallback()
     {
         _callbackThrows = true;
         Scope.Stopping.Register(static () => throw new PlannedException());
     }
 
-    /// <summary>It is told to stop, and those below it.</summary>
-    /// <returns>How many reports of failed callbacks that makes.</returns>
+    /// <summary>Records a stop request for this scope and its descendants.</summary>
+    /// <returns>The number of failed-callback reports that this causes.</returns>
     public int Close(TimeSpan now)
     {
         int reports = 0;
@@ -73,7 +73,7 @@ internal sealed class ModelScope(TaskScope scope, ModelScope? parent)
         return reports + _children.Sum(child => child.Close(now));
     }
 
-    /// <summary>A task of it has failed.</summary>
+    /// <summary>Records that one of the scope's tasks has failed.</summary>
     public void Failed(Exception failure)
     {
         for (ModelScope? above = this; above is not null; above = above.Parent)

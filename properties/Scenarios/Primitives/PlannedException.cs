@@ -1,4 +1,4 @@
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>A failure that belongs to the trial.</summary>
+/// <summary>A failure that the trial injects.</summary>
 internal sealed class PlannedException() : Exception("planned");

@@ -1,8 +1,8 @@
-// Virtual time passes only when no task can go on. So what a call does is done at the moment in which it is decided, and the models hold
-// the calls to that.
+// Virtual time advances only when no task can run. So a call completes at the same instant at which its outcome is decided, and the models
+// check that.
 //
-// Users act at whole milliseconds, and limits pass between two of them: nothing else happens at the moment in which a limit passes, so
-// which of the two came first is never open.
+// Users act on integer milliseconds, and timeouts expire between them. Nothing else happens at the instant of a timeout, so the order of
+// events is never ambiguous.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
@@ -14,10 +14,10 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>Uses one primitive for a while, beside a model of it.</summary>
+/// <summary>Exercises one primitive for a while and compares it with a model.</summary>
 internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform platform, string name)
 {
-    /// <summary>In virtual time: whoever still waits then waits for ever.</summary>
+    /// <summary>In virtual time: a task that is still waiting by then waits forever.</summary>
     private static readonly TimeSpan StuckLimit = TimeSpan.FromMinutes(5);
     private readonly ChoiceSite _site = world.Site($"primitives.{name}");
 
@@ -25,7 +25,7 @@ internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform p
 
     protected TimeSpan Now => world.Now;
 
-    /// <summary>One round, with something new to use.</summary>
+    /// <summary>Runs one round with a new instance of the primitive.</summary>
     public abstract Task RunAsync();
 
     protected int Draw(int bound) => (int)world.Choose(_site, machine, (uint)bound);
@@ -34,7 +34,7 @@ internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform p
 
     protected void Reached(string probe) => Platform.Probes.Reachable(probe);
 
-    /// <summary>What the model says.</summary>
+    /// <summary>Reports a violation if the model's prediction does not hold.</summary>
     protected void Check(bool holds, string what)
     {
         if (!holds)
@@ -43,10 +43,10 @@ internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform p
         }
     }
 
-    /// <summary>A limit of some milliseconds and a half.</summary>
+    /// <summary>Draws a timeout that ends on a half millisecond.</summary>
     protected TimeSpan DrawLimit() => TimeSpan.FromMilliseconds(Draw(12) + 0.5);
 
-    /// <summary>Gives way to others, now or for some milliseconds; behind it it is a whole millisecond.</summary>
+    /// <summary>Yields or sleeps for a few milliseconds, and resumes on an integer millisecond.</summary>
     protected async Task PauseAsync(int millisecondsMax = 6)
     {
         int milliseconds = Draw(millisecondsMax);
@@ -61,7 +61,7 @@ internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform p
         await AlignAsync();
     }
 
-    /// <summary>Runs users beside each other until all have ended.</summary>
+    /// <summary>Runs users concurrently until all have ended.</summary>
     protected async Task UseAsync(int users, Func<int, Task> use)
     {
         var scope = new TaskScope(Platform.Tasks, name);
@@ -84,13 +84,13 @@ internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform p
         {
             world.Fail(
                 ViolationClass.Liveness, $"primitives.{name}.stuck",
-                $"{string.Join(", ", scope.SnapshotAlive())} waits since {StuckLimit.TotalMinutes} minutes");
+                $"{string.Join(", ", scope.SnapshotAlive())} still waiting after {StuckLimit.TotalMinutes} minutes");
         }
 
         await scope.StopAsync();
     }
 
-    /// <summary>Waits for a call whose end the model knows by then.</summary>
+    /// <summary>Awaits a call and compares its outcome with the model's, which is known by then.</summary>
     protected async Task JudgeAsync(
         string call, Expectation expected, Func<CancellationToken, Task<bool>> begin, CancellationToken cancellationToken)
     {
@@ -102,10 +102,10 @@ internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform p
         catch (OperationCanceledException exception)
         {
             end = CallEnd.Cancelled;
-            Check(exception.CancellationToken == cancellationToken, $"{call} says that another token than its own was cancelled");
+            Check(exception.CancellationToken == cancellationToken, $"{call} reports a cancellation of the wrong token");
         }
 
-        Check(expected.End == end, $"{call} is {end} where it is {expected.End?.ToString() ?? "not to end"}");
+        Check(expected.End == end, $"{call} is {end} instead of {expected.End?.ToString() ?? "pending"}");
         Check(expected.At == Now, $"{call} is {end} {(Now - expected.At).TotalMilliseconds} ms late");
     }
 

@@ -1,6 +1,6 @@
-// What every component of the system is built on, tried against models that know the answer of every call: scopes, mailboxes, signals,
-// locks, and what joins and links them. No component uses all that they promise (a stop that is too late, an order that is taken back just
-// when it is granted), so a mistake in them may pass every run of everything else.
+// Tests the primitives that every component is built on against models that predict every call: scopes, mailboxes, signals, locks, joins
+// and linked tokens. No component relies on all of their guarantees (a stop that times out, a request cancelled just as it is granted), so
+// a bug in them could pass every other scenario.
 
 using System.Globalization;
 using SimGraph.Runtime;
@@ -11,7 +11,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>Random use of the runtime's primitives, beside their models.</summary>
+/// <summary>Uses the runtime's primitives at random and compares them with models.</summary>
 public sealed class PrimitivesScenario : IScenario
 {
     public string Name => "primitives";
@@ -58,8 +58,8 @@ public sealed class PrimitivesScenario : IScenario
 
     private static async Task UseAsync(World world, Machine machine, IPlatform platform, int rounds, bool paused)
     {
-        // A pause makes a limit that passes, and what it would have forestalled, ready at the same time: only the model of scopes leaves
-        // open which is first.
+        // After a pause, a timeout and the event that should have preceded it become ready at the same time. Only the scope model allows
+        // either order.
         PrimitiveTrial[] trials = paused ? [new ScopeTrial(world, machine, platform, isPunctual: false)] :
         [
             new ScopeTrial(world, machine, platform, isPunctual: true), new MailboxTrial(world, machine, platform),

@@ -2,17 +2,17 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>Runs tasks where they ran before, keeps what is reported, and refuses to start a task when it is asked to.</summary>
+/// <summary>Wraps a task host. It records reported failures and can refuse to start a task.</summary>
 internal sealed class RecordingHost(ITaskHost host) : ITaskHost
 {
     private readonly List<(string Path, Exception Failure)> _reports = [];
 
     public TimeProvider Clock => host.Clock;
 
-    /// <summary>Failures that were reported, and of what.</summary>
+    /// <summary>The reported failures, with the paths of their tasks.</summary>
     public IReadOnlyList<(string Path, Exception Failure)> Reports => _reports;
 
-    /// <summary>Whether the next task is not started.</summary>
+    /// <summary>If set, the next start throws this exception instead of starting the task.</summary>
     public PlannedException? RefusesNext { get; set; }
 
     public Task StartAsync(ScopedTask task, Func<Task> body)

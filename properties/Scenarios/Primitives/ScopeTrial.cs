@@ -5,7 +5,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>A tree of scopes in which tasks of all kinds are started, and which is stopped here and there while that goes on.</summary>
+/// <summary>Starts tasks of all kinds in a tree of scopes while parts of the tree are being stopped.</summary>
 internal sealed class ScopeTrial(World world, Machine machine, IPlatform platform, bool isPunctual) : PrimitiveTrial(
     world, machine, platform, "scope")
 {
@@ -29,11 +29,11 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
         _scopes.Add(root);
         await UseAsync(2 + Draw(3), _ => ActAsync());
         await StopAsync(root, EndLimit);
-        Check(root.IsClosed && !root.Alive.Any() && root.Scope.SnapshotAlive().Count == 0, "a root that has stopped has nothing alive");
+        Check(root.IsClosed && !root.Alive.Any() && root.Scope.SnapshotAlive().Count == 0, "a stopped root must have no live tasks");
         await StopAsync(root, EndLimit);
         Run(root);
         CreateChild(root);
-        Check(_host.Reports.Count == _reports, $"{_host.Reports.Count} failures were reported where there were {_reports}");
+        Check(_host.Reports.Count == _reports, $"{_host.Reports.Count} failures were reported instead of {_reports}");
     }
 
     private async Task ActAsync()
@@ -58,18 +58,18 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
                     break;
             }
 
-            Look(scope);
+            CheckScope(scope);
         }
     }
 
-    private void Look(ModelScope scope)
+    private void CheckScope(ModelScope scope)
     {
         Check(
             scope.Scope.Stopping.IsCancellationRequested == scope.IsClosed,
-            $"{scope.Scope.Path} {(scope.IsClosed ? "was" : "was not")} told to stop, and its token says otherwise");
+            $"{scope.Scope.Path} {(scope.IsClosed ? "was" : "was not")} stopped, but its token disagrees");
         Exception? failure = scope.Scope.FirstFailure;
         bool fits = scope.CallbackFailedFirst ? failure is AggregateException : failure == scope.FirstFailure;
-        Check(fits, $"{scope.Scope.Path} keeps {failure?.GetType().Name ?? "no failure"} where it saw "
+        Check(fits, $"{scope.Scope.Path} keeps {failure?.GetType().Name ?? "no failure"} but saw "
             + $"{(scope.CallbackFailedFirst ? "a callback fail" : scope.FirstFailure?.GetType().Name ?? "none")} first");
         CheckAlive(scope, scope.Scope.SnapshotAlive());
     }
@@ -79,7 +79,7 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
         ScopedTask[] expected = [.. scope.Alive.Select(static task => task.Started!)];
         Check(
             alive.Count == expected.Length && expected.All(alive.Contains),
-            $"{alive.Count} tasks of {scope.Scope.Path} are said to be alive where {expected.Length} are");
+            $"{alive.Count} tasks of {scope.Scope.Path} are reported alive instead of {expected.Length}");
     }
 
     private void CreateChild(ModelScope scope)
@@ -99,7 +99,7 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
             refused = true;
         }
 
-        Check(refused == scope.IsClosed, $"a child of {scope.Scope.Path} is {(refused ? "refused" : "made")}");
+        Check(refused == scope.IsClosed, $"a child of {scope.Scope.Path} was unexpectedly {(refused ? "refused" : "created")}");
     }
 
     private async Task StopAsync(ModelScope scope, TimeSpan limit)
@@ -119,7 +119,7 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
         if (late is null)
         {
             TimeSpan expected = scope.LastEnd > from ? scope.LastEnd : from;
-            Check(!scope.Alive.Any(), $"{scope.Scope.Path} has stopped while {scope.Alive.Count()} tasks of it run");
+            Check(!scope.Alive.Any(), $"{scope.Scope.Path} has stopped while {scope.Alive.Count()} of its tasks are running");
             Check(
                 !isPunctual || Now == expected,
                 $"{scope.Scope.Path} has stopped {(Now - expected).TotalMilliseconds} ms after its last task");
@@ -129,8 +129,8 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
             Reached(LateProbe);
             Check(
                 isPunctual ? Now == from + limit : Now >= from + limit,
-                $"the stop of {scope.Scope.Path} was given up {(Now - from - limit).TotalMilliseconds} ms late");
-            Check(scope.Alive.Any(), $"the stop of {scope.Scope.Path} was given up for nothing");
+                $"the stop of {scope.Scope.Path} timed out {(Now - from - limit).TotalMilliseconds} ms late");
+            Check(scope.Alive.Any(), $"the stop of {scope.Scope.Path} timed out with no task alive");
             CheckAlive(scope, late.Alive);
         }
     }
@@ -160,19 +160,19 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
         catch (PlannedException thrown)
         {
             scope.Remove(task);
-            Check(thrown == refusal, "a host that refuses a task is not asked for another");
+            Check(thrown == refusal, "Run must throw the host's refusal");
             refusal = null;
         }
 
         bool asked = refusal != _host.RefusesNext || refusal is null;
         _host.RefusesNext = null;
-        Check(asked || refused, "a task that a host refuses is not started");
-        Check(refused == scope.IsClosed, $"a task of {scope.Scope.Path} is {(refused ? "refused" : "started")}");
+        Check(asked || refused, "a task that a host refuses must not start");
+        Check(refused == scope.IsClosed, $"a task of {scope.Scope.Path} was unexpectedly {(refused ? "refused" : "started")}");
         if (task.Started is { } started)
         {
             Check(
                 started.Path == $"{scope.Scope.Path}/{name}" && started.StartedAt == Platform.Clock.Elapsed(),
-                $"{started} is not what was started");
+                $"{started} has the wrong path or start time");
         }
     }
 
@@ -215,7 +215,7 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
                 await PauseAsync();
                 throw new OperationCanceledException("planned");
             case 4:
-                // Does not listen.
+                // Ignores the stop request.
                 await PauseAsync(millisecondsMax: 20);
                 return;
             case 5:
@@ -224,7 +224,7 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
                 CreateChild(scope);
                 return;
             case 6:
-                // Does not listen, and may end at the very moment at which a stop is given up.
+                // Ignores the stop request, and may end at the very instant at which a stop times out.
                 await Platform.Clock.DelayAsync(DrawLimit(), CancellationToken.None);
                 return;
             case 7:
@@ -250,7 +250,7 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
             TimeSpan expected = scope.ToldAt > from ? scope.ToldAt : from;
             Check(
                 scope.IsClosed && (!isPunctual || Now == expected),
-                $"a task of {scope.Scope.Path} hears {(Now - expected).TotalMilliseconds} ms late that it is to stop");
+                $"a task of {scope.Scope.Path} observed the stop {(Now - expected).TotalMilliseconds} ms late");
         }
     }
 }

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>One that waits, and sometimes gives up, and some that set.</summary>
+/// <summary>One waiter, which sometimes cancels, and several setters.</summary>
 internal sealed class SignalTrial(World world, Machine machine, IPlatform platform) : PrimitiveTrial(world, machine, platform, "signal")
 {
     internal const string RememberedProbe = "primitives.signal.remembered";
@@ -55,15 +55,15 @@ internal sealed class SignalTrial(World world, Machine machine, IPlatform platfo
     {
         while (_setters > 0)
         {
-            using var given = new CancellationTokenSource();
+            using var cancellation = new CancellationTokenSource();
             var waiter = new Expectation();
             bool before = Percent(5);
             if (before)
             {
-                given.Cancel();
+                cancellation.Cancel();
             }
 
-            Task waiting = JudgeAsync("WaitAsync", waiter, token => WaitAsync(waiter, token), given.Token);
+            Task waiting = JudgeAsync("WaitAsync", waiter, token => WaitAsync(waiter, token), cancellation.Token);
             if (Percent(50))
             {
                 await PauseAsync();
@@ -72,7 +72,7 @@ internal sealed class SignalTrial(World world, Machine machine, IPlatform platfo
                     waiter.Decide(CallEnd.Cancelled, Now);
                 }
 
-                given.Cancel();
+                cancellation.Cancel();
             }
 
             await waiting;

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>The message of a check, formatted only if the check fails: many show a stack trace or a whole command.</summary>
+/// <summary>The message of a check, formatted only if the check fails, because many include a stack trace or an entire command.</summary>
 [InterpolatedStringHandler]
 internal ref struct FailureText
 {

@@ -5,7 +5,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>Has a feed of changes, publishes to it, stops it at random moments, and has another one.</summary>
+/// <summary>Owns a change feed: publishes to it, and stops and replaces it at random moments.</summary>
 #pragma warning disable CA1001 // Its scopes are stopped, one after the other, by StopAsync.
 internal sealed class FeedHost
 #pragma warning restore CA1001
@@ -23,7 +23,7 @@ internal sealed class FeedHost
         Open();
     }
 
-    /// <summary>The feed of the moment; it may be stopping.</summary>
+    /// <summary>The current feed; it may be stopping.</summary>
     public ChangeFeed Feed { get; private set; }
 
     /// <summary>Index of the last change that was published.</summary>
@@ -42,7 +42,7 @@ internal sealed class FeedHost
 
     public GraphCommand? FindPublished(ulong index) => _published.GetValueOrDefault(index);
 
-    /// <summary>Changes that were published between two indexes, both included.</summary>
+    /// <summary>Counts the changes published between two indexes, inclusive.</summary>
     public int CountPublished(ulong first, ulong last)
     {
         int count = 0;
@@ -54,7 +54,7 @@ internal sealed class FeedHost
         return count;
     }
 
-    /// <summary>Whether a feed was told to stop.</summary>
+    /// <summary>Whether a stop of the feed has been requested.</summary>
     public bool WasStopped(ChangeFeed feed) => _stopped.Contains(feed);
 
     public async Task RunAsync(CancellationToken cancellation)
@@ -88,11 +88,11 @@ internal sealed class FeedHost
         try
         {
             feed.Subscribe("late", static (_, _) => Task.CompletedTask);
-            _machine.Violated("stopped-feed-took-subscriber", "a feed took a subscriber after its stop had returned");
+            _machine.Violated("stopped-feed-took-subscriber", "a feed accepted a subscriber after its stop had returned");
         }
         catch (ObjectDisposedException)
         {
-            // As it should be.
+            // Expected.
         }
 
         await scope.StopAsync();
@@ -103,7 +103,7 @@ internal sealed class FeedHost
     {
         _scope = new TaskScope(_machine.Platform.Tasks, $"feed-{++_count}");
 
-        // Room for one subscription of each client, so that a place that is not given back shows.
+        // Allows one subscription per client, so that a leaked slot is detected.
         int clients = _machine.Plan.Subscribers + _machine.Plan.Readers;
         var options = new ChangeFeedOptions { QueueMax = _machine.Plan.FeedQueue, SubscribersMax = Math.Max(1, clients) };
         Feed = new ChangeFeed(_machine.Platform, _scope, Last, options);

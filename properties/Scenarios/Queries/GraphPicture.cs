@@ -5,8 +5,8 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Properties.Queries;
 
 /// <summary>
-/// The graph after one command, as the model has it, and what queries must answer about it. Simple, and not the way in which the system
-/// finds it.
+/// The model's graph after one command, and the expected query results for it. Deliberately simple, and independent of the system's
+/// algorithms.
 /// </summary>
 internal sealed class GraphPicture(IReadOnlyList<GraphNode> nodes, IReadOnlyList<GraphEdge> edges)
 {
@@ -14,10 +14,8 @@ internal sealed class GraphPicture(IReadOnlyList<GraphNode> nodes, IReadOnlyList
 
     public IReadOnlyList<GraphEdge> Edges => edges;
 
-    /// <summary>A node as one line.</summary>
     public static string Describe(GraphNode node) => string.Create(CultureInfo.InvariantCulture, $"{node.Id}:{node.Labels}");
 
-    /// <summary>A visit as one line.</summary>
     public static string Describe(Visit visit) => string.Create(CultureInfo.InvariantCulture, $"{visit.Node}@{visit.Depth}");
 
     public bool Has(ElementId node) => nodes.Any(one => one.Id == node);
@@ -25,7 +23,7 @@ internal sealed class GraphPicture(IReadOnlyList<GraphNode> nodes, IReadOnlyList
     public List<string> DescribeNodes(string? label) =>
         [.. nodes.Where(node => label is null || node.Labels.Contains(label)).Select(Describe)];
 
-    /// <summary>The distance of each node that has a vector from one, by Euclid.</summary>
+    /// <summary>The Euclidean distance from the given vector to each node that has a vector.</summary>
     public Dictionary<ElementId, double> MeasureVectors(float[] from)
     {
         var distances = new Dictionary<ElementId, double>();
@@ -71,7 +69,7 @@ internal sealed class GraphPicture(IReadOnlyList<GraphNode> nodes, IReadOnlyList
                     continue;
                 }
 
-                // Edges are in the order of their ids, so are neighbours.
+                // Edges are ordered by id, and so are neighbours.
                 if (traversal.Direction != EdgeDirection.Incoming && edge.From == order[at] && depths.TryAdd(edge.To, depth))
                 {
                     order.Add(edge.To);

@@ -7,12 +7,12 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>Writes a random graph, and goes on changing it.</summary>
+/// <summary>Writes a random graph and keeps changing it.</summary>
 internal sealed class GraphWriter(QueryMachine machine)
 {
     public static readonly string[] Names = ["a", "b", "name", "\u00E9"];
 
-    /// <summary>The property that has a node's vector.</summary>
+    /// <summary>The property that holds a node's vector.</summary>
     public const string VectorKey = "vector";
 
     public const int Dimensions = 4;
@@ -22,7 +22,7 @@ internal sealed class GraphWriter(QueryMachine machine)
     private readonly GraphState _model = new(new NoProbes());
     private readonly Random _random = machine.Platform.Random.Get("writer");
 
-    /// <summary>Writes what is there from the beginning.</summary>
+    /// <summary>Writes the initial graph.</summary>
     public async Task BeginAsync(CancellationToken cancellation)
     {
         machine.Remember(0, new GraphPicture([], []));
@@ -36,13 +36,13 @@ internal sealed class GraphWriter(QueryMachine machine)
         await ApplyAsync(new GraphCommand(nodes), cancellation);
         if (machine.Plan.Edges > 0)
         {
-            IReadOnlyList<GraphNode> there = _model.ListNodes();
+            IReadOnlyList<GraphNode> existing = _model.ListNodes();
             var edges = new GraphOperation[machine.Plan.Edges];
             for (int i = 0; i < edges.Length; i++)
             {
                 // Few sources, so that some nodes have pages of neighbours and others are far away.
-                ElementId from = there[_random.Next(1 + _random.Next(there.Count))].Id;
-                edges[i] = new CreateEdge(from, there[_random.Next(there.Count)].Id, Name(), PropertyMap.Of(Number()));
+                ElementId from = existing[_random.Next(1 + _random.Next(existing.Count))].Id;
+                edges[i] = new CreateEdge(from, existing[_random.Next(existing.Count)].Id, Name(), PropertyMap.Of(Number()));
             }
 
             await ApplyAsync(new GraphCommand(edges), cancellation);
@@ -73,7 +73,7 @@ internal sealed class GraphWriter(QueryMachine machine)
             }
             catch (Exception exception) when (machine.IsOfDisk(exception) || exception is LsmStalledException)
             {
-                // The model is ahead now. Queries go on over what is there.
+                // The model is now ahead of the store, so stop writing. Queries continue on the stored state.
                 return;
             }
         }
@@ -97,7 +97,7 @@ internal sealed class GraphWriter(QueryMachine machine)
         return command;
     }
 
-    // The model goes first: from the moment in which the tree has the command, somebody may read it.
+    // Update the model first: readers can see the command as soon as the tree has it.
     private async Task<GraphOutcome> ApplyAsync(GraphCommand command, CancellationToken cancellation)
     {
         machine.World.Count("query.writes");
@@ -105,7 +105,7 @@ internal sealed class GraphWriter(QueryMachine machine)
         GraphOutcome expected = _model.Apply(command, index);
         machine.Remember(index, new GraphPicture(_model.ListNodes(), _model.ListEdges()));
         GraphOutcome outcome = await machine.Graph.ApplyAsync(command, cancellation);
-        machine.Check(expected.Equals(outcome), "outcome", $"command {index}, {command}: the store says {outcome}, the model {expected}");
+        machine.Check(expected.Equals(outcome), "outcome", $"command {index}, {command}: the store gave {outcome}, the model {expected}");
         machine.Feeds.Publish(index, command, outcome);
         if (outcome.Results.Any(static result => result.Kind == OperationResultKind.Updated))
         {
@@ -128,7 +128,7 @@ internal sealed class GraphWriter(QueryMachine machine)
 
     private PropertyValue Vector() => PropertyValue.FromVector(DrawVector(_random));
 
-    /// <summary>Any vector that nodes may have.</summary>
+    /// <summary>Draws a random node vector.</summary>
     public static float[] DrawVector(Random random)
     {
         float[] vector = new float[Dimensions];
@@ -137,7 +137,7 @@ internal sealed class GraphWriter(QueryMachine machine)
             vector[i] = random.NextSingle();
         }
 
-        // Some are equal, which an index treats specially.
+        // Some vectors are equal, which is a special case for the index.
         if (vector[0] < 0.1f)
         {
             Array.Fill(vector, 0.5f);

@@ -4,7 +4,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>Builds an index of the nodes' vectors, follows the changes with it, and holds what it finds against the model.</summary>
+/// <summary>Builds an index of the nodes' vectors, keeps it up to date with the changes, and compares its results with the model.</summary>
 internal sealed class NearestSearch(QueryMachine machine, Random random)
 {
     private const int CountMax = 4;
@@ -30,11 +30,11 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
             return;
         }
 
-        // First the subscription, then the view: nothing is between them.
+        // Subscribe before opening the view, so that no change falls between them.
         await using Subscription subscription = feed.Subscribe($"{name}-vectors", TakeAsync);
         using var view = new GraphView(machine.Graph.Store);
         VectorIndex index = await VectorIndex.BuildAsync(view, GraphWriter.VectorKey, Options, cancellation);
-        machine.Check(index.Index == view.Index, "nearest-elsewhere", $"the index of state {view.Index} says that it has {index.Index}");
+        machine.Check(index.Index == view.Index, "nearest-elsewhere", $"the index of state {view.Index} reports state {index.Index}");
         Search(index, cancellation);
         TimeSpan pauseMax = machine.Plan.WriteInterval * (_isSlow ? 4 * SlowWrites : 2);
         for (int i = random.Next(4); i > 0; i--)
@@ -44,7 +44,7 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
             {
                 if (!index.TryApply(notice))
                 {
-                    machine.Check(notice.IsMissed, "nearest-refused-change", $"the index of state {index.Index} does not take {notice}");
+                    machine.Check(notice.IsMissed, "nearest-refused-change", $"the index of state {index.Index} refused {notice}");
                     return;
                 }
 
@@ -87,17 +87,17 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
     {
         machine.Check(
             answer.Nodes.Count == Math.Min(count, distances.Count), "nearest-count",
-            $"{answer.Nodes.Count} nodes were found, {count} wanted, and {distances.Count} are there");
+            $"{answer.Nodes.Count} nodes were found, {count} wanted, and {distances.Count} exist");
         NearNode before = new(default, 0);
         foreach (NearNode near in answer.Nodes)
         {
             machine.Check(
                 distances.TryGetValue(near.Node, out double distance) && Math.Abs(distance - near.Distance) <= Rounding,
                 "nearest-wrong-distance",
-                $"at {answer.Index} node {near.Node} was found at {near.Distance}, and the model has it at {distance}");
+                $"at {answer.Index} node {near.Node} was found at {near.Distance}, but the model has it at {distance}");
             machine.Check(
                 near.Distance > before.Distance || (near.Distance == before.Distance && near.Node > before.Node), "nearest-order",
-                $"{near} came behind {before}");
+                $"{near} came after {before}");
             before = near;
         }
     }

@@ -4,26 +4,27 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Properties.Queries;
 
 /// <summary>
-/// The handler of one subscription. Judges each notice: in order, none left out in silence, none twice, none after the end.
+/// The handler of one subscription. Checks that notices arrive in order, with no unreported gap, no duplicate, and none after the
+/// subscription has ended.
 /// </summary>
 internal sealed class NoticeWatch(QueryMachine machine, Random random)
 {
     private Subscription? _subscription;
     private bool _lingers = random.Next(10) == 0;
 
-    /// <summary>The last index that it was told of, one way or the other.</summary>
+    /// <summary>The last index that a notice covered, as a change or as missed.</summary>
     public ulong Cursor { get; private set; }
 
-    /// <summary>A call is under way.</summary>
+    /// <summary>True while a handler call is in progress.</summary>
     public bool IsRunning { get; private set; }
 
-    /// <summary>The subscription has ended, by the word of whoever ended it.</summary>
+    /// <summary>True once the unsubscription has returned.</summary>
     public bool IsOver { get; set; }
 
-    /// <summary>Ends its own subscription with this notice; 0 for never.</summary>
+    /// <summary>The number of the notice at which the handler closes its own subscription; 0 for never.</summary>
     public int ClosesAt { get; init; }
 
-    /// <summary>Throws at this notice; 0 for never.</summary>
+    /// <summary>The number of the notice at which the handler throws; 0 for never.</summary>
     public int FailsAt { get; init; }
 
     public int Notices { get; private set; }
@@ -40,7 +41,7 @@ internal sealed class NoticeWatch(QueryMachine machine, Random random)
     {
         machine.Check(!IsOver, "notified-after-unsubscribe", $"notice {notice} came after the unsubscription had returned");
         machine.Check(!HasEndedItself, "notified-after-close", $"notice {notice} came after the handler had ended its subscription");
-        machine.Check(!IsRunning, "notified-twice-at-a-time", $"notice {notice} came while another one was handled");
+        machine.Check(!IsRunning, "notified-twice-at-a-time", $"notice {notice} came while another was being handled");
         IsRunning = true;
         Notices++;
         Judge(notice);
@@ -80,12 +81,12 @@ internal sealed class NoticeWatch(QueryMachine machine, Random random)
         machine.Check(notice.First > Cursor, "change-repeated", $"notice {notice} came after {Cursor}");
         machine.Check(notice.Last >= notice.First, "notice-order", $"notice {notice} ends before it begins");
         int between = feeds.CountPublished(Cursor + 1, notice.First - 1);
-        machine.Check(between == 0, "change-lost", $"{between} changes between {Cursor} and {notice} were not told");
+        machine.Check(between == 0, "change-lost", $"{between} changes between {Cursor} and {notice} were not reported");
         if (notice.IsMissed)
         {
             machine.Check(
                 feeds.CountPublished(notice.First, notice.Last) > 0, "missed-nothing",
-                $"notice {notice} speaks of changes that there are not");
+                $"notice {notice} refers to changes that do not exist");
             machine.World.Count("query.missed-notices");
         }
         else

@@ -4,7 +4,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>Has a pool, stops it at random moments, and has another one.</summary>
+/// <summary>Owns a worker pool, and stops and replaces it at random moments.</summary>
 #pragma warning disable CA1001 // Its scopes are stopped, one after the other, by StopAsync.
 internal sealed class PoolHost
 #pragma warning restore CA1001
@@ -20,10 +20,10 @@ internal sealed class PoolHost
         Open();
     }
 
-    /// <summary>The pool of the moment; it may be stopping.</summary>
+    /// <summary>The current pool; it may be stopping.</summary>
     public WorkerPool Pool { get; private set; }
 
-    /// <summary>Whether a pool was told to stop.</summary>
+    /// <summary>Whether a stop of the pool has been requested.</summary>
     public bool WasStopped(WorkerPool pool) => _stopped.Contains(pool);
 
     public async Task RunAsync(CancellationToken cancellation)
@@ -42,7 +42,7 @@ internal sealed class PoolHost
         }
     }
 
-    /// <summary>Stops the pool of the moment: itself, or by its owner, or both at once.</summary>
+    /// <summary>Stops the current pool: through its owner, directly, or twice concurrently.</summary>
     public async Task StopAsync(Random random)
     {
         TaskScope scope = _scope;
@@ -67,7 +67,7 @@ internal sealed class PoolHost
 
             _machine.CheckNothingLives(scope, "a stop of the pool");
 
-            // Not always: a second stop would clean up what the first has left.
+            // Stop again only sometimes, because a second stop would hide what the first left running.
             if (random.Next(2) == 0)
             {
                 await pool.StopAsync();
@@ -93,7 +93,7 @@ internal sealed class PoolHost
             try
             {
                 await stopped.SubmitAsync((_, _) => Task.CompletedTask, CancellationToken.None);
-                _machine.Violated("stopped-pool-took-work", "a pool took work after its stop had returned");
+                _machine.Violated("stopped-pool-took-work", "a pool accepted work after its stop had returned");
             }
             catch (PoolClosedException)
             {

@@ -1,5 +1,3 @@
-// What the tasks of a run share: the graph and its model, the pool and the feed of the moment, and the ways to report.
-
 using System.Runtime.CompilerServices;
 using SimGraph.Properties.Storage.Graph;
 using SimGraph.Query;
@@ -12,10 +10,10 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>The machine under test.</summary>
+/// <summary>The state that the tasks of a run share: the graph and its model, the current pool and feed, and violation reporting.</summary>
 internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan plan, LoggedGraph graph)
 {
-    /// <summary>Far more than any call takes, also on a disk that stalls now and then.</summary>
+    /// <summary>Far longer than any call takes, even on a disk that occasionally stalls.</summary>
     private static readonly TimeSpan HangLimit = TimeSpan.FromMinutes(3);
 
     private static readonly TimeSpan LingerTime = TimeSpan.FromSeconds(20);
@@ -37,14 +35,14 @@ internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan pl
     public NearestRecall Recall { get; } = new();
 
     /// <summary>
-    /// Users finish what they are at and begin nothing more. Nothing is cancelled or stopped meanwhile: what only that would end shows as
-    /// a hang.
+    /// When set, users finish their current operation and start no more. Nothing is cancelled or stopped meanwhile, so an operation that
+    /// only a cancellation would end shows up as a hang.
     /// </summary>
     public bool IsEnding { get; set; }
 
     private bool DiskFails => plan.Disk.ReadErrorPartsPerMillion > 0;
 
-    /// <summary>What the graph is at an index.</summary>
+    /// <summary>The model's graph at an index.</summary>
     public GraphPicture PictureAt(ulong index) => _pictures[index];
 
     public void Remember(ulong index, GraphPicture picture) => _pictures[index] = picture;
@@ -64,7 +62,7 @@ internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan pl
     public void Check(bool holds, string name, [InterpolatedStringHandlerArgument(nameof(holds))] ref FailureText message) =>
         Check(holds, name, message.ToStringAndClear());
 
-    /// <summary>Nothing of a scope is alive, now that what ran in it has been ended.</summary>
+    /// <summary>Checks that no task of a scope is still alive after its work has been ended.</summary>
     public void CheckNothingLives(TaskScope scope, string after)
     {
         IReadOnlyList<ScopedTask> alive = scope.SnapshotAlive();
@@ -74,21 +72,21 @@ internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan pl
         }
     }
 
-    /// <summary>Reports a hang if it is not disposed in time.</summary>
+    /// <summary>Returns a watchdog that reports a hang unless it is disposed in time.</summary>
     public IDisposable Within(string what) => platform.Clock.CreateTimer(
         _ => world.Fail(ViolationClass.Liveness, "query.hangs", $"{what} has not ended within {HangLimit.TotalMinutes} minutes"),
         null,
         HangLimit,
         Timeout.InfiniteTimeSpan);
 
-    /// <summary>True for what a failing disk explains.</summary>
+    /// <summary>True if an injected disk failure explains the exception.</summary>
     public bool IsOfDisk(Exception exception) =>
         DiskFails && (exception is DiskException or LsmException || exception.InnerException is DiskException);
 
-    /// <summary>Takes longer than any stop waits, unless it is cancelled: a stop that does not cancel it is late.</summary>
+    /// <summary>Sleeps longer than any stop waits, so a stop that fails to cancel it times out.</summary>
     public Task LingerAsync(CancellationToken cancellation) => platform.Clock.DelayAsync(LingerTime, cancellation);
 
-    /// <summary>Waits for a random time up to the plan's longest pause; now and then not at all.</summary>
+    /// <summary>Sometimes waits for a random time up to the plan's longest pause.</summary>
     public async Task PauseAsync(Random random, CancellationToken cancellation)
     {
         if (plan.PauseMax > TimeSpan.Zero && random.Next(3) == 0)

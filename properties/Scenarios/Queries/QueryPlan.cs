@@ -3,7 +3,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>What a run of the query scenario is made of.</summary>
+/// <summary>The parameters of one run of the query scenario.</summary>
 public sealed record QueryPlan
 {
     /// <summary>Tasks that read streams and count.</summary>
@@ -15,13 +15,13 @@ public sealed record QueryPlan
     /// <summary>Tasks that subscribe to changes.</summary>
     public required int Subscribers { get; init; }
 
-    /// <summary>Until everything is told to stop.</summary>
+    /// <summary>How long the workload runs before everything is stopped.</summary>
     public required TimeSpan Time { get; init; }
 
-    /// <summary>Nodes of the first command.</summary>
+    /// <summary>Nodes created by the first command.</summary>
     public required int Nodes { get; init; }
 
-    /// <summary>Edges of the second command.</summary>
+    /// <summary>Edges created by the second command.</summary>
     public required int Edges { get; init; }
 
     /// <summary>Longest time between two commands.</summary>
@@ -30,40 +30,38 @@ public sealed record QueryPlan
     /// <summary>Longest pause of a reader, a worker and a handler; zero for none.</summary>
     public required TimeSpan PauseMax { get; init; }
 
-    /// <summary>Results that a stream holds.</summary>
+    /// <summary>The number of results that a stream buffers.</summary>
     public required int Capacity { get; init; }
 
     /// <summary>Elements that are read at a time.</summary>
     public required int PageSize { get; init; }
 
-    /// <summary>Workers of the pool.</summary>
     public required int Workers { get; init; }
 
-    /// <summary>Work that waits in the pool.</summary>
+    /// <summary>The capacity of the pool's queue.</summary>
     public required int PoolQueue { get; init; }
 
-    /// <summary>Notices that wait for a subscriber.</summary>
+    /// <summary>The capacity of a subscriber's queue of notices.</summary>
     public required int FeedQueue { get; init; }
 
-    /// <summary>Mean time after which the pool is stopped and another one is there; zero for never.</summary>
+    /// <summary>Mean time after which the pool is stopped and replaced; zero for never.</summary>
     public required TimeSpan PoolLife { get; init; }
 
-    /// <summary>Mean time after which the feed is stopped and another one is there; zero for never.</summary>
+    /// <summary>Mean time after which the feed is stopped and replaced; zero for never.</summary>
     public required TimeSpan FeedLife { get; init; }
 
-    /// <summary>Pauses of the whole machine.</summary>
+    /// <summary>How often the entire machine is paused.</summary>
     public int MachinePauses { get; init; }
 
-    /// <summary>Bytes of a memtable: small ones bring the graph to disk.</summary>
+    /// <summary>The memtable size; a small one forces the graph to disk.</summary>
     public required int MemtableBytes { get; init; }
 
-    /// <summary>Bytes of blocks that are kept in memory.</summary>
+    /// <summary>The size of the block cache.</summary>
     public required int CacheBytes { get; init; }
 
     /// <summary>Whether chance points in the code fire.</summary>
     public bool ChancePoints { get; init; }
 
-    /// <summary>How the disk fails.</summary>
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
     internal LsmOptions Tree => new()

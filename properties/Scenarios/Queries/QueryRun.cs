@@ -1,6 +1,6 @@
-// One machine with a graph on its disk, which is written to all the time. Readers, submitters and subscribers use what queries are made
-// of, and give up in every way there is; the pool and the feed are stopped under them; at a random moment everything is told to stop.
-// Then, as after each disposal and stop before, nothing may be alive.
+// One machine with a graph on its disk that is written continuously. Readers, submitters and subscribers use the building blocks of queries
+// and abandon them in every possible way. The pool and the feed are stopped while in use, and at a random moment everything is stopped.
+// After that, as after every earlier disposal and stop, no task may be alive.
 
 using SimGraph.Properties.Storage.Graph;
 using SimGraph.Runtime;
@@ -13,7 +13,6 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>One run of the scenario.</summary>
 internal sealed class QueryRun(World world, IPlatform harness, QueryPlan plan)
 {
     private const int SegmentBytes = 1 << 20;
@@ -81,7 +80,9 @@ internal sealed class QueryRun(World world, IPlatform harness, QueryPlan plan)
         await StopAsync(machine, users, host);
     }
 
-    /// <summary>In one of three ways: the users first, when they are done or in the middle of it, or what they use.</summary>
+    /// <summary>
+    /// Stops in one of three orders: users first once they have finished, users first in mid-operation, or the pool and feed first.
+    /// </summary>
     private static async Task StopAsync(QueryMachine machine, TaskScope users, Machine host)
     {
         Random random = machine.Platform.Random.Get("stop");
@@ -107,7 +108,7 @@ internal sealed class QueryRun(World world, IPlatform harness, QueryPlan plan)
         {
             await users.StopAsync(StopLimit);
 
-            // A host may have opened another one meanwhile.
+            // A host may have opened a new pool or feed meanwhile.
             await machine.Pools.StopAsync(random);
             await machine.Feeds.StopAsync();
         }

@@ -6,8 +6,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Queries;
 
 /// <summary>
-/// Streams, pipelines, parallel queries, nearest neighbours, a worker pool and subscribers over a graph that is written to, all of them
-/// given up, cancelled and stopped at random moments.
+/// Streams, pipelines, parallel queries, nearest-neighbour searches, a worker pool and subscribers over a changing graph, all abandoned,
+/// cancelled and stopped at random moments.
 /// </summary>
 public sealed class QueryScenario : WorldScenario<QueryPlan>
 {

@@ -1,6 +1,6 @@
-// Reads random pipelines over the graph of the moment, and ends them in every way: read to the end, collected, counted, abandoned with a
-// full buffer, cancelled, disposed while it is read, ended by their owner. Whatever was read is a beginning of what the model says; what
-// reads as complete is all of it; and after the end nothing lives.
+// Reads random pipelines over the current graph and ends them in every possible way: read to the end, collected, counted, abandoned with a
+// full buffer, cancelled, disposed during a read, or stopped by their owner. The results must be a prefix of the model's, a stream that
+// ends normally must return all of them, and no task may be alive afterwards.
 
 using SimGraph.Properties.Queries.Searches;
 using SimGraph.Query;
@@ -10,7 +10,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>A client that reads.</summary>
+/// <summary>A client that reads query results.</summary>
 internal sealed class Reader(QueryMachine machine, string name)
 {
     private const int CollectMax = 100_000;
@@ -67,13 +67,13 @@ internal sealed class Reader(QueryMachine machine, string name)
             {
                 case 0:
                     IReadOnlyList<string> all = await query.Stream.CollectAsync(CollectMax, cancellation);
-                    Compare(all, query.Expected, isWhole: true);
+                    Compare(all, query.Expected, isComplete: true);
                     break;
                 case 1:
                     long count = await query.Stream.CountAsync(cancellation);
                     machine.Check(
                         count == query.Expected.Count, "wrong-count",
-                        $"{count} results were counted, and there are {query.Expected.Count}");
+                        $"{count} results were counted instead of {query.Expected.Count}");
                     break;
                 case 2:
                     await ReadAsync(query, _random.Next(1 + query.Expected.Count), cancellation);
@@ -98,7 +98,7 @@ internal sealed class Reader(QueryMachine machine, string name)
             Explain(exception, query, isEnded || cancellation.IsCancellationRequested);
         }
 
-        // Reads that failed have not ended it; collecting and counting have, whatever became of them.
+        // A failed read does not end the stream; collecting and counting always do, whatever their outcome.
         if (_random.Next(2) == 0)
         {
             await query.Stream.DisposeAsync();
@@ -109,7 +109,7 @@ internal sealed class Reader(QueryMachine machine, string name)
         query.End();
     }
 
-    /// <summary>Reads up to so many results, or to the end.</summary>
+    /// <summary>Reads up to this many results, or to the end.</summary>
     private async Task ReadAsync(ReaderCase query, int most, CancellationToken cancellation)
     {
         var read = new List<string>();
@@ -118,7 +118,7 @@ internal sealed class Reader(QueryMachine machine, string name)
             await machine.PauseAsync(_random, cancellation);
             if (!await query.Stream.WaitToReadAsync(cancellation))
             {
-                Compare(read, query.Expected, isWhole: true);
+                Compare(read, query.Expected, isComplete: true);
                 machine.Reached("query.read-to-the-end");
                 return;
             }
@@ -129,7 +129,7 @@ internal sealed class Reader(QueryMachine machine, string name)
             }
         }
 
-        Compare(read, query.Expected, isWhole: false);
+        Compare(read, query.Expected, isComplete: false);
     }
 
     private async Task AbandonAsync(ReaderCase query, CancellationToken cancellation)
@@ -175,20 +175,20 @@ internal sealed class Reader(QueryMachine machine, string name)
             SortedDictionary<string, long> expected = picture.CountByLabel();
             machine.Check(
                 expected.SequenceEqual(counts), "wrong-counts",
-                $"at {view.Index} there are {string.Join(' ', counts)}, and the model has {string.Join(' ', expected)}");
+                $"at {view.Index} the counts are {string.Join(' ', counts)}, but the model has {string.Join(' ', expected)}");
             foreach (string label in GraphWriter.Names)
             {
                 var answer = (CountAnswer)await view.AskAsync(new CountNodes(label), cancellation);
                 machine.Check(
                     answer.Count == expected.GetValueOrDefault(label), "wrong-count",
-                    $"label {label} at {view.Index} is counted {answer.Count}");
+                    $"label {label} at {view.Index} has the wrong count {answer.Count}");
             }
 
             GraphSearch search = new SearchMaker(_random.Next, picture.Nodes, picture.Edges).Make();
             PlanStep first = (await queries.ExplainAsync(view, search, cancellation))[0];
             machine.Check(
                 new SearchModel(picture.Nodes, picture.Edges).Confirms(search.Start, first), "wrong-plan",
-                $"at {view.Index} the step '{first.Name}' claims {first.Elements} elements, and the model disagrees");
+                $"at {view.Index} the step '{first.Name}' claims {first.Elements} elements, but the model disagrees");
         }
         catch (Exception exception)
         {
@@ -208,7 +208,7 @@ internal sealed class Reader(QueryMachine machine, string name)
         }
     }
 
-    private void Compare(IReadOnlyList<string> read, List<string> expected, bool isWhole)
+    private void Compare(IReadOnlyList<string> read, List<string> expected, bool isComplete)
     {
         machine.World.Count("query.results", read.Count);
         for (int i = 0; i < read.Count; i++)
@@ -222,7 +222,7 @@ internal sealed class Reader(QueryMachine machine, string name)
         }
 
         machine.Check(
-            !isWhole || read.Count == expected.Count, "part-as-whole", $"the stream ended after {read.Count} of {expected.Count} results");
+            !isComplete || read.Count == expected.Count, "part-as-whole", $"the stream ended after {read.Count} of {expected.Count} results");
     }
 
     private void Explain(Exception exception, ReaderCase query, bool isEnded)

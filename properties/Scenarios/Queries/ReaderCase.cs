@@ -6,7 +6,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>One random pipeline over one state of the graph, and all that it must give.</summary>
+/// <summary>One random pipeline over one state of the graph, with its expected results.</summary>
 internal sealed class ReaderCase
 {
     private const int StagesMax = 3;
@@ -42,15 +42,15 @@ internal sealed class ReaderCase
     /// <summary>The last stage.</summary>
     public ResultStream<string> Stream { get; private set; }
 
-    /// <summary>What it gives.</summary>
+    /// <summary>The expected results.</summary>
     public List<string> Expected { get; private set; }
 
-    /// <summary>The pool that it uses, if it uses one.</summary>
+    /// <summary>The pool that the pipeline uses, if it needs one.</summary>
     public WorkerPool Pool { get; }
 
     public bool UsesPool { get; private set; }
 
-    /// <summary>The traversal begins at a node that is not there.</summary>
+    /// <summary>True if the traversal starts at a node that does not exist.</summary>
     public bool StartsNowhere { get; private set; }
 
     /// <summary>Stages, the source included.</summary>
@@ -58,7 +58,7 @@ internal sealed class ReaderCase
 
     private bool HasEnded { get; set; }
 
-    /// <summary>The stream was disposed: nothing of it runs, and nothing begins any more.</summary>
+    /// <summary>Called after the stream is disposed: no stage may be running or start afterwards.</summary>
     public void End()
     {
         _machine.Check(_running == 0, "stage-outlived-disposal", $"{_running} calls of a parallel stage run after its disposal");
@@ -132,7 +132,7 @@ internal sealed class ReaderCase
             }
             else if (_random.Next(20) == 0)
             {
-                // Does not listen; the disposal waits for it.
+                // Ignores cancellation, so the disposal has to wait.
                 await _machine.Platform.Clock.DelayAsync(StubbornTime, CancellationToken.None);
             }
             else

@@ -37,7 +37,7 @@ internal sealed class SteppedWriter(
         ElementId node = _deleted ?? model.ListNodes()[random.Next(model.NodeCount)].Id;
         var query = new Neighbours(node, Limit: 1 + random.Next(3));
         GraphAnswer answer = await machine.Graph.Store.AskAsync(query, at: null, cancellation);
-        machine.Check(answer.Equals(model.Ask(query)), "remaining-edges", $"node {node} has other edges than in the model");
+        machine.Check(answer.Equals(model.Ask(query)), "remaining-edges", $"node {node} has different edges than in the model");
         if (answer is NeighboursAnswer { Neighbours.Length: > 0 } page)
         {
             _deleted = node;

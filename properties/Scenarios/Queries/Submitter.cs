@@ -1,12 +1,12 @@
-// Submits trees of work to a pool: each piece submits others and joins them, some fail, some are cancelled, and the pool stops under them.
-// Every piece ends, none runs twice, and when the roots have ended nothing of the tree runs any more.
+// Submits trees of work to a pool. Each work item submits others and joins them; some fail, some are cancelled, and the pool is stopped
+// while they run. Every item must end, none may run twice, and none may be running once the roots have ended.
 
 using SimGraph.Query;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>A client that submits work which submits work.</summary>
+/// <summary>A client that submits work items which submit further work.</summary>
 internal sealed class Submitter(QueryMachine machine, string name)
 {
     private readonly Random _random = machine.Platform.Random.Get(name);
@@ -33,7 +33,7 @@ internal sealed class Submitter(QueryMachine machine, string name)
         WorkerPool pool = machine.Pools.Pool;
         var tree = new Tree { Fails = _random.Next(4) == 0, Lingers = _random.Next(10) == 0, CleansUp = _random.Next(4) == 0 };
         var roots = new List<PoolWork>();
-        bool isWhole = true;
+        bool isComplete = true;
         try
         {
             for (int i = 1 + _random.Next(5); i > 0; i--)
@@ -44,7 +44,7 @@ internal sealed class Submitter(QueryMachine machine, string name)
         }
         catch (Exception exception)
         {
-            isWhole = false;
+            isComplete = false;
             Explain(exception, tree, cancellation.IsCancellationRequested || machine.Pools.WasStopped(pool));
         }
 
@@ -56,22 +56,22 @@ internal sealed class Submitter(QueryMachine machine, string name)
             }
             catch (Exception exception)
             {
-                isWhole = false;
+                isComplete = false;
                 Explain(exception, tree, cancellation.IsCancellationRequested || machine.Pools.WasStopped(pool));
             }
         }
 
-        machine.Check(tree.Running == 0, "work-outlived-its-end", $"{tree.Running} pieces of work run although the roots have ended");
+        machine.Check(tree.Running == 0, "work-outlived-its-end", $"{tree.Running} work items are running although the roots have ended");
         machine.Check(
-            !isWhole || tree.Begun == tree.Submitted + roots.Count, "work-lost",
-            $"{tree.Begun} pieces were run, of {tree.Submitted + roots.Count} submitted");
-        tree.IsOver = true;
+            !isComplete || tree.Begun == tree.Submitted + roots.Count, "work-lost",
+            $"{tree.Begun} work items ran out of {tree.Submitted + roots.Count} submitted");
+        tree.HasEnded = true;
         machine.World.Count("query.work", tree.Begun);
     }
 
     private async Task WorkAsync(Tree tree, PoolWorker worker, int depth, CancellationToken cancellation)
     {
-        machine.Check(!tree.IsOver, "work-ran-after-its-end", "work began although its root has ended");
+        machine.Check(!tree.HasEnded, "work-ran-after-its-end", "work began although its root has ended");
         tree.Begun++;
         tree.Running++;
         try
@@ -98,7 +98,7 @@ internal sealed class Submitter(QueryMachine machine, string name)
             tree.Running--;
             if (tree.CleansUp)
             {
-                // Also after a cancellation, and no worker joins it: only the pool can end it.
+                // Submitted even after a cancellation, and no worker joins it, so only the pool can end it.
                 tree.CleanUps.Add(await worker.SubmitAsync(static (_, _) => Task.CompletedTask, CancellationToken.None));
             }
         }
@@ -162,6 +162,6 @@ internal sealed class Submitter(QueryMachine machine, string name)
 
         public int Running { get; set; }
 
-        public bool IsOver { get; set; }
+        public bool HasEnded { get; set; }
     }
 }

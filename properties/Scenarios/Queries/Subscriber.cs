@@ -6,7 +6,7 @@ namespace SimGraph.Properties.Queries;
 /// <summary>A client that subscribes to changes and unsubscribes at random moments.</summary>
 internal sealed class Subscriber(QueryMachine machine, string name)
 {
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
     private readonly Random _random = machine.Platform.Random.Get(name);
 
     public async Task RunAsync(CancellationToken cancellation)
@@ -43,7 +43,7 @@ internal sealed class Subscriber(QueryMachine machine, string name)
         watch.Begin(subscription);
         machine.Check(
             subscription.After == machine.Feeds.Last, "subscribed-elsewhere",
-            $"it begins behind {subscription.After}, and {machine.Feeds.Last} is published");
+            $"the subscription starts after {subscription.After}, but the last published index is {machine.Feeds.Last}");
         try
         {
             await machine.Platform.Clock.DelayAsync(QueryMachine.Below(_random, TimeSpan.FromMilliseconds(1_000)), cancellation);
@@ -61,10 +61,10 @@ internal sealed class Subscriber(QueryMachine machine, string name)
             subscription.Failure is null or NotSupportedException
                 && (subscription.Failure is not null) == (watch.FailsAt > 0 && watch.Notices >= watch.FailsAt),
             "wrong-failure",
-            $"the handler fails at notice {watch.FailsAt}, and after {watch.Notices} the subscription has {subscription.Failure}");
+            $"the handler fails at notice {watch.FailsAt}, but after {watch.Notices} notices the subscription has {subscription.Failure}");
     }
 
-    /// <summary>What was published has been told in the end, though nothing more is published.</summary>
+    /// <summary>Waits until all published changes are delivered, which must not depend on further publications.</summary>
     private async Task CatchUpAsync(ChangeFeed feed, NoticeWatch watch, ulong last, CancellationToken cancellation)
     {
         while (watch.Cursor < last)
@@ -74,7 +74,7 @@ internal sealed class Subscriber(QueryMachine machine, string name)
                 return;
             }
 
-            await machine.Platform.Clock.DelayAsync(Glance, cancellation);
+            await machine.Platform.Clock.DelayAsync(PollInterval, cancellation);
         }
 
         machine.Reached("query.subscriber-caught-up");

@@ -3,7 +3,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries;
 
-/// <summary>Makes commands with upserts, between operations that change which nodes match.</summary>
+/// <summary>Generates commands that mix upserts with operations that change which nodes match.</summary>
 internal sealed class UpsertMaker(Random random)
 {
     public GraphCommand Make(GraphState model)

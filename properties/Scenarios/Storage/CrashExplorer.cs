@@ -1,9 +1,10 @@
-// Crash at every operation of the disk: the workload is recorded once, and from every moment of it every survivor (SurvivalPatterns) is
-// recovered from, in a world of its own. A process that is killed leaves more: the next one sees what was not flushed. So from every
-// moment, a killed process is followed by another one, which finds that, and by a power loss as soon as it has: what it found, it must
-// have made durable. Then the same for a recovery: one survivor is drawn, another workload goes on from it, and is recorded in its turn.
+// Crashes at every disk operation. The workload is recorded once, and at every crash point each possible survivor (SurvivalPatterns) is
+// recovered in its own world. A killed process leaves more than a power loss, because the next process sees unflushed data. So at every
+// crash point, a killed process is also followed by a second one, and by a power loss as soon as that process has read the data: it must
+// have made everything it found durable. Recovery is then explored the same way: one survivor is drawn, and another workload continues from
+// it and is recorded in turn.
 //
-// After Pillai et al. (OSDI 2014) and Mohan et al., "Finding Crash-Consistency Bugs with Bounded Black-Box Crash Testing" (OSDI 2018).
+// Based on Pillai et al. (OSDI 2014) and Mohan et al., "Finding Crash-Consistency Bugs with Bounded Black-Box Crash Testing" (OSDI 2018).
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
@@ -11,21 +12,22 @@ using SimGraph.Simulation.Disk;
 namespace SimGraph.Properties.Storage;
 
 /// <summary>Explores crashes at every moment of a workload.</summary>
-/// <param name="worlds">Where everything runs.</param>
-/// <param name="limits">How far it goes.</param>
-/// <param name="seed">Where samples are drawn from.</param>
+/// <param name="worlds">Runs the worlds.</param>
+/// <param name="limits">Bounds the exploration.</param>
+/// <param name="seed">Seeds the sampling.</param>
 internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ulong seed)
 {
     internal const string ExploredProbe = "storage.crash-point-explored";
     internal const string RecoveryExploredProbe = "storage.recovery-explored";
 
-    // Survivors that are the same for the same expectation need no second recovery.
+    // Identical survivors with the same expectation need no second recovery.
     private readonly HashSet<(UInt128 Digest, int Expectation)> _seen = [];
     private readonly Dictionary<object, int> _expectations = new(ReferenceEqualityComparer.Instance);
 
-    /// <summary>Explores a workload on an empty disk, and recoveries of what it leaves.</summary>
-    /// <param name="create">Makes the workload of each depth, an equal one each time; those behind the first adopt what the one before
-    /// left.</param>
+    /// <summary>Explores a workload on an empty disk, and the recoveries that follow it.</summary>
+    /// <param name="create">
+    /// Creates the workload for a depth, identically on each call. Each workload after the first adopts the previous one's expectation.
+    /// </param>
     public void Explore(Func<int, IStorageWorkload> create)
     {
         DiskSnapshot disk = DiskSnapshot.Empty;
@@ -48,7 +50,7 @@ internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ul
 
             CrashPoint point = recording.Points[(int)(Seeds.Derive(seed, (ulong)depth) % (ulong)recording.Points.Count)];
 
-            // A killed process counts too: what it left in the page cache is seen by the next one, and lost with the power.
+            // A killed process counts too: the next process sees what it left in the page cache, and a power loss discards that.
             ulong drawn = Seeds.Derive(~seed, (ulong)depth);
             Survivor[] survivors = [.. new SurvivalPatterns(point.Disk, subsetsMax: 0, chosenMax: 2, drawn).All()];
             disk = survivors[drawn % (ulong)survivors.Length].Disk;
@@ -91,18 +93,18 @@ internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ul
             () => $"after {(survivor.LosesPower ? "power loss" : "a crash")} {where}; survivor: {survivor}\n{workload.Describe()}");
     }
 
-    // The power fails as soon as the second process is certain of something else than what it was told.
+    // The power fails as soon as the second process's expectation differs from the one it adopted.
     private bool CrashTwice(IStorageWorkload workload, object adopted, Survivor killed, long faultsBefore, string where)
     {
         var second = new SecondProcess(worlds, seed);
-        if (second.Run(workload, adopted, killed, faultsBefore, goesToItsEnd: false, $"a crash {where}") is not { } moment)
+        if (second.Run(workload, adopted, killed, faultsBefore, runsToEnd: false, $"a crash {where}") is not { } moment)
         {
             return false;
         }
 
         foreach (Survivor survivor in second.Survivors(moment))
         {
-            string both = $"at operation {moment.Number} of the process that went on after a crash {where}";
+            string both = $"at operation {moment.Number} of the process that continued after a crash {where}";
             if (IsNew(survivor, moment.Expectation) && !Check(workload, moment.Expectation, survivor, faultsBefore + 1, both))
             {
                 return false;

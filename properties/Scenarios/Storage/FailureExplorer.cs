@@ -1,7 +1,7 @@
-// Fails the first, second, third ... operation of the disk that one kind of error can strike, until the workload comes through unharmed;
-// of the later ones in a long workload it draws some. Soon after the failure, later, and at the end of the run, the process or the power
-// fails too, and what is left must be as expected. At the end another process goes on as well, and then the power fails. Each run begins
-// on an empty disk, or on what a workload that was cut off has left, so that the operations of recovery fail as well.
+// For each kind of error, fails the first, second, third ... disk operation that it can affect, until the workload finishes without
+// reaching the failure. Later operations of a long workload are sampled. A crash or power loss follows soon after the failure, later, and
+// at the end of the run, and the disk must then meet the expectation. At the end, a second process also continues before the power fails.
+// Each run starts on an empty disk or on one left by an interrupted workload, so that recovery operations fail too.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
@@ -9,19 +9,19 @@ using SimGraph.Simulation.Disk;
 namespace SimGraph.Properties.Storage;
 
 /// <summary>Explores single failures of the disk.</summary>
-/// <param name="worlds">Where everything runs.</param>
-/// <param name="limits">How far it goes.</param>
-/// <param name="seed">Where samples are drawn from.</param>
+/// <param name="worlds">Runs the worlds.</param>
+/// <param name="limits">Bounds the exploration.</param>
+/// <param name="seed">Seeds the sampling.</param>
 internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, ulong seed)
 {
     internal const string UnharmedProbe = "storage.unharmed-after-all-failures";
 
     private const int MomentsMax = 8;
 
-    // The first are failed one by one. Behind them the distances grow with the way, so that a long workload is gone through to its end.
+    // The first operations are failed one by one. After them the gaps grow, so that a long workload is covered to its end.
     private const int OneByOne = 8;
 
-    // The cut that left what it begins with, if there was one.
+    // Counts the interruption that produced the initial disk, if there was one.
     private int _faultsBefore;
 
     private static readonly DiskFaultKind[] Kinds =
@@ -31,8 +31,8 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
     ];
 
     /// <summary>Explores every kind of failure.</summary>
-    /// <param name="create">Makes the workload; each call gives an equal one.</param>
-    /// <param name="before">What ran on the disk before, and was cut off; null for an empty disk.</param>
+    /// <param name="create">Creates the workload, identically on each call.</param>
+    /// <param name="before">A workload that ran on the disk earlier and was interrupted; null for an empty disk.</param>
     public void Explore(Func<IStorageWorkload> create, IStorageWorkload? before)
     {
         DiskSnapshot disk = DiskSnapshot.Empty;
@@ -81,7 +81,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
     {
         var moments = new List<CrashPoint>();
         bool struck = false;
-        bool goesOn = worlds.Run(
+        bool continues = worlds.Run(
             new WorldSetting(disk, workload.RunAsync)
             {
                 FaultsBefore = _faultsBefore,
@@ -91,7 +91,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                     int operations = 0;
                     machine.Disk.OperationLanding = () =>
                     {
-                        // The first, second, fourth, eighth ... operation behind it.
+                        // The first, second, fourth, eighth ... operation after the failure.
                         operations += machine.Disk.OpportunitiesOf(kind) >= nth ? 1 : 0;
                         if (operations > 0 && (operations & (operations - 1)) == 0 && moments.Count < MomentsMax)
                         {
@@ -104,11 +104,11 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                     moments.Add(new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation));
                 },
             },
-            () => $"while operation {nth} that can suffer {kind} suffered it\n{workload.Describe()}");
+            () => $"with {kind} injected at eligible operation {nth}\n{workload.Describe()}");
         strikes = struck;
-        if (!goesOn || !struck)
+        if (!continues || !struck)
         {
-            return goesOn;
+            return continues;
         }
 
         worlds.Count("storage.failures");
@@ -126,12 +126,12 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
             }
         }
 
-        return GoOn(create(), moments[^1], kind, nth);
+        return RunSecondProcess(create(), moments[^1], kind, nth);
     }
 
-    // After the failure another process goes on, on the same device that never lost its power: what the failure took away is still to be
-    // seen, and nothing flushes it again.
-    private bool GoOn(IStorageWorkload workload, CrashPoint end, DiskFaultKind kind, int nth)
+    // After the failure, a second process continues on the same device without a power loss. Data that the failure lost is still visible,
+    // and nothing flushes it again.
+    private bool RunSecondProcess(IStorageWorkload workload, CrashPoint end, DiskFaultKind kind, int nth)
     {
         Survivor[] killed =
             [.. new SurvivalPatterns(end.Disk, subsetsMax: 0, chosenMax: 0, seed).All().Where(static survivor => !survivor.LosesPower)
@@ -140,8 +140,8 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
         {
             var second = new SecondProcess(worlds, Seeds.Derive(seed, (ulong)nth));
             if (second.Run(
-                workload, end.Expectation, left, _faultsBefore + 2, goesToItsEnd: true,
-                $"operation {nth} that can suffer {kind} suffered it") is not { } moment)
+                workload, end.Expectation, left, _faultsBefore + 2, runsToEnd: true,
+                $"{kind} at eligible operation {nth}") is not { } moment)
             {
                 return false;
             }
@@ -165,7 +165,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
             new WorldSetting(
                 survivor.Disk,
                 (platform, stop) => workload.CheckAsync(platform, moment.Expectation, stop)) { FaultsBefore = faultsBefore },
-            () => $"operation {nth} that can suffer {kind} suffered it, and {moment.Number} operations later "
+            () => $"{kind} was injected at eligible operation {nth}, and {moment.Number} operations later "
                 + $"{(survivor.LosesPower ? "power loss" : "a crash")} followed; "
                 + $"survivor: {survivor}\n{workload.Describe()}");
     }

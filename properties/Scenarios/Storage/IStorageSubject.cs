@@ -1,9 +1,9 @@
 namespace SimGraph.Properties.Storage;
 
-/// <summary>A storage component under crash test: draws plans of workloads. Stateless.</summary>
+/// <summary>A storage component under crash test. It draws workload plans and is stateless.</summary>
 internal interface IStorageSubject
 {
-    /// <summary>The part behind <c>storage-</c> in the scenario's name: <c>wal</c>, <c>lsm</c>.</summary>
+    /// <summary>The part after <c>storage-</c> in the scenario's name, such as <c>wal</c> or <c>lsm</c>.</summary>
     string Name { get; }
 
     /// <summary>One line for lists of scenarios.</summary>

@@ -1,44 +1,43 @@
-// What a component under crash test does, what must be found afterwards, and how that is looked for. One object serves every explorer: it
-// runs once, and its checks run many times, each on a fork of the disk in a world of its own.
+// A workload defines the operations on a component under crash test, the expected content afterwards, and how to check it. One object
+// serves every explorer: it runs once, and its checks run many times, each on a fork of the disk in its own world.
 
 using SimGraph.Runtime;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>Operations on one component, with a model of what they leave behind.</summary>
+/// <summary>Operations on one component, with a model of the resulting content.</summary>
 internal interface IStorageWorkload
 {
     /// <summary>
-    /// What must be found, and what may be found, if the power failed now: an immutable value, and the same object while nothing changes.
-    /// It is read at every disk operation, so reading it must be O(1) (persistent collections, or a prefix of the plan). What the disk may
-    /// hold counts from the moment before its first write could begin; what is acknowledged is certain from the moment at which the call
-    /// has returned.
+    /// The content that must and may be found if the power fails now. It is immutable, and the same object as long as nothing changes. It
+    /// is read at every disk operation, so reading it must be O(1) (persistent collections, or a prefix of the plan). Data counts as
+    /// possible before its first write can begin, and as certain once the acknowledging call has returned.
     /// </summary>
     object Expectation { get; }
 
-    /// <summary>The plan in words, for the report of a violation: options and operations.</summary>
+    /// <summary>Describes the plan's options and operations for a violation report.</summary>
     string Describe();
 
     /// <summary>
-    /// Before <see cref="RunAsync"/>, at most once: the disk is not empty, but holds what another workload of the same subject (with other
-    /// options) left when it was cut off or ended with this expectation. Without it the disk is empty.
+    /// Declares that the disk holds the data of another workload of the same subject (with different options), which ended or was
+    /// interrupted with this expectation. Call it at most once, before <see cref="RunAsync"/>; otherwise the disk is empty.
     /// </summary>
     void Adopt(object expectation);
 
     /// <summary>
-    /// Opens the component, compares what is there with what was adopted (from then on that is certain), performs the operations, stops
-    /// the component; cut short when
-    /// <paramref name="stop"/> is cancelled. An exception of the component that a failing disk explains ends it quietly: the component is
-    /// stopped and the expectation says what is uncertain. Everything else propagates. Called once; the process may die in the middle.
+    /// Opens the component, compares its content with the adopted expectation (the content is certain from then on), performs the
+    /// operations, and stops the component. It ends early when <paramref name="stop"/> is cancelled. An exception that a disk failure
+    /// explains ends it quietly: the component is stopped, and the expectation records what is uncertain. Other exceptions propagate.
+    /// Called once; the process may die at any point.
     /// </summary>
-    /// <exception cref="StorageViolationException">The component broke a promise while it ran.</exception>
+    /// <exception cref="StorageViolationException">The component violated a guarantee while it ran.</exception>
     Task RunAsync(IPlatform platform, CancellationToken stop);
 
     /// <summary>
-    /// After a crash, power loss or stop, on a disk without faults: opens the component, compares with the expectation, performs a few
-    /// further operations, stops, opens again and compares again. Leaves the workload's own state alone: thousands of checks of different
-    /// expectations follow one run.
+    /// Runs after a crash, power loss or stop, on a disk without faults. Opens the component, compares it with the expectation, performs a
+    /// few more operations, then stops, reopens and compares again. It must not change the workload's own state, because thousands of
+    /// checks with different expectations follow one run.
     /// </summary>
-    /// <exception cref="StorageViolationException">Something acknowledged is missing, or something is there that cannot be.</exception>
+    /// <exception cref="StorageViolationException">Acknowledged data is missing, or impossible data is present.</exception>
     Task CheckAsync(IPlatform platform, object expectation, CancellationToken stop);
 }

@@ -1,9 +1,9 @@
 namespace SimGraph.Properties.Storage;
 
-/// <summary>How a life of a disk ends.</summary>
+/// <summary>How one boot on a disk ends.</summary>
 internal enum LifeEnd
 {
-    /// <summary>The program comes to its end, or is asked to stop before.</summary>
+    /// <summary>The program finishes, or is stopped gracefully.</summary>
     Stop,
 
     /// <summary>The process is killed: the page cache survives.</summary>

@@ -3,12 +3,13 @@ using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>One life of a disk: what is done, how the disk misbehaves, and how it ends.</summary>
-/// <param name="Workload">What is done.</param>
-/// <param name="Faults">How the disk misbehaves.</param>
-/// <param name="EndsAfter">The end comes when this many operations of the disk have begun to take effect, if the program has not ended
-/// before.</param>
-/// <param name="End">How it ends.</param>
+/// <summary>One boot on a disk: the workload, the disk faults, and how the boot ends.</summary>
+/// <param name="Workload">The workload to run.</param>
+/// <param name="Faults">The disk faults.</param>
+/// <param name="EndsAfter">
+/// The boot ends once this many disk operations have begun to take effect, unless the program has ended earlier.
+/// </param>
+/// <param name="End">How the boot ends.</param>
 internal sealed record LifePlan(WorkloadPlan Workload, DiskFaultOptions Faults, int EndsAfter, LifeEnd End)
 {
     public override string ToString() =>

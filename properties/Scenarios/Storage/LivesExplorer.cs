@@ -1,6 +1,6 @@
-// One disk, many lives: a workload runs under random faults, is cut off or stopped at a random moment, what is left is checked on a fork,
-// and the next one goes on from it. What only a long history brings about (an unflushed recovery followed by a power loss, numbers that
-// are used again) shows here.
+// Many boots on one disk. A workload runs under random faults and is interrupted or stopped at a random moment; the disk is checked on a
+// fork, and the next workload continues from it. This finds bugs that need a long history, such as an unflushed recovery followed by a
+// power loss, or reused numbers.
 
 using System.Globalization;
 using SimGraph.Runtime;
@@ -11,8 +11,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Storage;
 
 /// <summary>Explores long histories of one disk.</summary>
-/// <param name="worlds">Where everything runs.</param>
-/// <param name="seed">Where samples are drawn from.</param>
+/// <param name="worlds">Runs the worlds.</param>
+/// <param name="seed">Seeds the sampling.</param>
 internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
 {
     internal const string LivedProbe = "storage.next-life-begun";
@@ -21,7 +21,7 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
     private readonly List<string> _past = [];
     private long _faults;
 
-    /// <summary>Lives them, one after the other.</summary>
+    /// <summary>Runs the planned boots in order.</summary>
     public void Explore(IReadOnlyList<LifePlan> lives)
     {
         DiskSnapshot disk = DiskSnapshot.Empty;
@@ -66,16 +66,16 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
     private CrashPoint? Live(LifePlan plan, IStorageWorkload workload, DiskSnapshot disk, int life)
     {
         CrashPoint? end = null;
-        bool goesOn = worlds.Run(
+        bool continues = worlds.Run(
             new WorldSetting(disk, workload.RunAsync)
             {
                 FaultsBefore = _faults,
                 Faults = plan.Faults,
                 Script = async (_, machine, _) => end = await LiveAsync(plan, workload, machine),
             },
-            () => Describe(plan, life, "while it lived"));
+            () => Describe(plan, life, "while it ran"));
         _faults += worlds.LastFaults + (plan.End == LifeEnd.Stop ? 0 : 1);
-        return goesOn ? end : null;
+        return continues ? end : null;
     }
 
     private static async Task<CrashPoint> LiveAsync(LifePlan plan, IStorageWorkload workload, Machine machine)
@@ -104,6 +104,6 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
         const int PastMax = 5;
         string past = string.Join("\n", _past.TakeLast(PastMax));
         return string.Create(
-            CultureInfo.InvariantCulture, $"in life {life}, {when}\n{plan}\nbefore it ({_past.Count} lives, the last of them):\n{past}");
+            CultureInfo.InvariantCulture, $"in life {life}, {when}\n{plan}\nthe most recent of {_past.Count} earlier lives:\n{past}");
     }
 }

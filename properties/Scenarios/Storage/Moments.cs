@@ -2,12 +2,12 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>Waits for moments in the life of a machine on which a workload runs.</summary>
+/// <summary>Waits for specific moments on a machine that runs a workload.</summary>
 internal static class Moments
 {
     /// <summary>
-    /// The first moment at which an operation is about to take effect and the workload expects something else than it adopted; or the end
-    /// of its program.
+    /// Waits until an operation is about to take effect and the workload's expectation differs from the adopted one, or until the program
+    /// ends.
     /// </summary>
     public static async Task<CrashPoint> WhenCertainAsync(Machine machine, IStorageWorkload workload, object adopted)
     {
@@ -26,14 +26,14 @@ internal static class Moments
         return point ?? new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation);
     }
 
-    /// <summary>Waits until this is true when an operation is about to take effect, or until the machine's program has ended.</summary>
-    public static async Task WhenAsync(Machine machine, Func<bool> isOver)
+    /// <summary>Waits until the condition holds as an operation is about to take effect, or until the machine's program ends.</summary>
+    public static async Task WhenAsync(Machine machine, Func<bool> condition)
     {
         var moment = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Incarnation process = machine.Process!;
         machine.Disk.OperationLanding = () =>
         {
-            if (isOver())
+            if (condition())
             {
                 moment.TrySetResult();
             }

@@ -3,14 +3,14 @@ using SimGraph.Runtime.Tasks;
 namespace SimGraph.Properties.Storage;
 
 /// <summary>
-/// The end of a component that is stopped in order: its stop ends, a second one changes nothing, and nothing that it started is left,
-/// whoever owns the scope around it.
+/// Checks a component's graceful stop: the stop returns, a second stop changes nothing, and none of its tasks remains, even though the
+/// surrounding scope has not been stopped.
 /// </summary>
 internal static class OrderlyEnd
 {
     private const int StopsMax = 20;
 
-    /// <summary>Stops it, and stops it again while a disk that hangs takes longer than a stop waits.</summary>
+    /// <summary>Stops the component, retrying while a hung disk makes the stop time out.</summary>
     public static async Task StopAsync(Func<Task> stop)
     {
         for (int i = 1; ; i++)
@@ -27,14 +27,14 @@ internal static class OrderlyEnd
         }
     }
 
-    /// <summary>Stops it, and looks at what is left in the scope that it was opened in and that holds nothing else.</summary>
-    /// <exception cref="StorageViolationException">Something is, or the second stop throws.</exception>
+    /// <summary>Stops the component and checks that its owning scope, which holds nothing else, is empty.</summary>
+    /// <exception cref="StorageViolationException">A task is still alive, or the second stop throws.</exception>
     public static async Task StopAsync(string subject, Func<Task> stop, TaskScope owner)
     {
         await StopAsync(stop);
         if (owner.SnapshotAlive() is { Count: > 0 } alive)
         {
-            throw new StorageViolationException($"{subject}.outlived-stop", $"it is stopped, but {string.Join(", ", alive)} is alive");
+            throw new StorageViolationException($"{subject}.outlived-stop", $"the stop returned, but {string.Join(", ", alive)} is alive");
         }
 
         try

@@ -1,5 +1,5 @@
-// Whoever is told to give up does so at once: a call that is cancelled begins nothing more on the disk, which may hang. What it had begun
-// already ends when the disk lets it.
+// Cancellation must be prompt: a cancelled call starts no further operation on the disk, which may hang. Operations that it has already
+// started end when the disk completes them.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
@@ -7,10 +7,10 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>Checks that calls end soon after their token is cancelled. Of one workload.</summary>
+/// <summary>Checks that the calls of one workload end soon after their token is cancelled.</summary>
 internal sealed class Promptness : IDisposable
 {
-    /// <summary>Far more than an operation of a disk that does not hang takes, and far less than one that hangs.</summary>
+    /// <summary>Far longer than a normal disk operation takes, and far shorter than a hung one.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
 
     private readonly string _subject;
@@ -19,7 +19,7 @@ internal sealed class Promptness : IDisposable
     private TimeSpan? _cancelledAt;
 
     /// <param name="subject">First part of the violation's name.</param>
-    /// <param name="platform">Whose clock counts.</param>
+    /// <param name="platform">Provides the clock.</param>
     /// <param name="stop">The token that every call is given.</param>
     public Promptness(string subject, IPlatform platform, CancellationToken stop)
     {
@@ -29,7 +29,7 @@ internal sealed class Promptness : IDisposable
     }
 
     /// <summary>Awaits a call that was given the token.</summary>
-    /// <exception cref="StorageViolationException">It ended long after the token was cancelled.</exception>
+    /// <exception cref="StorageViolationException">The call ended long after the token was cancelled.</exception>
     public async Task CallAsync(object what, Func<Task> call) => await CallAsync(what, async () =>
     {
         await call();
@@ -37,7 +37,7 @@ internal sealed class Promptness : IDisposable
     });
 
     /// <summary>Awaits a call that was given the token.</summary>
-    /// <exception cref="StorageViolationException">It ended long after the token was cancelled.</exception>
+    /// <exception cref="StorageViolationException">The call ended long after the token was cancelled.</exception>
     public async Task<T> CallAsync<T>(object what, Func<Task<T>> call)
     {
         TimeSpan begun = _clock.Elapsed();
@@ -65,7 +65,7 @@ internal sealed class Promptness : IDisposable
         TimeSpan since = _cancelledAt is { } cancelled ? _clock.Elapsed() - (cancelled > begun ? cancelled : begun) : TimeSpan.Zero;
         if (since > Limit)
         {
-            throw new StorageViolationException($"{_subject}.gives-up-late", $"{what} went on for {since} after its token was cancelled");
+            throw new StorageViolationException($"{_subject}.gives-up-late", $"{what} continued for {since} after its token was cancelled");
         }
     }
 }

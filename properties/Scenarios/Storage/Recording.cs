@@ -1,6 +1,6 @@
-// Runs a workload once and keeps the disk, with what is expected of it, at every moment at which something changed. The moment just before
-// an operation takes effect, while it is in flight, stands for all moments since the one before: the disk is the same, and what was
-// promised since then is promised by now.
+// Runs a workload once and saves the disk and the expectation whenever either has changed. The moment just before an in-flight operation
+// takes effect represents all moments since the previous one: the disk is the same, and the expectation includes every promise made in
+// between.
 
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
@@ -15,10 +15,10 @@ internal sealed class Recording(IStorageWorkload workload)
     private object? _expectation;
     private int _operations;
 
-    /// <summary>The moments, in order; the last one is the end.</summary>
+    /// <summary>The crash points, in order; the last one is the end of the run.</summary>
     public IReadOnlyList<CrashPoint> Points => _points;
 
-    /// <summary>Runs it.</summary>
+    /// <summary>Runs and records the workload.</summary>
     /// <returns>False when the series has ended.</returns>
     public bool Run(WorldSeries worlds, DiskSnapshot disk, string what, long faultsBefore = 0) => worlds.Run(
         new WorldSetting(disk, workload.RunAsync)
@@ -35,7 +35,8 @@ internal sealed class Recording(IStorageWorkload workload)
         () => $"while the workload was recorded ({what})\n{workload.Describe()}");
 
     /// <summary>
-    /// Runs a workload, and cuts it off at some moment: the disk that is left, and what is expected of it. Null when the series has ended.
+    /// Runs a workload, interrupts it at a random moment, and returns the surviving disk with its expectation. Returns null when the series
+    /// has ended.
     /// </summary>
     public static (DiskSnapshot Disk, object Expectation)? CutOff(WorldSeries worlds, IStorageWorkload workload, ulong seed, string what)
     {

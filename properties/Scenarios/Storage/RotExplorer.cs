@@ -1,5 +1,5 @@
-// Flips one bit at rest, in every file that a workload leaves, and lets the component open what it finds: it must notice, or the bit must
-// not matter. Likewise for a file that is deleted.
+// Flips one bit at a time in the files that a workload leaves, and reopens the component: it must detect the damage, or the bit must not
+// matter. Deleted files are checked the same way.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
@@ -7,14 +7,14 @@ using SimGraph.Simulation.Disk;
 namespace SimGraph.Properties.Storage;
 
 /// <summary>Explores single flipped bits.</summary>
-/// <param name="worlds">Where everything runs.</param>
-/// <param name="limits">How far it goes.</param>
-/// <param name="seed">Where samples are drawn from.</param>
+/// <param name="worlds">Runs the worlds.</param>
+/// <param name="limits">Bounds the exploration.</param>
+/// <param name="seed">Seeds the sampling.</param>
 internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulong seed)
 {
     internal const string NoticedProbe = "storage.rot-noticed";
 
-    /// <summary>Explores what a workload, which must be an <see cref="IRotCheck"/>, leaves.</summary>
+    /// <summary>Damages the files that a workload leaves. The workload must implement <see cref="IRotCheck"/>.</summary>
     public void Explore(IStorageWorkload workload)
     {
         var recording = new Recording(workload);
@@ -68,7 +68,7 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
         worlds.Count("storage.flipped-bits");
         worlds.Count("storage.recoveries");
         bool noticed = false;
-        bool goesOn = worlds.Run(
+        bool continues = worlds.Run(
             new WorldSetting(
                 rotten, async (platform, stop) =>
                     noticed = await ((IRotCheck)workload).CheckRottenAsync(platform, expectation, path, stop)) { FaultsBefore = 2 },
@@ -79,6 +79,6 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
             worlds.Reached(NoticedProbe);
         }
 
-        return goesOn;
+        return continues;
     }
 }

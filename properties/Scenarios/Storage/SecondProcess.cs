@@ -3,21 +3,22 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>After a process that was killed another one goes on, on what the first left in the page cache; then the power fails.</summary>
-/// <param name="worlds">Where everything runs.</param>
-/// <param name="seed">Where samples are drawn from.</param>
+/// <summary>After a process is killed, runs a second one on the data left in the page cache, until the power fails.</summary>
+/// <param name="worlds">Runs the worlds.</param>
+/// <param name="seed">Seeds the sampling.</param>
 internal sealed class SecondProcess(WorldSeries worlds, ulong seed)
 {
-    /// <summary>Runs it until the power fails.</summary>
-    /// <param name="workload">What it does; it adopts what the first one left.</param>
-    /// <param name="adopted">What may be there.</param>
-    /// <param name="killed">The disk that it finds.</param>
-    /// <param name="faultsBefore">Faults that led to it.</param>
-    /// <param name="goesToItsEnd">The power fails when it has done everything; otherwise as soon as it is certain of something else than
-    /// it was told.</param>
-    /// <param name="where">Says where the first one was killed.</param>
-    /// <returns>That moment; null when the series has ended.</returns>
-    public CrashPoint? Run(IStorageWorkload workload, object adopted, Survivor killed, long faultsBefore, bool goesToItsEnd, string where)
+    /// <summary>Runs the second process until the power fails.</summary>
+    /// <param name="workload">The second process's workload.</param>
+    /// <param name="adopted">The first process's expectation, which the workload adopts.</param>
+    /// <param name="killed">The disk that the first process left.</param>
+    /// <param name="faultsBefore">The number of faults that led to that disk.</param>
+    /// <param name="runsToEnd">
+    /// If true, the power fails after the workload has finished; otherwise as soon as its expectation differs from the adopted one.
+    /// </param>
+    /// <param name="where">Describes where the first process was killed.</param>
+    /// <returns>The moment of the power loss, or null when the series has ended.</returns>
+    public CrashPoint? Run(IStorageWorkload workload, object adopted, Survivor killed, long faultsBefore, bool runsToEnd, string where)
     {
         CrashPoint? moment = null;
         workload.Adopt(adopted);
@@ -28,7 +29,7 @@ internal sealed class SecondProcess(WorldSeries worlds, ulong seed)
                 FaultsBefore = faultsBefore,
                 Script = async (_, machine, _) =>
                 {
-                    if (goesToItsEnd)
+                    if (runsToEnd)
                     {
                         await machine.Process!.Exited;
                         moment = new CrashPoint(0, machine.Disk.TakeSnapshot(), workload.Expectation);
@@ -39,10 +40,10 @@ internal sealed class SecondProcess(WorldSeries worlds, ulong seed)
                     }
                 },
             },
-            () => $"while another process went on after {where}; survivor: {killed}\n{workload.Describe()}") ? moment : null;
+            () => $"while another process continued after {where}; survivor: {killed}\n{workload.Describe()}") ? moment : null;
     }
 
-    /// <summary>What the worst losses of power leave then.</summary>
+    /// <summary>The worst survivors of a power loss at that moment.</summary>
     public IEnumerable<Survivor> Survivors(CrashPoint moment) =>
         new SurvivalPatterns(moment.Disk, subsetsMax: 0, chosenMax: 1, seed).Worst();
 }

@@ -1,7 +1,7 @@
-// At the first, second, third ... operation the workload is told to stop, and from that moment on the disk hangs; or the disk becomes
-// full, and it is told a little later. Every call that it was in ends soon (Promptness), the component's own stop takes no longer than the
-// disk, and what is left must be as expected. Each run begins on an empty disk, or on what a workload that was cut off has left, so that
-// openings are interrupted as well.
+// Requests a stop at the first, second, third ... operation. Either the disk hangs from that moment on, or it becomes full and the stop is
+// requested a little later. Every call in progress must end soon (Promptness), the component's own stop must take no longer than the disk,
+// and the disk must then meet the expectation. Each run starts on an empty disk or on one left by an interrupted workload, so that
+// recoveries are interrupted too.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
@@ -11,10 +11,10 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>Explores stops at every moment of a workload, while the disk is in trouble.</summary>
-/// <param name="worlds">Where everything runs.</param>
-/// <param name="limits">How far it goes.</param>
-/// <param name="seed">Where samples are drawn from.</param>
+/// <summary>Explores stops at every moment of a workload while the disk hangs or is full.</summary>
+/// <param name="worlds">Runs the worlds.</param>
+/// <param name="limits">Bounds the exploration.</param>
+/// <param name="seed">Seeds the sampling.</param>
 internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulong seed)
 {
     internal const string StoppedProbe = "storage.stopped-in-trouble";
@@ -23,12 +23,12 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
     private static readonly TimeSpan FullTime = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan StopLimit = TimeSpan.FromMinutes(10);
 
-    // The cut that left what it begins with, if there was one.
+    // Counts the interruption that produced the initial disk, if there was one.
     private int _faultsBefore;
 
     /// <summary>Explores every moment, or a sample when there are many.</summary>
-    /// <param name="create">Makes the workload; each call gives an equal one.</param>
-    /// <param name="before">What ran on the disk before, and was cut off; null for an empty disk.</param>
+    /// <param name="create">Creates the workload, identically on each call.</param>
+    /// <param name="before">A workload that ran on the disk earlier and was interrupted; null for an empty disk.</param>
     public void Explore(Func<IStorageWorkload> create, IStorageWorkload? before)
     {
         DiskSnapshot disk = DiskSnapshot.Empty;
@@ -58,12 +58,12 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                 return;
             }
 
-            // The first ones are openings; of the rest some will do.
+            // Try each of the first operations, which open the component, and sample the rest.
             nth += nth < limits.StopsMax / 2 ? 1 : 1 + (int)(Seeds.Derive(seed, (ulong)nth) % 8);
         }
     }
 
-    // What begins when the token is cancelled hangs; what began before does not.
+    // Operations that start after the cancellation hang; earlier ones do not.
     private static void Trouble(Machine machine, bool hangs)
     {
         if (hangs)
@@ -80,7 +80,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
         bool reached = false;
         bool hangs = Seeds.Derive(~seed, (ulong)nth) % 2 == 0;
         Machine? computer = null;
-        bool goesOn = worlds.Run(
+        bool continues = worlds.Run(
             new WorldSetting(disk, async (platform, stop) =>
             {
                 using TokenSubscription subscription = stop.Subscribe(_ => Trouble(computer!, hangs && reached), null);
@@ -95,7 +95,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                     await Moments.WhenAsync(machine, () => reached |= ++operations == nth);
                     if (reached && !hangs)
                     {
-                        // Until it is told to stop, whoever needs room fills what there is to fill.
+                        // Until the stop is requested, writers that need space fill up their buffers.
                         machine.Disk.FillFor(TroubleTime);
                         await harness.Clock.DelayAsync(FullTime, CancellationToken.None);
                     }
@@ -104,11 +104,11 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                     end = new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation);
                 },
             },
-            () => $"told to stop {How(hangs)}, at operation {nth}\n{workload.Describe()}");
+            () => $"stop requested {How(hangs)}, at operation {nth}\n{workload.Describe()}");
         isReached = reached;
-        if (!goesOn || !reached)
+        if (!continues || !reached)
         {
-            return goesOn;
+            return continues;
         }
 
         worlds.Count("storage.stops");

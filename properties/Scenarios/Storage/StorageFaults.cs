@@ -3,10 +3,10 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>Draws how a disk misbehaves in one life. Nothing here makes durable bytes wrong: what was flushed stays.</summary>
+/// <summary>Draws the disk faults of one boot. None of them corrupts durable bytes: flushed data stays intact.</summary>
 internal static class StorageFaults
 {
-    /// <summary>Faults of a life under a profile; under <c>swarm</c> a random subset of the kinds.</summary>
+    /// <summary>Draws faults for a profile; under <c>swarm</c>, a random subset of the kinds.</summary>
     public static DiskFaultOptions Draw(Random plan, string profile)
     {
         if (profile == Profiles.Performance || (profile == Profiles.Lite && plan.Next(2) == 0))
@@ -33,7 +33,7 @@ internal static class StorageFaults
         };
     }
 
-    /// <summary>One in ten outlasts the 30 s for which a tree waits for room or for a flush.</summary>
+    /// <summary>One duration in ten exceeds the 30 s that a tree waits for space or for a flush.</summary>
     private static TimeSpan DrawFullTime(Random plan)
     {
         int milliseconds = 1 + plan.Next(5_000);

@@ -2,34 +2,33 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>How far one run goes.</summary>
+/// <summary>Bounds on the exploration in one run.</summary>
 internal sealed record StorageLimits
 {
-    /// <summary>Recoveries of one exploration of crash points, about.</summary>
+    /// <summary>The approximate number of recoveries in one exploration of crash points.</summary>
     public required int RecoveriesMax { get; init; }
 
-    /// <summary>Subsets of what is not durable, for each crash point.</summary>
+    /// <summary>Subsets of the unflushed writes to try at each crash point.</summary>
     public required int SubsetsMax { get; init; }
 
-    /// <summary>Freely drawn survivors of each crash point.</summary>
+    /// <summary>Randomly drawn survivors of each crash point.</summary>
     public required int ChosenMax { get; init; }
 
-    /// <summary>How often a recovery is explored in its turn.</summary>
+    /// <summary>How many levels of crash and recovery are explored.</summary>
     public required int DepthMax { get; init; }
 
-    /// <summary>Operations that are made to fail, one in each run, for each kind of error.</summary>
+    /// <summary>Injected failures for each kind of error, one per run of the workload.</summary>
     public required int FailuresMax { get; init; }
 
-    /// <summary>Stops of one workload, one in each run.</summary>
+    /// <summary>Stops of one workload, one per run.</summary>
     public required int StopsMax { get; init; }
 
-    /// <summary>Lives of one disk.</summary>
+    /// <summary>Boots on one disk.</summary>
     public required int LivesMax { get; init; }
 
-    /// <summary>Bits that are flipped, one in each opening.</summary>
+    /// <summary>Flipped bits, one per opening.</summary>
     public required int FlipsMax { get; init; }
 
-    /// <summary>The limits of a profile.</summary>
     public static StorageLimits Of(string profile) => profile switch
     {
         Profiles.Brutal =>

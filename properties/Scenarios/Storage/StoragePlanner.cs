@@ -38,7 +38,7 @@ internal sealed class StoragePlanner(IReadOnlyList<IStorageSubject> subjects, Pl
         }
     }
 
-    // Crash points are the mode with the most worlds in each run, so the others come more often than their share of the work.
+    // Crash points need the most worlds per run, so the other modes are drawn more often than their share of the work.
     private StorageMode DrawMode() => profile == Profiles.Performance
         ? StorageMode.Lives
         : _shape.Next(13) switch
@@ -50,7 +50,7 @@ internal sealed class StoragePlanner(IReadOnlyList<IStorageSubject> subjects, Pl
             _ => StorageMode.Rot,
         };
 
-    // A workload, and now and then one before it.
+    // Draws a workload, sometimes preceded by another.
     private WorkloadPlan[] DrawAfter(IStorageSubject subject, int mediumEvery)
     {
         WorkloadPlan[] before = _shape.Next(2) == 0 ? [] : [Draw(subject, StorageSize.Small, "plan before")];
@@ -64,7 +64,7 @@ internal sealed class StoragePlanner(IReadOnlyList<IStorageSubject> subjects, Pl
         WorkloadPlan workload = Draw(subject, size, $"life[{life}]");
         LifeEnd end = profile == Profiles.Performance ? LifeEnd.Stop : (LifeEnd)_shape.Next(3);
 
-        // Most deaths are early: recovery is where a life is most delicate.
+        // Most boots end early, because recovery is the most delicate phase.
         int endsAfter = 1 + _shape.Next(1 << (2 + _shape.Next(10)));
         return new LifePlan(workload, StorageFaults.Draw(_shape, profile), endsAfter, end);
     }

@@ -4,23 +4,23 @@ using SimGraph.Simulation.Exploration;
 namespace SimGraph.Properties.Storage;
 
 /// <summary>One run of a storage scenario.</summary>
-/// <param name="request">What is to be seen of it.</param>
-/// <param name="plan">What it is made from.</param>
-/// <param name="seed">What its worlds choose is derived from it.</param>
-/// <param name="isShown">Which worlds those who listen hear of, by number.</param>
+/// <param name="request">The request, including its listeners.</param>
+/// <param name="plan">The plan of the run.</param>
+/// <param name="seed">The seed from which the worlds' choices are derived.</param>
+/// <param name="isShown">Selects, by number, the worlds whose events reach the listeners.</param>
 internal sealed class StorageRun(ScenarioRequest request, StoragePlan plan, ulong seed, Func<long, bool> isShown)
 {
-    // How much was asked for, and what shrinking it leaves, is told by it.
-    private const string AskedCounter = "storage.operations-planned";
+    // Shows how many operations were planned, and how many remain after shrinking.
+    private const string PlannedCounter = "storage.operations-planned";
     private readonly WorldSeries _worlds = new(request, seed, plan.ChancePoints, isShown);
 
-    /// <summary>How many worlds there were.</summary>
+    /// <summary>The number of worlds that have run.</summary>
     public long Worlds => _worlds.Worlds;
 
     /// <summary>Number of the newest world in which the workload ran.</summary>
     public long LastWorkload => _worlds.LastWorkload;
 
-    // Parts of plans of two components may have been crossed: what one of them leaves means nothing to the other.
+    // A crossover may have mixed the plans of two components, and one component cannot open the other's data.
     private WorkloadPlan[] Workloads => [.. plan.Workloads.Where(workload => workload.GetType() == plan.Workloads[0].GetType())];
 
     private LifePlan[] Lives => [.. plan.Lives.Where(life => life.Workload.GetType() == plan.Lives[0].Workload.GetType())];
@@ -32,12 +32,12 @@ internal sealed class StorageRun(ScenarioRequest request, StoragePlan plan, ulon
         if (plan.Mode == StorageMode.Lives)
         {
             LifePlan[] lives = Lives;
-            _worlds.Count(AskedCounter, lives.Sum(static life => (long)life.Workload.Amount));
+            _worlds.Count(PlannedCounter, lives.Sum(static life => (long)life.Workload.Amount));
             new LivesExplorer(_worlds, seed).Explore(lives);
         }
         else if (workloads.Length > 0)
         {
-            _worlds.Count(AskedCounter, workloads.Sum(static workload => (long)workload.Amount));
+            _worlds.Count(PlannedCounter, workloads.Sum(static workload => (long)workload.Amount));
             Explore(workloads);
         }
 

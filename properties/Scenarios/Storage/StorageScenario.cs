@@ -1,6 +1,6 @@
-// The storage scenarios: each seed is one plan (component, options, operations, mode), drawn from the run's choices, and explored in as
-// many small worlds as the profile allows. With a listener the run is made twice: first without it, to learn which world is worth looking
-// at, then with it for that world, the one that recorded the workload, and the last in which the workload ran.
+// The storage scenarios. Each seed is one plan (component, options, operations, mode), drawn from the run's choices and explored in as many
+// small worlds as the profile allows. With a listener, the run is executed twice: first without the listener, to find the world of
+// interest, then with it for that world, the world that recorded the workload, and the last world in which the workload ran.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;

@@ -1,14 +1,14 @@
 namespace SimGraph.Properties.Storage;
 
-/// <summary>How much a workload does.</summary>
+/// <summary>The size of a workload.</summary>
 internal enum StorageSize
 {
-    /// <summary>Some dozen disk operations: each is a crash point, and each is recovered from many times.</summary>
+    /// <summary>A few dozen disk operations. Each is a crash point with many recoveries.</summary>
     Small,
 
-    /// <summary>Some hundred disk operations: run again for each that is made to fail.</summary>
+    /// <summary>A few hundred disk operations. The workload runs again for each injected failure.</summary>
     Medium,
 
-    /// <summary>A few thousand: one of many lives of a disk, cut short at any moment.</summary>
+    /// <summary>A few thousand disk operations, for one of many boots on a disk, interrupted at any moment.</summary>
     Large,
 }

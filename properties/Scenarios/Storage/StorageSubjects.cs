@@ -5,14 +5,14 @@ using SimGraph.Properties.Storage.Wal;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>The components under crash test. Each gives a scenario <c>storage-NAME</c>.</summary>
+/// <summary>The components under crash test. Each has a scenario named <c>storage-NAME</c>.</summary>
 internal static class StorageSubjects
 {
-    /// <summary>All of them, in the order of their layers.</summary>
+    /// <summary>All components, in layer order.</summary>
     public static IReadOnlyList<IStorageSubject> All { get; } =
         [new WalSubject(), new LsmSubject(), new KeyValueSubject(), new GraphSubject(), new AuditSubject()];
 
-    /// <summary>A scenario for each, and one that draws among them.</summary>
+    /// <summary>One scenario per component, and one that draws among them.</summary>
     public static IEnumerable<StorageScenario> Scenarios() =>
         [.. All.Select(static subject => new StorageScenario(subject)), new StorageScenario()];
 }

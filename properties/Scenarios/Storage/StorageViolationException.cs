@@ -1,9 +1,9 @@
 namespace SimGraph.Properties.Storage;
 
-/// <summary>A component broke a promise: something acknowledged is missing, or something is there that cannot be.</summary>
+/// <summary>A component violated a guarantee: acknowledged data is missing, or impossible data is present.</summary>
 public sealed class StorageViolationException : Exception
 {
-    /// <param name="name">Stable and dotted, as <c>wal.acknowledged-lost</c>: violations are grouped by it.</param>
+    /// <param name="name">A stable dotted name, such as <c>wal.acknowledged-lost</c>, by which violations are grouped.</param>
     /// <param name="message">What was expected, and what was found.</param>
     public StorageViolationException(string name, string message)
         : base(message)
@@ -11,6 +11,6 @@ public sealed class StorageViolationException : Exception
         ViolationName = name;
     }
 
-    /// <summary>Stable and dotted.</summary>
+    /// <summary>The stable dotted name by which violations are grouped.</summary>
     public string ViolationName { get; }
 }

@@ -7,8 +7,8 @@ using SimGraph.Properties.Storage.Wal;
 namespace SimGraph.Properties.Storage;
 
 /// <summary>
-/// What is done with a component, and on which options of it: all of it is drawn before there is a world, and none of its operations
-/// depends on another.
+/// The options of a component and the operations on it. The plan is drawn before any world exists, and its operations are independent of
+/// each other.
 /// </summary>
 [JsonDerivedType(typeof(WalPlan), "wal")]
 [JsonDerivedType(typeof(LsmPlan), "lsm")]
@@ -17,13 +17,13 @@ namespace SimGraph.Properties.Storage;
 [JsonDerivedType(typeof(AuditPlan), "audit")]
 internal abstract record WorkloadPlan
 {
-    /// <summary>How much is asked of the component.</summary>
+    /// <summary>The number of operations.</summary>
     [JsonIgnore]
     public abstract int Amount { get; }
 
-    /// <summary>The same component, of which nothing is asked: it is opened, looked at and stopped.</summary>
+    /// <summary>The same options without operations: the component is only opened, checked and stopped.</summary>
     public abstract WorkloadPlan WithoutOperations();
 
-    /// <summary>Makes a workload of it; each call gives an equal one.</summary>
+    /// <summary>Creates a workload from the plan, identically on each call.</summary>
     public abstract IStorageWorkload Create();
 }

@@ -1,7 +1,6 @@
-// A run of a storage scenario is many small worlds, one after the other: a recording, then a recovery for each survivor of each crash
-// point. This counts them together: their steps, faults and probes add up, their hashes fold into one, and the first violation ends the
-// series. Each world's choices come from a seed derived of the run's and of its number, so the run as a whole stays a function of the
-// choices that its plan was drawn from.
+// A run of a storage scenario is a series of small worlds: a recording, then a recovery for each survivor of each crash point. Their steps,
+// faults and probes are summed, their hashes are folded into one, and the first violation ends the series. Each world's seed is derived
+// from the run's seed and the world's number, so the entire run remains a function of the choices that its plan was drawn from.
 
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
@@ -13,16 +12,16 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>Runs worlds and adds up what they did.</summary>
-/// <param name="request">What is to be seen of the run.</param>
-/// <param name="seed">Seeds of the worlds are derived from it.</param>
+/// <summary>Runs worlds and aggregates their results.</summary>
+/// <param name="request">The request, including its listeners.</param>
+/// <param name="seed">The seed from which the worlds' seeds are derived.</param>
 /// <param name="chancePoints">Whether chance points in the code fire.</param>
-/// <param name="isShown">Which worlds those who listen hear of, by number.</param>
+/// <param name="isShown">Selects, by number, the worlds whose events reach the listeners.</param>
 internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chancePoints, Func<long, bool> isShown)
 {
     private const string MachineName = "storage";
 
-    // A run is many worlds that know nothing of each other: this many faults lie on the way to its violation.
+    // Counts the faults that led to a violation, across the otherwise independent worlds.
     private const string FaultsToViolation = "storage.faults-to-violation";
     private static readonly TimeSpan VirtualTimeMax = TimeSpan.FromHours(1);
     private readonly SortedDictionary<string, long> _faults = new(StringComparer.Ordinal);
@@ -36,30 +35,29 @@ internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chan
     private bool _stopped;
     private int _lives;
 
-    /// <summary>How many worlds there were.</summary>
+    /// <summary>The number of worlds that have run.</summary>
     public long Worlds { get; private set; }
 
-    /// <summary>Number of the newest world in which the workload ran; all others look at what it left.</summary>
+    /// <summary>The number of the newest world in which the workload ran; later worlds only check its disk.</summary>
     public long LastWorkload { get; private set; }
 
-    /// <summary>Faults of the newest world.</summary>
+    /// <summary>The number of faults in the newest world.</summary>
     public long LastFaults { get; private set; }
 
     /// <summary>The first violation.</summary>
     public Violation? Violation { get; private set; }
 
-    /// <summary>True when no further world runs: something was violated, or the run is given up.</summary>
+    /// <summary>True when no further world runs, because of a violation or because the run was stopped.</summary>
     public bool HasEnded => Violation is not null || _stopped;
 
-    /// <summary>Adds to a counter.</summary>
     public void Count(string counter, long by = 1) => _counters[counter] = _counters.GetValueOrDefault(counter) + by;
 
-    /// <summary>Marks something that a campaign must reach.</summary>
+    /// <summary>Marks a probe as reached.</summary>
     public void Reached(string probe) => AddProbe(probe, new ProbeCount(ProbeKind.Reachable, 1, 1));
 
     /// <summary>Runs a world with one machine on a disk.</summary>
-    /// <param name="setting">Disk, faults, program, and what becomes of it.</param>
-    /// <param name="context">Says, for the report of a violation, which world this is and what the plan was.</param>
+    /// <param name="setting">The disk, faults, program and script.</param>
+    /// <param name="context">Describes this world and its plan for a violation report.</param>
     /// <returns>False when the series has ended.</returns>
     public bool Run(WorldSetting setting, Func<string> context)
     {
@@ -89,7 +87,7 @@ internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chan
         return !HasEnded;
     }
 
-    /// <summary>What all of them did.</summary>
+    /// <summary>The combined result of all worlds.</summary>
     public RunResult Result() => new()
     {
         Seed = request.Seed,
@@ -141,7 +139,7 @@ internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chan
         return record => listener(record with { Step = steps + record.Step, At = time + record.At });
     }
 
-    // Of every world in which the workload runs: what damaged the disk may be any of them.
+    // Records inputs from every world in which the workload runs, because any of them may have damaged the disk.
     private Action<RecordedInput>? InputListener()
     {
         if (request.InputListener is not { } listener)

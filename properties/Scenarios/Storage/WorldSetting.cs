@@ -5,16 +5,15 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Storage;
 
 /// <summary>One world of a series: a machine, its disk, and the program on it.</summary>
-/// <param name="Disk">What the disk holds at first.</param>
-/// <param name="Program">What the machine runs.</param>
+/// <param name="Disk">The initial content of the disk.</param>
+/// <param name="Program">The program that the machine runs.</param>
 internal sealed record WorldSetting(DiskSnapshot Disk, Func<IPlatform, CancellationToken, Task> Program)
 {
-    /// <summary>How the disk misbehaves.</summary>
     public DiskFaultOptions Faults { get; init; } = DiskFaultOptions.None;
 
-    /// <summary>Faults that led to what the disk holds: deaths and failures of those who wrote it.</summary>
+    /// <summary>The number of crashes and disk failures that led to the disk's content.</summary>
     public long FaultsBefore { get; init; }
 
-    /// <summary>Runs on the harness from the boot on; the world ends with it. Null: the world ends when the program does.</summary>
+    /// <summary>Runs on the harness once the machine boots, and the world ends with it. If null, the world ends with the program.</summary>
     public Func<World, Machine, IPlatform, Task>? Script { get; init; }
 }

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>The audit log: stopped by itself or with its owner, while it writes, rotates and compresses.</summary>
+/// <summary>Stops the audit log, directly or through its owner, while it writes, rotates and compresses.</summary>
 internal sealed class AuditLogStops : StopSubject
 {
     private static readonly AuditOptions Options = new()
@@ -39,10 +39,10 @@ internal sealed class AuditLogStops : StopSubject
 
         public override string State => "writing";
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
             AuditLog log = _log ?? throw NotRunning();
-            if (who == 0)
+            if (user == 0)
             {
                 await log.RotateAsync(CancellationToken.None);
                 return;
@@ -51,7 +51,7 @@ internal sealed class AuditLogStops : StopSubject
             try
             {
                 AuditPosition position = await log.AppendAsync(
-                    new AuditEvent { Actor = "somebody", Action = "something" }, CancellationToken.None);
+                    new AuditEvent { Actor = "operator", Action = "something" }, CancellationToken.None);
                 _lastDurable = Math.Max(_lastDurable, position.Sequence);
                 _durable++;
             }
@@ -66,7 +66,7 @@ internal sealed class AuditLogStops : StopSubject
 
         public override bool IsRefusal(Exception exception) => base.IsRefusal(exception) || exception is AuditClosedException;
 
-        // Nothing that was acknowledged is missing, and nothing that was refused is there.
+        // Every acknowledged event is present, and no refused one is.
         public override async Task AuditAsync(IPlatform platform)
         {
             await using var owner = new TaskScope(platform.Tasks, "audit");
@@ -74,9 +74,9 @@ internal sealed class AuditLogStops : StopSubject
             AuditVerification found = await log.VerifyAsync(CancellationToken.None);
             await log.StopAsync();
             Assert.True(found.IsSound, "the chain is broken");
-            Assert.True(found.LastSequence >= _lastDurable, "what was durable is gone");
+            Assert.True(found.LastSequence >= _lastDurable, "durable events were lost");
             Assert.True(
-                _failed || found.LastSequence == _durable, $"{_durable} events were acknowledged, and {found.LastSequence} are there");
+                _failed || found.LastSequence == _durable, $"{_durable} events were acknowledged, but {found.LastSequence} were found");
         }
 
         protected override async Task OpenAsync(TaskScope owner, CancellationToken cancellationToken) =>

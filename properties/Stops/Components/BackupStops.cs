@@ -8,10 +8,10 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>Taking, following and restoring a backup: calls that end by their token, and then leave nothing.</summary>
+/// <summary>Cancels the taking, following and restoring of a backup, which must then leave nothing open.</summary>
 internal sealed class BackupStops : StopSubject
 {
-    // Only a call of the disk that is under way is waited for.
+    // A stop waits only for the disk call in progress.
     private static readonly TimeSpan DiskCalls = TimeSpan.FromSeconds(2);
 
     public override string Name => "BackupTaker, BackupRestore";
@@ -33,7 +33,7 @@ internal sealed class BackupStops : StopSubject
 
     public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(lab, platform);
 
-#pragma warning disable CA1001 // Its stop is the end of it; the token source holds no timer and no handle.
+#pragma warning disable CA1001 // StopAsync ends it; the token source holds no timer and no handle.
     private sealed class Component(StopLab lab, IPlatform platform) : StopComponent
 #pragma warning restore CA1001
     {
@@ -48,11 +48,11 @@ internal sealed class BackupStops : StopSubject
         public override string State =>
             _runs ? (lab.Plan.Variant % 3) switch { 0 => "taking", 1 => "following", _ => "restoring" } : "starting";
 
-        // What is followed and restored must be there.
+        // There is nothing to start: each operation takes the backup that it then follows or restores.
         public override Task StartAsync(CancellationToken cancellationToken) =>
             _stopping.IsCancellationRequested ? throw new OperationCanceledException(StoppedText) : Task.CompletedTask;
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
             if (_stopping.IsCancellationRequested)
             {

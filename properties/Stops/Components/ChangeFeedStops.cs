@@ -6,7 +6,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>A feed with subscribers that come and go, and handlers of which some do not listen to their token.</summary>
+/// <summary>Stops a feed while subscribers come and go, and while some handlers ignore their token.</summary>
 internal sealed class ChangeFeedStops : StopSubject
 {
     private static readonly ChangeFeedOptions Options = new() { QueueMax = 2, StopLimit = TimeSpan.FromSeconds(1) };
@@ -28,7 +28,7 @@ internal sealed class ChangeFeedStops : StopSubject
 
     public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(platform);
 
-#pragma warning disable CA1001 // Its stop is the end of it.
+#pragma warning disable CA1001 // StopAsync releases it.
     private sealed class Component(IPlatform platform) : OwnedComponent(platform, Options.StopLimit)
 #pragma warning restore CA1001
     {
@@ -40,14 +40,14 @@ internal sealed class ChangeFeedStops : StopSubject
 
         public override string State => _running > 0 ? "telling" : "idle";
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
             ChangeFeed feed = _feed ?? throw NotRunning();
-            await using Subscription subscription = feed.Subscribe($"subscriber-{who}", (_, token) => HandleAsync(who, token));
+            await using Subscription subscription = feed.Subscribe($"subscriber-{user}", (_, token) => HandleAsync(user, token));
             for (int i = 0; i < 3; i++)
             {
                 feed.Applied(++_index, Command, Done);
-                await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * who), CancellationToken.None);
+                await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * user), CancellationToken.None);
             }
         }
 
@@ -62,12 +62,12 @@ internal sealed class ChangeFeedStops : StopSubject
 
         protected override Task StopOpenedAsync() => _feed?.StopAsync() ?? Task.CompletedTask;
 
-        private async Task HandleAsync(int who, CancellationToken cancellation)
+        private async Task HandleAsync(int user, CancellationToken cancellation)
         {
             _running++;
             try
             {
-                await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(2 * who), who % 2 == 0 ? cancellation : CancellationToken.None);
+                await Platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(2 * user), user % 2 == 0 ? cancellation : CancellationToken.None);
             }
             finally
             {

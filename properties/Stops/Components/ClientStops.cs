@@ -7,7 +7,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>A client of a cluster: its stop ends the present operation, and what is not decided is unknown.</summary>
+/// <summary>Stops a client of a cluster. The stop ends the current operation, whose outcome may then be unknown.</summary>
 internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls> create) : StopSubject
 {
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(2);
@@ -16,7 +16,7 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
     {
         var client = new GraphClient(platform, ClusterAround.Client(2));
         return new Calls(
-            who => who == 0 ? client.ReadAsync(new CountNodes(), CancellationToken.None)
+            user => user == 0 ? client.ReadAsync(new CountNodes(), CancellationToken.None)
                 : client.WriteAsync(ClusterAround.Write(100), CancellationToken.None),
             client.StopAsync);
     });
@@ -26,7 +26,7 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
         var shared = new SharedConnections(platform, ClusterAround.Client(2));
         GraphClient[] clients = [shared.CreateClient(), shared.CreateClient()];
         return new Calls(
-            who => clients[who % 2].WriteAsync(ClusterAround.Write(100), CancellationToken.None),
+            user => clients[user % 2].WriteAsync(ClusterAround.Write(100), CancellationToken.None),
             () => Join.AllAsync([clients[0].StopAsync(), clients[1].StopAsync(), shared.StopAsync()]));
     });
 
@@ -34,9 +34,9 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
     {
         var client = new ClusterAdministrator(platform, ClusterAround.Client(2));
         return new Calls(
-            who => who == 0
+            user => user == 0
                 ? client.DescribeAsync(CancellationToken.None)
-                : client.TransferLeadershipAsync(new NodeId(1 + (who % 2)), CancellationToken.None),
+                : client.TransferLeadershipAsync(new NodeId(1 + (user % 2)), CancellationToken.None),
             client.StopAsync);
     });
 
@@ -48,7 +48,7 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
 
     public override string Name => name;
 
-    // It has nothing to wait for: no disk, and no peer.
+    // A client's stop waits for neither a disk nor a peer.
     public override TimeSpan Bound => TimeSpan.Zero;
 
     public override IReadOnlyList<StopFault> Faults => NetworkFaults;
@@ -69,9 +69,9 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
 
     public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(create(platform));
 
-    /// <summary>What can be done with a client.</summary>
-    /// <param name="Ask">An operation.</param>
-    /// <param name="StopAsync">Its stop.</param>
+    /// <summary>The calls that the test makes on a client.</summary>
+    /// <param name="Ask">Performs one operation.</param>
+    /// <param name="StopAsync">Stops the client.</param>
     internal sealed record Calls(Func<int, Task> Ask, Func<Task> StopAsync);
 
     private sealed class Component(Calls calls) : StopComponent
@@ -82,15 +82,15 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
 
         public override string State => _asking > 0 ? "asking" : "idle";
 
-        // There is no start but the first operation.
+        // A client has no start method, so its first operation serves as the start.
         public override Task StartAsync(CancellationToken cancellationToken) => calls.Ask(0);
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
             _asking++;
             try
             {
-                await calls.Ask(who);
+                await calls.Ask(user);
             }
             finally
             {

@@ -13,7 +13,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>Members on machines n1, n2, … and those who use them, around a component that is to be stopped.</summary>
+/// <summary>Boots the members (n1, n2, …) and clients that surround a component under test.</summary>
 internal static class ClusterAround
 {
     private static readonly TimeSpan OperationLimit = TimeSpan.FromSeconds(5);
@@ -65,11 +65,11 @@ internal static class ClusterAround
         OperationLimit = OperationLimit,
     };
 
-    /// <summary>A write of so many bytes.</summary>
+    /// <summary>A write of this many bytes.</summary>
     public static GraphCommand Write(int bytes) =>
         new(new CreateNode(LabelSet.Of("written"), PropertyMap.Of(("text", PropertyValue.From(new string('x', bytes))))));
 
-    /// <summary>Boots a member, some time after now; publishing, if it is to.</summary>
+    /// <summary>Boots a member after a delay, optionally with a publisher.</summary>
     public static Machine BootNode(
         StopLab lab, ReplicaOptions options, TimeSpan after = default, PublisherOptions? publishing = null,
         Action<ReplicaNode>? started = null) =>
@@ -87,14 +87,14 @@ internal static class ClusterAround
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {
-                // Asked to stop before it had started.
+                // The stop was requested during startup.
             }
 
             await (publisher?.StopAsync() ?? Task.CompletedTask);
             await node.StopAsync();
         });
 
-    /// <summary>Boots somebody who writes until he is stopped. Each write ends with an answer, or in words.</summary>
+    /// <summary>Boots a client that writes until it is stopped. Each write must end with a response or an expected exception.</summary>
     public static Machine BootWriter(StopLab lab, string name, int members, int bytes, TimeSpan think) =>
         lab.BootPeer(name, async (platform, stop) =>
         {
@@ -103,7 +103,7 @@ internal static class ClusterAround
             await client.StopAsync();
         });
 
-    /// <summary>The same over message sockets.</summary>
+    /// <summary>Boots a client that forwards writes over message sockets until it is stopped.</summary>
     public static Machine BootForwarder(StopLab lab, string name, TimeSpan think) =>
         lab.BootPeer(name, async (platform, stop) =>
         {
@@ -112,7 +112,6 @@ internal static class ClusterAround
             await client.StopAsync();
         });
 
-    /// <summary>Boots a read replica.</summary>
     public static Machine BootReplica(StopLab lab, string name) => lab.BootPeer(name, async (platform, stop) =>
     {
         var replica = new ReadReplica(platform, Following(name));
@@ -123,13 +122,13 @@ internal static class ClusterAround
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // Asked to stop before it had started.
+            // The stop was requested during startup.
         }
 
         await replica.StopAsync();
     });
 
-    /// <summary>How a write, or a question, may end that is not answered.</summary>
+    /// <summary>True for the exceptions that may end an unanswered write or query.</summary>
     public static bool IsUnanswered(Exception exception) =>
         exception is OutcomeUnknownException or TimeoutException or RequestRefusedException or OperationCanceledException;
 
@@ -145,7 +144,7 @@ internal static class ClusterAround
             }
             catch (Exception exception) when (IsUnanswered(exception))
             {
-                // An answer, of a kind: the next one may have more luck.
+                // An expected failure; the next write may succeed.
             }
         }
     }

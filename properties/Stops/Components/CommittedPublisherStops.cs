@@ -5,9 +5,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>
-/// A publisher beside its node, which may be stopped first: while it starts, publishes, helps a replica to catch up, and forwards.
-/// </summary>
+/// <summary>Stops a publisher while it starts, publishes, helps a replica catch up, or forwards. Its node may be stopped first.</summary>
 internal sealed class CommittedPublisherStops : StopSubject
 {
     private const string Scope = "publisher";
@@ -65,7 +63,7 @@ internal sealed class CommittedPublisherStops : StopSubject
         {
             if (way == 0 && _lab.Plan.Variant % 3 == 0)
             {
-                // The publisher then asks a node that is gone.
+                // The publisher then calls a node that has stopped.
                 await _node.StopAsync();
             }
 

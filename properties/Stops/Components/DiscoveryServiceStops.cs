@@ -7,7 +7,7 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>Discovery: while it starts, announces itself, asks for signs of life and answers.</summary>
+/// <summary>Stops discovery while it starts, announces itself, probes its peers, or answers them.</summary>
 internal sealed class DiscoveryServiceStops : StopSubject
 {
     public override string Name => "DiscoveryService";
@@ -34,7 +34,7 @@ internal sealed class DiscoveryServiceStops : StopSubject
                 }
                 catch (OperationCanceledException) when (stop.IsCancellationRequested)
                 {
-                    // Asked to stop before it had started.
+                    // The stop was requested during startup.
                 }
 
                 await service.StopAsync();
@@ -67,14 +67,14 @@ internal sealed class DiscoveryServiceStops : StopSubject
 
         public override Task StartAsync(CancellationToken cancellationToken) => service.StartAsync(cancellationToken);
 
-        public override Task OperateAsync(int who) =>
+        public override Task OperateAsync(int user) =>
             service.WaitForAsync(static _ => false, TimeSpan.FromHours(1), CancellationToken.None);
 
         public override Task StopAsync(int way) => service.StopAsync();
 
         public override bool IsAnswer(Exception exception) => lab.Plan.Fault >= StopFault.SlowDisk && IsOfDisk(exception);
 
-        // Not started: because it was stopped first, or its disk failed.
+        // The service may never have started, because it was stopped first or its disk failed.
         public override bool IsRefusal(Exception exception) =>
             exception is OperationCanceledException || (exception is InvalidOperationException && service.Members is null);
     }

@@ -10,7 +10,7 @@ using SimGraph.Tests.Http;
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>
-/// The HTTP service of a node, which may be stopped first: while it writes, reads, traverses, and sends to a client that hardly reads.
+/// Stops a node's HTTP service while it writes, reads, traverses, or sends to a slow client. The node may be stopped first.
 /// </summary>
 internal sealed class HttpServiceStops : StopSubject
 {
@@ -52,7 +52,7 @@ internal sealed class HttpServiceStops : StopSubject
 
     public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(lab, platform);
 
-#pragma warning disable CA1001 // CloseAsync is the end of it.
+#pragma warning disable CA1001 // CloseAsync releases it.
     private sealed class Component : StopComponent
 #pragma warning restore CA1001
     {
@@ -89,9 +89,9 @@ internal sealed class HttpServiceStops : StopSubject
             await OperateAsync(0);
         }
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
-            (string method, string target) = Requests[who];
+            (string method, string target) = Requests[user];
             string body = "{}";
             if (method == "POST" && ++_created > NodesMax)
             {
@@ -99,7 +99,7 @@ internal sealed class HttpServiceStops : StopSubject
             }
 
             var exchange = new MemoryExchange(method, target, body);
-            if (who == 3 && _lab.Plan.Variant % 2 == 0)
+            if (user == 3 && _lab.Plan.Variant % 2 == 0)
             {
                 exchange.Slowly(_platform, TimeSpan.FromMilliseconds(1 << _lab.Plan.Variant));
             }
@@ -129,7 +129,7 @@ internal sealed class HttpServiceStops : StopSubject
         {
             if (way == 0 && _lab.Plan.Variant % 3 == 0)
             {
-                // What is asked of the node's own state then finds none.
+                // Requests for the node's local state then find none.
                 await _node.StopAsync();
             }
 
@@ -140,7 +140,7 @@ internal sealed class HttpServiceStops : StopSubject
 
         public override bool IsRefusal(Exception exception) => exception is ObjectDisposedException;
 
-        // A table that a query reads first stays open for the node.
+        // A table that a query opened stays open, because it belongs to the node.
         public override bool Owns(LedgerEntry entry) =>
             entry.Kind != LedgerKind.FileHandle
                 && (entry.Name.StartsWith(Scope, StringComparison.Ordinal) || entry.CreatedBy.StartsWith(Scope, StringComparison.Ordinal));

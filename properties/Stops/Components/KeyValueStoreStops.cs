@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>The key-value store: log and tree in one, with a queue of writes before them.</summary>
+/// <summary>Stops the key-value store, which is a log and a tree with a write queue in front.</summary>
 internal sealed class KeyValueStoreStops : StopSubject
 {
     private static readonly KeyValueOptions Options = new()
@@ -39,7 +39,7 @@ internal sealed class KeyValueStoreStops : StopSubject
 
         public override string State => "writing";
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
             KeyValueStore store = _store ?? throw NotRunning();
             int key = ++_written;
@@ -60,7 +60,7 @@ internal sealed class KeyValueStoreStops : StopSubject
 
         public override bool IsRefusal(Exception exception) => base.IsRefusal(exception) || exception is LsmClosedException;
 
-        // What was acknowledged is there, and what was refused is not.
+        // Every acknowledged write is present, and no refused one is.
         public override async Task AuditAsync(IPlatform platform)
         {
             await using var owner = new TaskScope(platform.Tasks, "audit");

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>The tree: stopped by itself or with its owner, while it writes, stalls, flushes, compacts and reads.</summary>
+/// <summary>Stops the tree, directly or through its owner, while it writes, stalls, flushes, compacts and reads.</summary>
 internal sealed class LsmTreeStops : StopSubject
 {
     private static readonly LsmOptions Options = new()
@@ -36,10 +36,10 @@ internal sealed class LsmTreeStops : StopSubject
 
         public override string State => _flushed > 0 ? "compacting" : "writing";
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
             LsmTree tree = _tree ?? throw NotRunning();
-            switch (who)
+            switch (user)
             {
                 case 0:
                     var batch = new WriteBatch();
@@ -72,7 +72,7 @@ internal sealed class LsmTreeStops : StopSubject
         {
             await using var owner = new TaskScope(platform.Tasks, "audit");
             LsmTree tree = await LsmTree.OpenAsync(platform, owner, Options, CancellationToken.None);
-            Assert.True(tree.DurableSequence >= _flushed, "what was flushed is gone");
+            Assert.True(tree.DurableSequence >= _flushed, "flushed data was lost");
             LsmVerification found = await tree.VerifyAsync(CancellationToken.None);
             await tree.StopAsync();
             Assert.Empty(found.Problems);

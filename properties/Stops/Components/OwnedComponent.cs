@@ -4,10 +4,10 @@ using SimGraph.Runtime.Tasks;
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>
-/// A component that is opened in its owner's scope: it stops by itself, or with its owner. Whoever stops it while it is being opened
-/// cancels that and waits for its end.
+/// A component that is opened in its owner's scope and is stopped directly or through that owner. A stop during the opening cancels the
+/// opening and waits for it to end.
 /// </summary>
-#pragma warning disable CA1001 // Its stop is the end of it; the token source holds no timer and no handle.
+#pragma warning disable CA1001 // StopAsync ends it; the token source holds no timer and no handle.
 internal abstract class OwnedComponent(IPlatform platform, TimeSpan bound) : StopComponent
 #pragma warning restore CA1001
 {
@@ -22,7 +22,7 @@ internal abstract class OwnedComponent(IPlatform platform, TimeSpan bound) : Sto
     {
         if (_stopping.IsCancellationRequested)
         {
-            // Its owner is there no more, and that says so.
+            // The owner has stopped, so this throws.
             _owner.CreateChild("refused");
             return;
         }
@@ -66,9 +66,9 @@ internal abstract class OwnedComponent(IPlatform platform, TimeSpan bound) : Sto
 
     protected abstract Task OpenAsync(TaskScope owner, CancellationToken cancellationToken);
 
-    /// <summary>Stops it, if it was opened.</summary>
+    /// <summary>Stops the component, if it was opened.</summary>
     protected abstract Task StopOpenedAsync();
 
-    /// <summary>Used before it was opened.</summary>
+    /// <summary>The exception for using the component before it was opened.</summary>
     protected static InvalidOperationException NotRunning() => new(NotRunningText);
 }

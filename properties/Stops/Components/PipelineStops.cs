@@ -5,7 +5,9 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>Streams and their stages, one of them on a pool: disposed while they are read, or ended by their owner.</summary>
+/// <summary>
+/// Stops streams and their stages, one of which runs on a pool, by disposing them during a read or by stopping their owner.
+/// </summary>
 internal sealed class PipelineStops : StopSubject
 {
     private static readonly StreamOptions Options = new() { Capacity = 2, StopLimit = TimeSpan.FromSeconds(1) };
@@ -22,7 +24,7 @@ internal sealed class PipelineStops : StopSubject
 
     public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(platform);
 
-#pragma warning disable CA1001 // Its stop is the end of it.
+#pragma warning disable CA1001 // StopAsync releases it.
     private sealed class Component(IPlatform platform) : OwnedComponent(platform, Options.StopLimit)
 #pragma warning restore CA1001
     {
@@ -34,11 +36,11 @@ internal sealed class PipelineStops : StopSubject
 
         public override string State => _open.Count > 0 ? "streaming" : "idle";
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
             TaskScope owner = _owner ?? throw NotRunning();
             ResultStream<IReadOnlyList<int>> stream = ResultStream.Start<int>(
-                owner, "numbers", (writer, token) => CountUpAsync(writer, who, token), Options)
+                owner, "numbers", (writer, token) => CountUpAsync(writer, user, token), Options)
                 .Filter(static number => number % 5 != 0)
                 .MapParallel(_pool!, 3, WorkAsync)
                 .Map(static number => number * 2)
@@ -49,7 +51,7 @@ internal sealed class PipelineStops : StopSubject
                 while (await stream.WaitToReadAsync(CancellationToken.None))
                 {
                     stream.TryRead(out _);
-                    await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * who), CancellationToken.None);
+                    await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(200 * user), CancellationToken.None);
                 }
             }
             finally
@@ -77,12 +79,12 @@ internal sealed class PipelineStops : StopSubject
             }
         }
 
-        private async Task CountUpAsync(ResultWriter<int> writer, int who, CancellationToken cancellation)
+        private async Task CountUpAsync(ResultWriter<int> writer, int user, CancellationToken cancellation)
         {
             for (int i = 0; i < 100; i++)
             {
                 await writer.WriteAsync(i, cancellation);
-                await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(100 * who), who == 2 ? CancellationToken.None : cancellation);
+                await Platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(100 * user), user == 2 ? CancellationToken.None : cancellation);
             }
         }
 

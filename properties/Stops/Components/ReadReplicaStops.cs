@@ -7,9 +7,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>
-/// A read replica, of the publisher's data centre or of another: while it starts, follows, takes a whole state and answers.
-/// </summary>
+/// <summary>Stops a local or remote read replica while it starts, follows, receives a snapshot, or answers queries.</summary>
 internal sealed class ReadReplicaStops : StopSubject
 {
     private static readonly NetworkAddress OtherCentre = new("m", 9100);
@@ -26,21 +24,21 @@ internal sealed class ReadReplicaStops : StopSubject
 
     public override async Task PrepareAsync(StopLab lab)
     {
-        PublisherOptions publishing = IsOfOtherCentre(lab) ? ClusterAround.Publishing(1, OtherCentre) : ClusterAround.Publishing(1);
+        PublisherOptions publishing = IsRemote(lab) ? ClusterAround.Publishing(1, OtherCentre) : ClusterAround.Publishing(1);
         ClusterAround.BootNode(lab, ClusterAround.Options(1, 1), publishing: publishing);
         ClusterAround.BootWriter(lab, "c1", 1, 3000, TimeSpan.FromMilliseconds(30));
         if (lab.Plan.Variant % 2 == 0)
         {
-            // The log is cut by now: the replica needs the whole state, over a link on which that takes a while.
+            // The log is truncated by now, so the replica needs a snapshot, which the slow link delays.
             await lab.DelayAsync(TimeSpan.FromSeconds(1.5));
             lab.World.Network.Slow(lab.Machine, lab.Peers[0], 100_000, TimeSpan.FromHours(1));
         }
     }
 
     public override StopComponent Create(StopLab lab, IPlatform platform) =>
-        new Component(lab, new ReadReplica(platform, ClusterAround.Following("m", IsOfOtherCentre(lab) ? OtherCentre : null)));
+        new Component(lab, new ReadReplica(platform, ClusterAround.Following("m", IsRemote(lab) ? OtherCentre : null)));
 
-    private static bool IsOfOtherCentre(StopLab lab) => lab.Plan.Variant % 3 == 0;
+    private static bool IsRemote(StopLab lab) => lab.Plan.Variant % 3 == 0;
 
     private sealed class Component(StopLab lab, ReadReplica replica) : StopComponent
     {
@@ -50,7 +48,7 @@ internal sealed class ReadReplicaStops : StopSubject
 
         public override Task StartAsync(CancellationToken cancellationToken) => replica.StartAsync(cancellationToken);
 
-        public override Task OperateAsync(int who) => replica.AskAsync(new CountNodes(), CancellationToken.None);
+        public override Task OperateAsync(int user) => replica.AskAsync(new CountNodes(), CancellationToken.None);
 
         public override Task StopAsync(int way) => replica.StopAsync();
 

@@ -11,7 +11,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>A node with all its parts: while it starts, elects, leads, follows, takes a state, sends one, and serves a backup.</summary>
+/// <summary>Stops a complete node while it starts, campaigns, leads, follows, receives or sends a snapshot, or serves a backup.</summary>
 internal sealed class ReplicaNodeStops : StopSubject
 {
     private const int StateBytesPerSecond = 40_000;
@@ -35,8 +35,8 @@ internal sealed class ReplicaNodeStops : StopSubject
 
     public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults];
 
-    // The situations in which a state is on its way are the rare ones, so they count twice.
-    private static readonly Situation[] Lives =
+    // Situations with a snapshot in transit are rare, so they count twice.
+    private static readonly Situation[] Situations =
     [
         Situation.Alone, Situation.Founding, Situation.Serving, Situation.TakingState, Situation.TakingState, Situation.SendingState,
         Situation.SendingState, Situation.ServingBackup,
@@ -96,7 +96,7 @@ internal sealed class ReplicaNodeStops : StopSubject
         return new Component(this, lab, situation, new ReplicaNode(platform, options));
     }
 
-    private static Situation SituationOf(StopLab lab) => Lives[lab.Plan.Variant % Lives.Length];
+    private static Situation SituationOf(StopLab lab) => Situations[lab.Plan.Variant % Situations.Length];
 
     private static void BootBackup(StopLab lab) => lab.BootPeer("b", async (platform, stop) =>
     {
@@ -109,7 +109,7 @@ internal sealed class ReplicaNodeStops : StopSubject
             }
             catch (Exception exception) when (exception is BackupException or OperationCanceledException)
             {
-                // The member is stopped, or this is.
+                // The member or this machine is stopping.
             }
         }
     });
@@ -131,7 +131,7 @@ internal sealed class ReplicaNodeStops : StopSubject
 
         public override Task StopAsync(int way) => node.StopAsync();
 
-        // A disk that fails while it starts; the rest comes as the end of the node.
+        // Only a disk failure during startup is thrown; later failures end the node instead.
         public override bool IsAnswer(Exception exception) =>
             lab.Plan.Fault >= StopFault.SlowDisk && (IsOfDisk(exception) || exception is WriteAheadLogException or LsmException);
 

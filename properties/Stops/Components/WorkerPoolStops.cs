@@ -5,7 +5,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>A pool: work that submits work, some of which is deaf for a while, in a queue that is full.</summary>
+/// <summary>Stops a pool with a full queue and with work that submits more work, some of which ignores cancellation for a while.</summary>
 internal sealed class WorkerPoolStops : StopSubject
 {
     private static readonly WorkerPoolOptions Options = new() { Workers = 2, QueueMax = 2, StopLimit = TimeSpan.FromSeconds(1) };
@@ -22,7 +22,7 @@ internal sealed class WorkerPoolStops : StopSubject
 
     public override StopComponent Create(StopLab lab, IPlatform platform) => new Component(platform);
 
-#pragma warning disable CA1001 // Its stop is the end of it.
+#pragma warning disable CA1001 // StopAsync releases it.
     private sealed class Component(IPlatform platform) : OwnedComponent(platform, Options.StopLimit)
 #pragma warning restore CA1001
     {
@@ -33,10 +33,10 @@ internal sealed class WorkerPoolStops : StopSubject
 
         public override string State => _running > 0 ? "working" : "idle";
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
             WorkerPool pool = _pool ?? throw NotRunning();
-            await pool.RunAsync((worker, token) => WorkAsync(worker, who % 3, token), CancellationToken.None);
+            await pool.RunAsync((worker, token) => WorkAsync(worker, user % 3, token), CancellationToken.None);
         }
 
         public override bool IsRefusal(Exception exception) => base.IsRefusal(exception) || exception is PoolClosedException;

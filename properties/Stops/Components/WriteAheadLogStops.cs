@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
-/// <summary>The write-ahead log: stopped by itself or with its owner, while it appends, rolls and truncates.</summary>
+/// <summary>Stops the write-ahead log, directly or through its owner, while it appends, rolls and truncates.</summary>
 internal sealed class WriteAheadLogStops : StopSubject
 {
     public override string Name => "WriteAheadLog";
@@ -32,10 +32,10 @@ internal sealed class WriteAheadLogStops : StopSubject
 
         public override string State => "appending";
 
-        public override async Task OperateAsync(int who)
+        public override async Task OperateAsync(int user)
         {
             WriteAheadLog log = _log ?? throw NotRunning();
-            if (who == 0)
+            if (user == 0)
             {
                 await log.TruncatePrefixAsync(_lastDurable, CancellationToken.None);
                 return;
@@ -43,7 +43,7 @@ internal sealed class WriteAheadLogStops : StopSubject
 
             try
             {
-                ulong index = await log.AppendNextAsync(1, LogEntryKind.Command, new byte[200 + who], CancellationToken.None);
+                ulong index = await log.AppendNextAsync(1, LogEntryKind.Command, new byte[200 + user], CancellationToken.None);
                 _lastDurable = Math.Max(_lastDurable, index);
                 _durable++;
             }
@@ -58,15 +58,15 @@ internal sealed class WriteAheadLogStops : StopSubject
 
         public override bool IsRefusal(Exception exception) => base.IsRefusal(exception) || exception is LogClosedException;
 
-        // Nothing that was acknowledged is missing, and nothing that was refused is there.
+        // Every acknowledged entry is present, and no refused one is.
         public override async Task AuditAsync(IPlatform platform)
         {
             await using var owner = new TaskScope(platform.Tasks, "audit");
             WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, owner, Options, CancellationToken.None);
             ulong last = log.Recovered.Entries.Count > 0 ? log.Recovered.Entries[^1].Index : log.Recovered.Start.Index;
             await log.StopAsync();
-            Assert.True(last >= _lastDurable, "what was durable is gone");
-            Assert.True(_failed || last == _durable, $"{_durable} entries were acknowledged, and {last} are there");
+            Assert.True(last >= _lastDurable, "durable entries were lost");
+            Assert.True(_failed || last == _durable, $"{_durable} entries were acknowledged, but {last} were found");
         }
 
         protected override async Task OpenAsync(TaskScope owner, CancellationToken cancellationToken) =>

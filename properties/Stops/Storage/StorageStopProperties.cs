@@ -12,6 +12,6 @@ public sealed class StorageStopProperties
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void A_stop_at_any_moment_ends_in_time_leaves_nothing_and_answers_everybody(string component) =>
+    public void A_stop_at_any_moment_ends_in_time_leaks_nothing_and_completes_every_call(string component) =>
         StopProperties.Check(Subjects, component);
 }

@@ -6,12 +6,12 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Consensus.Search;
 
-/// <summary>Consensus cores with a finite number of states. A message that is never received is a lost one.</summary>
+/// <summary>A cluster of consensus cores with a finite number of states. A message that is never received counts as lost.</summary>
 internal sealed class BoundedCluster
 {
     private const int ElectionTicks = 4;
 
-    // More than the longest election timeout with its back-off. A leader without followers never has anything to do.
+    // Exceeds the longest election timeout, including back-off. The bound is needed because a leader without followers never acts.
     private const int TicksMax = 8 * ElectionTicks;
 
     private readonly SearchBounds _bounds;
@@ -21,12 +21,12 @@ internal sealed class BoundedCluster
     private readonly ProtocolChecker _checker;
     private readonly List<ConsensusMessage> _transit = [];
 
-    // By MoveKind.
+    // Indexed by MoveKind.
     private readonly int[] _remaining;
     private int _movedNodes;
 
-    /// <param name="bounds">What may happen.</param>
-    /// <param name="script">Gets the commands of a data-driven test with the same moves.</param>
+    /// <param name="bounds">The bounds on events.</param>
+    /// <param name="script">Collects the commands of a data-driven test that makes the same moves.</param>
     public BoundedCluster(SearchBounds bounds, List<string>? script)
     {
         _bounds = bounds;
@@ -39,7 +39,7 @@ internal sealed class BoundedCluster
         Array.ForEach(_nodes, Start);
     }
 
-    /// <summary>What can happen next. Nodes that have not moved yet are interchangeable, so only the first of them may.</summary>
+    /// <summary>The possible next moves. Nodes that have not moved yet are interchangeable, so only the first of them may move.</summary>
     public IEnumerable<Move> Moves() =>
         Enumerable.Range(0, _transit.Count).Select(static message => new Move(MoveKind.Receive, message))
             .Concat(
@@ -50,7 +50,7 @@ internal sealed class BoundedCluster
                 select new Move(kind, node))
             .Where(move => NodeOf(move).Id.Value <= _movedNodes + 1);
 
-    /// <summary>Includes the checker's memory of the past, on which later verdicts depend.</summary>
+    /// <summary>Hashes the state, including the checker's history, on which later checks depend.</summary>
     public ulong HashBy(StateHash hash) => hash.Of((_checker, hash.OfUnordered(_transit), _remaining, _movedNodes));
 
     /// <exception cref="ProtocolViolationException">A check fails.</exception>

@@ -9,7 +9,7 @@ internal enum MoveKind
     Receive,
 }
 
-/// <summary>An event at a node, with all the work that follows from it there.</summary>
-/// <param name="Kind">What happens.</param>
-/// <param name="Index">Of the node, or of the message in transit.</param>
+/// <summary>An event at a node, together with all the work that it causes there.</summary>
+/// <param name="Kind">The kind of event.</param>
+/// <param name="Index">The index of the node, or of the message in transit.</param>
 internal readonly record struct Move(MoveKind Kind, int Index);

@@ -7,7 +7,7 @@ using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Properties.Consensus.Search;
 
-/// <summary>Hashes objects without cycles by all their fields, so that a new field of the core cannot be forgotten.</summary>
+/// <summary>Hashes acyclic objects over all their fields, so that a new field of the core cannot be forgotten.</summary>
 internal sealed class StateHash
 {
     private readonly Dictionary<Type, FieldInfo[]> _fields = [];
@@ -21,7 +21,7 @@ internal sealed class StateHash
         double number => BitConverter.DoubleToUInt64Bits(number),
         string text => StableHash.Of(text),
 
-        // Constant, or a buffer whose content has been used.
+        // These are constant, or buffers whose content has already been consumed.
         null or ConsensusOptions or Ready or Random or IProbes => ulong.MaxValue,
         IConvertible small => (ulong)small.ToInt64(CultureInfo.InvariantCulture),
         ReadOnlyMemory<byte> bytes => StableHash.Of(Convert.ToHexString(bytes.Span)),

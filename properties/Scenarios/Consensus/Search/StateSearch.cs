@@ -3,8 +3,8 @@ using SimGraph.Runtime;
 namespace SimGraph.Properties.Consensus.Search;
 
 /// <summary>
-/// Visits every state of a <see cref="BoundedCluster"/>, breadth first. A core cannot be copied, so a state is kept as the moves that lead
-/// to it, and recognised by a hash of 64 bits.
+/// Visits every state of a <see cref="BoundedCluster"/>, breadth first. A core cannot be copied, so a state is stored as the moves that
+/// lead to it and identified by a 64-bit hash.
 /// </summary>
 internal sealed class StateSearch(SearchBounds bounds, int statesMax)
 {

@@ -2,8 +2,8 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>A compare-and-swap on a stack meets the top that it saw, over another rest.</summary>
-internal sealed class Aba() : Interleaving("aba", depth: 2, "a compare-and-swap on a stack meets the top that it saw, over another rest.")
+/// <summary>A compare-and-swap on a stack finds the same top, although the rest has changed.</summary>
+internal sealed class Aba() : Interleaving("aba", depth: 2, "a compare-and-swap finds the same top on a stack that has changed.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

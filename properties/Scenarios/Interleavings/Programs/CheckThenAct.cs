@@ -3,9 +3,9 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>Two withdrawals look at the balance before either takes from it.</summary>
+/// <summary>Two withdrawals check the balance before either subtracts from it.</summary>
 internal sealed class CheckThenAct() : Interleaving(
-    "check-then-act", depth: 2, "two withdrawals look at the balance before either takes from it.")
+    "check-then-act", depth: 2, "two withdrawals check the balance before either subtracts from it.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

@@ -2,8 +2,8 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>Two closers both find it open.</summary>
-internal sealed class DoubleClose() : Interleaving("double-close", depth: 2, "two closers both find it open.")
+/// <summary>Two closers both find the resource open.</summary>
+internal sealed class DoubleClose() : Interleaving("double-close", depth: 2, "two closers both find the resource open.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

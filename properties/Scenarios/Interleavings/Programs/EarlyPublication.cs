@@ -2,8 +2,8 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>An object can be seen before it is filled.</summary>
-internal sealed class EarlyPublication() : Interleaving("early-publication", depth: 2, "an object can be seen before it is filled.")
+/// <summary>An object is visible before it is initialised.</summary>
+internal sealed class EarlyPublication() : Interleaving("early-publication", depth: 2, "an object is visible before it is filled.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

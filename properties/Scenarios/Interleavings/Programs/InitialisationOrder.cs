@@ -2,8 +2,8 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>A user comes before the initialiser.</summary>
-internal sealed class InitialisationOrder() : Interleaving("initialisation-order", depth: 1, "a user comes before the initialiser.")
+/// <summary>A user runs before the initialiser.</summary>
+internal sealed class InitialisationOrder() : Interleaving("initialisation-order", depth: 1, "a user runs before the initialiser.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

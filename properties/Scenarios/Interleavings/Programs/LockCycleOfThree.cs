@@ -3,9 +3,9 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>Three tasks each hold one of three locks and want the next.</summary>
+/// <summary>Three tasks each hold one of three locks and wait for the next.</summary>
 internal sealed class LockCycleOfThree() : Interleaving(
-    "lock-cycle-of-three", depth: 3, "three tasks each hold one of three locks and want the next.")
+    "lock-cycle-of-three", depth: 3, "three tasks each hold one of three locks and wait for the next.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

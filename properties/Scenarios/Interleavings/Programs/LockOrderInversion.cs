@@ -3,9 +3,9 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>Two tasks take two locks, each the other's first one last.</summary>
+/// <summary>Two tasks take two locks in opposite orders.</summary>
 internal sealed class LockOrderInversion() : Interleaving(
-    "lock-order-inversion", depth: 2, "two tasks take two locks, each the other's first one last.")
+    "lock-order-inversion", depth: 2, "two tasks take two locks in opposite orders.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

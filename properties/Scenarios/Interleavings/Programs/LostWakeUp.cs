@@ -3,9 +3,9 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>The event happens after the waiter has looked for it and before it listens.</summary>
+/// <summary>The event occurs after the waiter has checked for it and before the waiter registers.</summary>
 internal sealed class LostWakeUp() : Interleaving(
-    "lost-wake-up", depth: 2, "the event happens after the waiter has looked for it and before it listens.")
+    "lost-wake-up", depth: 2, "the event happens after the waiter has checked for it and before the waiter registers.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

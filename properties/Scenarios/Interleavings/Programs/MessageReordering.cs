@@ -3,9 +3,9 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>Two messages of one sender take two paths, and the second overtakes.</summary>
+/// <summary>Two messages from one sender take different paths, and the second overtakes the first.</summary>
 internal sealed class MessageReordering() : Interleaving(
-    "message-reordering", depth: 1, "two messages of one sender take two paths, and the second overtakes.")
+    "message-reordering", depth: 1, "two messages from one sender take different paths, and the second overtakes the first.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

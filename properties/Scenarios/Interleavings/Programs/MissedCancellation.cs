@@ -2,9 +2,9 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>Work that has looked at the stop before, and registers after, outlives it.</summary>
+/// <summary>Work that checks for a stop before the stop begins, and registers afterwards, outlives the stop.</summary>
 internal sealed class MissedCancellation() : Interleaving(
-    "missed-cancellation", depth: 2, "work that has looked at the stop before, and registers after, outlives it.")
+    "missed-cancellation", depth: 2, "work checks for a stop, registers after the stop has begun, and outlives it.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

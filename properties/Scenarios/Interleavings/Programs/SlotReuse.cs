@@ -2,9 +2,9 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>A slot is freed and given away between a user's look-up and its write.</summary>
+/// <summary>A slot is freed and reallocated between a user's lookup and its write.</summary>
 internal sealed class SlotReuse() : Interleaving(
-    "slot-reuse", depth: 3, "a slot is freed and given away between a user's look-up and its write.")
+    "slot-reuse", depth: 3, "a slot is freed and reallocated between a user's lookup and its write.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

@@ -3,9 +3,9 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>A state goes through two foreign hands between two looks of its owner.</summary>
+/// <summary>Two other tasks advance a state between two accesses by its owner.</summary>
 internal sealed class ThreeStepOrder() : Interleaving(
-    "three-step-order", depth: 3, "a state goes through two foreign hands between two looks of its owner.")
+    "three-step-order", depth: 3, "two other tasks advance a state between two accesses by its owner.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

@@ -2,9 +2,9 @@ using static SimGraph.Properties.Interleavings.InterleavedTasks;
 
 namespace SimGraph.Properties.Interleavings.Programs;
 
-/// <summary>One queue holds waiting producers and consumers, and a notification goes to one who cannot use it.</summary>
+/// <summary>Producers and consumers wait in one queue, and a notification wakes a waiter that cannot use it.</summary>
 internal sealed class WrongWaiterWoken() : Interleaving(
-    "wrong-waiter-woken", depth: 3, "one queue holds waiting producers and consumers, and a notification goes to one who cannot use it.")
+    "wrong-waiter-woken", depth: 3, "producers and consumers wait in one queue, and a notification wakes the wrong kind of waiter.")
 {
     public override Func<bool> Start(InterleavedTasks tasks, bool repaired)
     {

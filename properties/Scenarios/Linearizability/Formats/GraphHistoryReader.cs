@@ -57,7 +57,7 @@ internal static class GraphHistoryReader
                 history.GiveUp(cursor.Line, client);
                 break;
             default:
-                throw cursor.Wrong($"'{type}' is no kind of event; there are call, ok, refused, failed and unknown");
+                throw cursor.Wrong($"'{type}' is not a kind of event; expected call, ok, refused, failed or unknown");
         }
 
         cursor.End();
@@ -72,7 +72,7 @@ internal static class GraphHistoryReader
             int dot = cell.LastIndexOf('.');
             if (dot <= 0 || dot == cell.Length - 1)
             {
-                throw cursor.Wrong($"'{cell}' is no property; write NODE.KEY");
+                throw cursor.Wrong($"'{cell}' is not a property; write NODE.KEY");
             }
 
             var action = new GraphAction(kind, cell[..dot], cell[(dot + 1)..]);
@@ -102,7 +102,7 @@ internal static class GraphHistoryReader
             "link" => GraphActionKind.Link,
             "unlink" => GraphActionKind.Unlink,
             "neighbours" => GraphActionKind.Neighbours,
-            _ => throw cursor.Wrong($"'{word}' is no operation; there are set, add, get, create, delete, link, unlink and neighbours"),
+            _ => throw cursor.Wrong($"'{word}' is not an operation; expected set, add, get, create, delete, link, unlink or neighbours"),
         };
     }
 

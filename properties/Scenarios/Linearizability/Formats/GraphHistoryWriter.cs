@@ -7,7 +7,7 @@ namespace SimGraph.Properties.Linearizability.Formats;
 /// <summary>Writes the lines that <see cref="GraphHistoryReader"/> reads.</summary>
 internal static class GraphHistoryWriter
 {
-    /// <summary>What a client asks for.</summary>
+    /// <summary>The line for a client's call.</summary>
     public static string Call(int client, GraphAction action)
     {
         string target = action.IsOfProperty ? action.Cell : action.Node;
@@ -19,7 +19,7 @@ internal static class GraphHistoryWriter
             $"{client} {GraphFormat.Call} {action.Kind.ToString().ToLowerInvariant()} {target}{argument}{other}");
     }
 
-    /// <summary>How it ended.</summary>
+    /// <summary>The line for a call's outcome.</summary>
     public static string Return(int client, GraphAction action)
     {
         string end = action.Outcome switch
@@ -38,6 +38,6 @@ internal static class GraphHistoryWriter
         return string.Create(CultureInfo.InvariantCulture, $"{client} {end}{answer}");
     }
 
-    /// <summary>It certainly did not happen.</summary>
+    /// <summary>The line for a call that definitely had no effect.</summary>
     public static string Failed(int client) => string.Create(CultureInfo.InvariantCulture, $"{client} {GraphFormat.Failed}");
 }

@@ -5,38 +5,37 @@ using SimGraph.Simulation.Linearizability.Models;
 namespace SimGraph.Properties.Linearizability.Models;
 
 /// <summary>An operation on a graph.</summary>
-/// <param name="Kind">What it does.</param>
-/// <param name="Node">The node.</param>
+/// <param name="Kind">The kind of operation.</param>
+/// <param name="Node">The node that it applies to.</param>
 /// <param name="Key">The property of Set, Add and Get; otherwise empty.</param>
 internal sealed record GraphAction(GraphActionKind Kind, string Node, string Key = "")
 {
     /// <summary>The owner that a created node is linked from, or the other end of a link; null if there is none.</summary>
     public string? Other { get; init; }
 
-    /// <summary>What to set or add.</summary>
+    /// <summary>The value to set or add.</summary>
     public long Argument { get; init; }
 
-    /// <summary>How it ended.</summary>
     public Outcome Outcome { get; init; } = Outcome.Unknown;
 
-    /// <summary>The answer of Add and Get.</summary>
+    /// <summary>The result of Add or Get.</summary>
     public long Number { get; init; }
 
-    /// <summary>The answer of Neighbours, sorted.</summary>
+    /// <summary>The result of Neighbours, sorted.</summary>
     public ImmutableArray<string> Names { get; init; } = [];
 
-    /// <summary>The property as one word.</summary>
+    /// <summary>The property's name in the form NODE.KEY.</summary>
     public string Cell { get; } = Key.Length == 0 ? Node : $"{Node}.{Key}";
 
     public bool IsOfProperty => Kind is GraphActionKind.Set or GraphActionKind.Add or GraphActionKind.Get;
 
-    /// <summary>It was done, and nothing more was said.</summary>
+    /// <summary>Marks the action as successful, without a result.</summary>
     public GraphAction Done() => this with { Outcome = Outcome.Done };
 
-    /// <summary>It was done, with this number.</summary>
+    /// <summary>Marks the action as successful, with a number as its result.</summary>
     public GraphAction Answered(long number) => this with { Outcome = Outcome.Done, Number = number };
 
-    /// <summary>It was done, with these names.</summary>
+    /// <summary>Marks the action as successful, with names as its result.</summary>
     public GraphAction Answered(IEnumerable<string> names) => this with
     {
         Outcome = Outcome.Done,

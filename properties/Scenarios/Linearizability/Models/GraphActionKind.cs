@@ -1,12 +1,12 @@
 namespace SimGraph.Properties.Linearizability.Models;
 
-/// <summary>What can be done to a graph, in a history. The words are those of the line format (docs/histories.md).</summary>
+/// <summary>The graph operations in a history. The names match the line format (docs/histories.md).</summary>
 internal enum GraphActionKind
 {
     /// <summary>Sets a number property.</summary>
     Set,
 
-    /// <summary>Adds to a number property; the answer is the sum.</summary>
+    /// <summary>Adds to a number property and returns the sum.</summary>
     Add,
 
     /// <summary>Reads a number property; 0 if it was never set.</summary>
@@ -18,10 +18,9 @@ internal enum GraphActionKind
     /// <summary>Deletes a node and all links from and to it.</summary>
     Delete,
 
-    /// <summary>Links a node to another; nothing happens if it is linked.</summary>
+    /// <summary>Links a node to another; has no effect if the link exists.</summary>
     Link,
 
-    /// <summary>Deletes a link.</summary>
     Unlink,
 
     /// <summary>Reads all nodes that a node is linked to.</summary>

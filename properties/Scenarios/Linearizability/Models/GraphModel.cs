@@ -1,6 +1,6 @@
-// The graph as clients see it through the operations of a history. It is local in its elements, so a history falls apart into the
-// connected components of "some operation touches both": a property of a node that lives through the whole history is a part of its own; a
-// node is one with its owner and with what it is linked to.
+// The graph as clients see it through the operations of a history. Each operation affects only the elements that it names, so a history
+// splits into the connected components of "some operation touches both". A property of a node that exists throughout the history is its own
+// partition; a node shares a partition with its owner and with the nodes that it is linked to.
 
 using System.Collections.Immutable;
 using System.Globalization;
@@ -72,7 +72,7 @@ internal sealed class GraphModel : ISequentialModel<GraphState, GraphAction>
             return true;
         }
 
-        // A value that was set and that nobody has seen is as good as never set, unless sums depend on it.
+        // A set whose value no read observes is equivalent to no set, unless sums depend on it.
         return earlier.Kind != GraphActionKind.Set || later.Kind is GraphActionKind.Add
             || (later.Kind is GraphActionKind.Get && later.Number == earlier.Argument);
     }

@@ -49,7 +49,8 @@ internal sealed class GraphPartitions
     }
 
     /// <summary>
-    /// What the action touches, besides the other end that is connected with it anyway: one property, or the node with all that is on it.
+    /// The element that the action touches: a single property, or the node with everything on it. The other end of a link is already in the
+    /// same component.
     /// </summary>
     private string ElementOf(GraphAction action) => action.IsOfProperty && !_mortal.Contains(action.Node) ? action.Cell : action.Node;
 
@@ -61,7 +62,7 @@ internal sealed class GraphPartitions
     {
         while (_parent.TryGetValue(element, out string? parent) && parent != element)
         {
-            // Halves the path on the way, so that long chains do not make it slow.
+            // Path halving keeps long chains fast.
             _parent[element] = _parent.GetValueOrDefault(parent, parent);
             element = parent;
         }

@@ -4,8 +4,8 @@ using SimGraph.Simulation.Linearizability;
 namespace SimGraph.Properties.Linearizability.Models;
 
 /// <summary>
-/// The graph, or the part of it that a partition touches. Nodes that no operation creates are there from the start, so it keeps which
-/// nodes are absent. Immutable; the hash is a sum over what is in it, so each change costs one update.
+/// The graph, or the part of it that a partition touches. Nodes that no operation creates exist from the start, so the state tracks the
+/// absent nodes. It is immutable, and the hash is a sum over its contents, so each change costs one update.
 /// </summary>
 internal sealed class GraphState : IEquatable<GraphState>
 {
@@ -29,7 +29,7 @@ internal sealed class GraphState : IEquatable<GraphState>
         Hash = hash;
     }
 
-    /// <summary>Everything is there but these nodes.</summary>
+    /// <summary>The state in which every node exists except these.</summary>
     public static GraphState Without(IEnumerable<string> nodes) => new(
         ImmutableSortedDictionary.Create<string, long>(StringComparer.Ordinal),
         NoNames.Union(nodes),
@@ -40,7 +40,7 @@ internal sealed class GraphState : IEquatable<GraphState>
     /// <summary>Equal for equal states of one partition.</summary>
     public ulong Hash { get; }
 
-    /// <summary>How much is in it.</summary>
+    /// <summary>The number of stored entries.</summary>
     public int Count => _numbers.Count + _absent.Count + _linkCount;
 
     public IEnumerable<KeyValuePair<string, long>> Numbers => _numbers;
@@ -80,7 +80,7 @@ internal sealed class GraphState : IEquatable<GraphState>
             Hash - HashOfLink(from, to));
     }
 
-    /// <summary>Without the node, its properties and its links.</summary>
+    /// <summary>Removes the node with its properties and links.</summary>
     public GraphState WithoutNode(string node)
     {
         var state = new GraphState(_numbers, _absent.Add(node), _links, _linkCount, Hash + HashOfAbsence(node));

@@ -3,9 +3,9 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries.Searches;
 
-/// <summary>Graph algorithms by their definitions.</summary>
-/// <param name="nodes">In the order of their ids.</param>
-/// <param name="arcs">In the order of their sources, in which the system adds up too: so ranks are equal bit by bit.</param>
+/// <summary>Graph algorithms, implemented directly from their definitions.</summary>
+/// <param name="nodes">The nodes, ordered by id.</param>
+/// <param name="arcs">The arcs, ordered by source. The system sums in the same order, so ranks are bitwise equal.</param>
 internal sealed class ModelAlgorithms(ElementId[] nodes, (ElementId From, ElementId To, PropertyMap Properties)[] arcs)
 {
     public Dictionary<ElementId, PropertyValue?> Compute(GraphAlgorithm algorithm, IEnumerable<ElementId> sources)

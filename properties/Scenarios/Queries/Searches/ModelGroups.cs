@@ -3,7 +3,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries.Searches;
 
-/// <summary>Groups of elements: counts, and sums of their numbers.</summary>
+/// <summary>Groups elements and computes each group's count and sums.</summary>
 internal static class ModelGroups
 {
     public static string Describe(IEnumerable<PropertyValue?> by, long count, IEnumerable<PropertyValue> sums) =>
@@ -27,7 +27,8 @@ internal static class ModelGroups
             group.Add(element);
         }
 
-        // By their values; then as the search says, where a property of 'by' is meant before one of 'sum', and that before the count.
+        // Sort by the grouping values, then by the search's keys. A key refers to a 'by' property if there is one, otherwise to a 'sum'
+        // property, otherwise to the count.
         IEnumerable<List<PropertyMap>> sorted = ModelOrder.Sort(
             groups, grouping.By.Select(static key => new SortKey(key)), static (group, key) => ModelOrder.ValueOf(group[0], key));
         sorted = ModelOrder.Sort(

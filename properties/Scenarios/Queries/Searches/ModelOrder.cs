@@ -4,7 +4,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries.Searches;
 
-/// <summary>The order of values in answers.</summary>
+/// <summary>The order of values in results.</summary>
 internal sealed class ModelOrder : IComparer<PropertyValue>
 {
     public static ModelOrder Instance { get; } = new();
@@ -15,7 +15,7 @@ internal sealed class ModelOrder : IComparer<PropertyValue>
     public static PropertyValue? ValueOf(PropertyMap properties, string key) =>
         properties.TryGet(key, out PropertyValue value) ? value : null;
 
-    /// <summary>Sorts by the last key first, as often as there are keys. What has no value comes last.</summary>
+    /// <summary>Does one stable sort per key, last key first. Items without a value come last.</summary>
     public static IEnumerable<T> Sort<T>(IEnumerable<T> items, IEnumerable<SortKey> keys, Func<T, string, PropertyValue?> valueOf)
     {
         foreach (SortKey key in keys.Reverse())

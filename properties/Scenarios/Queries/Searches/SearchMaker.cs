@@ -4,10 +4,10 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries.Searches;
 
-/// <summary>Makes random searches, with names and values that elements have.</summary>
+/// <summary>Generates random searches from names and values that elements actually have.</summary>
 /// <param name="next">Draws a number below a bound.</param>
-/// <param name="nodes">The nodes that there are.</param>
-/// <param name="edges">The edges that there are.</param>
+/// <param name="nodes">The existing nodes.</param>
+/// <param name="edges">The existing edges.</param>
 internal sealed class SearchMaker(Func<int, int> next, IReadOnlyList<GraphNode> nodes, IReadOnlyList<GraphEdge> edges)
 {
     private static readonly ElementId Absent = new(77);
@@ -32,7 +32,7 @@ internal sealed class SearchMaker(Func<int, int> next, IReadOnlyList<GraphNode> 
 
         if (next(4) == 0)
         {
-            // Few start nodes and edges: there may be more paths than anybody can list.
+            // Use few start nodes and a small depth, because the number of paths can explode.
             return new GraphSearch(Ids(ElementKind.Node, 1 + next(2)))
             {
                 Steps = [Step(3) with { To = next(2) == 0 ? Ids(ElementKind.Node, 4) : Filter(ElementKind.Node) }],

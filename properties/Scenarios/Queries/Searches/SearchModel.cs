@@ -1,5 +1,4 @@
-// Says what a search finds by looking at every element and every edge each time. It shares no code with the system but the search itself
-// and values.
+// Computes a search's results by brute force over every element and edge. It shares only the search and value types with the system.
 
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Query;
@@ -7,14 +6,14 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Queries.Searches;
 
-/// <summary>Answers searches about one state of a graph, a line for each result.</summary>
-/// <param name="nodes">In the order of their ids.</param>
-/// <param name="edges">In the order of their ids.</param>
+/// <summary>Answers searches on one state of a graph, with one line per result.</summary>
+/// <param name="nodes">The nodes, ordered by id.</param>
+/// <param name="edges">The edges, ordered by id.</param>
 internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<GraphEdge> edges)
 {
     private readonly Dictionary<ElementId, GraphNode> _nodes = nodes.ToDictionary(static node => node.Id);
 
-    /// <summary>A result of the system as the model has it.</summary>
+    /// <summary>Formats a result of the system the way the model does.</summary>
     public static string Describe(SearchResult result) =>
         result.Node is { } node ? Describe(node.Id, node.Properties) + result.Value
         : result.Edge is { } edge ? Describe(edge.Id, edge.Properties)
@@ -33,7 +32,7 @@ internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<
         return [.. results.Take(search.Limit ?? int.MaxValue)];
     }
 
-    /// <summary>True if the first step of a plan reads as many elements as it says.</summary>
+    /// <summary>True if the first step of a plan reports the right number of elements.</summary>
     public bool Confirms(ElementFilter start, PlanStep step)
     {
         bool Counts(ElementFilter filter) => Find(new GraphSearch(filter)).Count == step.Elements;
@@ -56,7 +55,7 @@ internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<
             .OrderBy(element => Remoteness(ModelOrder.ValueOf(element.Properties, target.Key)!.Value.AsVector(), target))
             .Select(static element => Describe(element.Id, element.Properties));
 
-    // Has the order of the distance, without its constant terms.
+    // Orders like the distance, but omits its constant terms.
     private static double Remoteness(float[] vector, VectorTarget target)
     {
         double product = vector.Zip(target.Vector, static (one, other) => (double)one * other).Sum();

@@ -3,18 +3,17 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Storage.Audit;
 
-/// <summary>Everything that a log holds.</summary>
-/// <param name="Check">Its integrity check.</param>
+/// <summary>The entire content of an audit log.</summary>
+/// <param name="Check">The result of its integrity check.</param>
 /// <param name="Records">Its events; empty if the check found a bad line.</param>
 internal sealed record AuditContent(AuditVerification Check, IReadOnlyList<AuditRecord> Records)
 {
-    /// <summary>Number of the first event.</summary>
+    /// <summary>The sequence number of the first event.</summary>
     public ulong First => Records.Count > 0 ? Records[0].Sequence : Check.FirstSequence;
 
-    /// <summary>Number of the last event.</summary>
+    /// <summary>The sequence number of the last event.</summary>
     public ulong Last => Check.LastSequence;
 
-    /// <summary>Reads a log.</summary>
     public static async Task<AuditContent> ReadAsync(AuditLog log, CancellationToken stop)
     {
         AuditVerification check = await log.VerifyAsync(stop);

@@ -3,17 +3,18 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Storage.Audit;
 
-/// <summary>What an audit log must hold, and what it may hold besides. Immutable.</summary>
-/// <param name="Certain">The resources of the acknowledged events, from number 1 on, also of those that retention may have
-/// removed.</param>
-/// <param name="LastHash">The hash that was given out with the last of them, which covers them all; null if that was not learnt.</param>
-/// <param name="Pending">What was appended after them and not acknowledged, in order: any prefix may be there.</param>
-/// <param name="MayRetire">Whether retention was ever on.</param>
+/// <summary>The events that an audit log must hold, and those that it may also hold. Immutable.</summary>
+/// <param name="Certain">
+/// The resources of the acknowledged events, starting at number 1, including those that retention may have removed.
+/// </param>
+/// <param name="LastHash">The hash returned for the last acknowledged event, which covers all of them; null if unknown.</param>
+/// <param name="Pending">The unacknowledged events appended after them, in order. Any prefix may be present.</param>
+/// <param name="MayRetire">Whether retention was ever enabled.</param>
 internal sealed record AuditExpectation(ImmutableList<string> Certain, string? LastHash, ImmutableList<string> Pending, bool MayRetire)
 {
     public static AuditExpectation Nothing { get; } = new([], null, [], false);
 
-    /// <summary>Everything up to this position was acknowledged.</summary>
+    /// <summary>Records that every event up to this position was acknowledged.</summary>
     public AuditExpectation Acknowledged(AuditPosition position)
     {
         int count = (int)position.Sequence - Certain.Count;
@@ -25,14 +26,14 @@ internal sealed record AuditExpectation(ImmutableList<string> Certain, string? L
         };
     }
 
-    /// <summary>Exactly the events before this one must be there.</summary>
+    /// <summary>Expects exactly the events before this sequence number.</summary>
     public AuditExpectation Before(int sequence) => new(Certain.AddRange(Pending).GetRange(0, sequence - 1), null, [], MayRetire);
 
-    /// <summary>This is what was found, and from then on it is certain. It must be among what may be there.</summary>
-    /// <exception cref="StorageViolationException">It is not.</exception>
+    /// <summary>Checks the content that was found, and returns an expectation in which that content is certain.</summary>
+    /// <exception cref="StorageViolationException">The content does not meet the expectation.</exception>
     public AuditExpectation Find(AuditContent found)
     {
-        string shown = $"the log holds {found}, but certain are {Certain.Count} events, and {Pending.Count} more were appended";
+        string shown = $"the log holds {found}, but {Certain.Count} events are certain and {Pending.Count} more were appended";
         if (found.Check.FirstBad is { } defect)
         {
             throw new StorageViolationException("audit.not-sound", $"{defect}; {shown}");
@@ -58,7 +59,7 @@ internal sealed record AuditExpectation(ImmutableList<string> Certain, string? L
             Certain.AddRange(Pending.GetRange(0, count - Certain.Count)), found.Check.LastHash, [], MayRetire);
     }
 
-    /// <summary>Whether what was found is the beginning of this log, some of which retention may have removed.</summary>
+    /// <summary>Whether the content found is a prefix of this log, apart from events that retention removed.</summary>
     public bool BeginsWith(AuditContent found) => IsPrefixOf(Certain.AddRange(Pending), found);
 
     private static bool IsPrefixOf(ImmutableList<string> all, AuditContent found)

@@ -5,15 +5,15 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Storage.Audit;
 
-/// <summary>Reads exports, as those do who get them: number, actor, action, resource and hash of each event.</summary>
+/// <summary>Parses exports as their consumers would, extracting each event's number, actor, action, resource and hash.</summary>
 internal static class AuditExportText
 {
-    // What a spreadsheet takes for the beginning of a formula.
+    // Characters that a spreadsheet treats as the start of a formula.
     private const string FormulaStarts = "=+-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20";
 
     public static string Number(AuditRecord record) => record.Sequence.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>What an export in a format must say of a record.</summary>
+    /// <summary>The fields that an export in the given format must contain for a record.</summary>
     public static string[] FieldsOf(AuditRecord record, AuditExportFormat format)
     {
         Func<string, string> shown = format switch
@@ -44,12 +44,12 @@ internal static class AuditExportText
         line.GetProperty("seq").GetRawText(), Text(line, "actor"), Text(line, "action"), Text(line, "resource"), Text(line, "hash"),
     ];
 
-    /// <summary>The lines, each of which has an end.</summary>
+    /// <summary>Splits text into lines, each of which must be terminated.</summary>
     public static string[] LinesOf(string text) => text.Length == 0 ? []
         : text[^1] == '\n' ? text[..^1].Split('\n')
-        : throw new StorageViolationException("audit.wrong-export", "the last line has no end");
+        : throw new StorageViolationException("audit.wrong-export", "the last line is not terminated");
 
-    /// <summary>RFC 4180, with every text in quotes.</summary>
+    /// <summary>Parses RFC 4180 CSV in which every text is quoted.</summary>
     public static List<string[]> ReadCsv(string text)
     {
         var rows = new List<string[]>();
@@ -87,10 +87,10 @@ internal static class AuditExportText
         return rows.Count > 0 && rows[0].SequenceEqual(header) && rows.TrueForAll(cells => cells.Length == header.Length)
             && field.Length == 0
             ? [.. rows.Skip(1).Select(static cells => (string[])[cells[0], cells[3], cells[4], cells[5], cells[9]])]
-            : throw new StorageViolationException("audit.wrong-export", $"it is no table: {text}");
+            : throw new StorageViolationException("audit.wrong-export", $"the export is not a valid table: {text}");
     }
 
-    /// <summary>RFC 5424: the parameters of the structured data.</summary>
+    /// <summary>Parses the structured-data parameters of RFC 5424 messages.</summary>
     public static List<string[]> ReadSyslog(string text) => [.. LinesOf(text).Select(static line =>
     {
         if (line.Any(static character => char.IsControl(character)))
@@ -122,7 +122,7 @@ internal static class AuditExportText
         return value.ToString();
     }
 
-    // A control character, or another end of a line, as # and its octal number.
+    // Escapes a control character or line separator as # followed by its octal code.
     private static string Printable(string text) => string.Concat(text.Select(static character =>
         char.IsControl(character) || character is '\u2028' or '\u2029' ? $"#{Convert.ToString(character, 8).PadLeft(3, '0')}"
             : character.ToString()));

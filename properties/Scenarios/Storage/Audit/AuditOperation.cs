@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace SimGraph.Properties.Storage.Audit;
 
-/// <summary>One operation.</summary>
-/// <param name="Kind">What it does.</param>
-/// <param name="Count">How many events.</param>
-/// <param name="Size">Characters of each, beyond the least.</param>
-/// <param name="Hours">How far the clock is set.</param>
-/// <param name="Number">Decides how it is read.</param>
+/// <summary>One operation of an audit log's workload.</summary>
+/// <param name="Kind">The kind of operation.</param>
+/// <param name="Count">The number of events to append.</param>
+/// <param name="Size">The characters of padding in each event.</param>
+/// <param name="Hours">How far the clock jumps.</param>
+/// <param name="Number">Selects how the log is read.</param>
 internal sealed record AuditOperation(AuditOperationKind Kind, int Count, int Size, int Hours, int Number)
 {
     public override string ToString() => Kind switch

@@ -6,16 +6,16 @@ internal enum AuditOperationKind
     /// <summary>Appends some events, without waiting for them.</summary>
     Append,
 
-    /// <summary>Lets the next event begin a new file.</summary>
+    /// <summary>Makes the next event start a new file.</summary>
     Rotate,
 
-    /// <summary>Waits for everything that was appended.</summary>
+    /// <summary>Waits for all pending appends.</summary>
     Settle,
 
-    /// <summary>Lets time pass, in which compression and retention get on.</summary>
+    /// <summary>Lets time pass, so that compression and retention can run.</summary>
     Wait,
 
-    /// <summary>Sets the wall clock, forward or back.</summary>
+    /// <summary>Moves the wall clock forward or back.</summary>
     JumpClock,
 
     /// <summary>Checks the log while it is written.</summary>

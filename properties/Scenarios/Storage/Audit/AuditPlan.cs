@@ -4,9 +4,9 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Storage.Audit;
 
-/// <summary>What an audit log's workload does, and on which log.</summary>
+/// <summary>The operations of an audit log's workload, and the log's options.</summary>
 /// <param name="Options">The log's options.</param>
-/// <param name="StopsBusy">Whether it stops the log without waiting for what was appended last.</param>
+/// <param name="StopsBusy">Whether the workload stops the log without waiting for pending appends.</param>
 /// <param name="Operations">The operations, in order.</param>
 internal sealed record AuditPlan(AuditOptions Options, bool StopsBusy, IReadOnlyList<AuditOperation> Operations) : WorkloadPlan
 {
@@ -23,7 +23,6 @@ internal sealed record AuditPlan(AuditOptions Options, bool StopsBusy, IReadOnly
         AuditOperationKind.Verify, AuditOperationKind.Read,
     ];
 
-    /// <summary>Draws a plan.</summary>
     public static AuditPlan Draw(Random random, StorageSize size)
     {
         int count = size switch
@@ -55,7 +54,7 @@ internal sealed record AuditPlan(AuditOptions Options, bool StopsBusy, IReadOnly
         return new AuditPlan(options, stopsBusy, operations);
     }
 
-    // Now and then one that fills a piece of an export.
+    // Occasionally draws an event large enough to fill a chunk of an export.
     private static int DrawSize(Random random, StorageSize size) =>
         size == StorageSize.Large && random.Next(10) == 0 ? 20_000 : Sizes[random.Next(Sizes.Length)];
 
@@ -69,8 +68,8 @@ internal sealed record AuditPlan(AuditOptions Options, bool StopsBusy, IReadOnly
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"files of {Options.FileBytesMax}, {(Options.Compress ? "compressed" : "plain")}, kept "
-            + $"{(Options.RetentionAge is { } age ? $"{age.TotalDays} days" : "for ever")} up to "
-            + $"{Options.RetentionBytesMax?.ToString(CultureInfo.InvariantCulture) ?? "any number of"} bytes, looked after every "
+            + $"{(Options.RetentionAge is { } age ? $"{age.TotalDays} days" : "forever")} up to "
+            + $"{Options.RetentionBytesMax?.ToString(CultureInfo.InvariantCulture) ?? "any number of"} bytes, maintained every "
             + $"{Options.MaintenanceInterval}, clocks settle in {Options.ClockSettleTime}, queue of {Options.QueueLengthMax}, "
             + $"{(StopsBusy ? "stops busy" : "settles before it stops")}: {string.Join("; ", Operations)}");
 }

@@ -1,6 +1,5 @@
-// Queries and exports of a log that is written meanwhile. A query shows exactly what matches; each export is read back, by readers that
-// know the formats and not how they are written, and must say what the records say; one that its sink breaks off, or that is told to give
-// up, says so.
+// Queries and exports a log while it is being written. A query must return exactly the matching events. Each export is parsed by
+// independent readers of its format and must agree with the records. An export that is cancelled, or whose sink fails, must report that.
 
 using System.Text;
 using System.Text.Json;
@@ -10,19 +9,19 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Storage.Audit;
 
-/// <summary>Reads a log in one of the ways in which it can be read.</summary>
-/// <param name="platform">Its clock limits what is to give up.</param>
-/// <param name="log">The log.</param>
+/// <summary>Reads a log in one of several ways and checks the result.</summary>
+/// <param name="platform">Provides the clock for cancellation deadlines.</param>
+/// <param name="log">The log to read.</param>
 /// <param name="retires">Whether events may be removed meanwhile.</param>
-/// <param name="number">Decides how.</param>
+/// <param name="number">Selects the way of reading.</param>
 internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retires, int number)
 {
     private static readonly TimeSpan Never = TimeSpan.FromDays(1);
-    private static readonly TimeSpan GivesUpAfter = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan CancelAfter = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(5);
 
     /// <exception cref="AuditException">The disk failed.</exception>
-    /// <exception cref="StorageViolationException">What is read is wrong.</exception>
+    /// <exception cref="StorageViolationException">The result is wrong.</exception>
     public async Task CheckAsync(CancellationToken stop)
     {
         List<AuditRecord> before = await ReadAsync(AuditFilter.All, stop);
@@ -32,10 +31,10 @@ internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retire
                 await CheckFilterAsync(before, stop);
                 break;
             case 2:
-                await CheckGivesUpAsync(stop);
+                await CheckCancellationAsync(stop);
                 break;
             case 3:
-                await CheckBreaksOffAsync(stop);
+                await CheckSinkFailureAsync(stop);
                 break;
             default:
                 await CheckExportAsync((AuditExportFormat)(number % 4), stop);
@@ -64,7 +63,7 @@ internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retire
             stop);
         Require(
             last == (records.Count > 0 ? records[^1].Sequence : 0), "wrong-query",
-            $"a query whose last event is {(records.Count > 0 ? records[^1].Sequence : 0)} says {last}");
+            $"a query whose last event is {(records.Count > 0 ? records[^1].Sequence : 0)} returned {last}");
         return records;
     }
 
@@ -111,11 +110,11 @@ internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retire
         || (filter.Action.EndsWith('*') ? record.Action.StartsWith(filter.Action[..^1], StringComparison.Ordinal)
         : filter.Action == record.Action));
 
-    private async Task CheckGivesUpAsync(CancellationToken stop)
+    private async Task CheckCancellationAsync(CancellationToken stop)
     {
         TimeSpan begun = platform.Clock.Elapsed();
-        using Deadline deadline = Deadline.After(platform.Clock, GivesUpAfter, stop);
-        int pieces = 0;
+        using Deadline deadline = Deadline.After(platform.Clock, CancelAfter, stop);
+        int chunks = 0;
         try
         {
             await log.ExportAsync(
@@ -123,8 +122,8 @@ internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retire
                 AuditExportFormat.Json,
                 async (_, token) =>
                 {
-                    // Who takes the export stands still at the first piece, or at the last.
-                    if (++pieces >= 1 + (number % 2))
+                    // The sink stalls at the first or the second chunk.
+                    if (++chunks >= 1 + (number % 2))
                     {
                         await platform.Clock.DelayAsync(Never, token);
                     }
@@ -135,14 +134,14 @@ internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retire
         {
             Require(
                 platform.Clock.Elapsed() - begun < Soon, "gives-up-late",
-                $"an export ended {platform.Clock.Elapsed() - begun} after it began, and was to give up after {GivesUpAfter}");
+                $"an export ended {platform.Clock.Elapsed() - begun} after it began, but was cancelled after {CancelAfter}");
             return;
         }
 
-        Require(pieces == 1 && number % 2 == 1, "part-as-whole", "an export that was told to give up has ended as if it were whole");
+        Require(chunks == 1 && number % 2 == 1, "part-as-whole", "a cancelled export ended as if it were complete");
     }
 
-    private async Task CheckBreaksOffAsync(CancellationToken stop)
+    private async Task CheckSinkFailureAsync(CancellationToken stop)
     {
         try
         {
@@ -154,25 +153,25 @@ internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retire
             return;
         }
 
-        Require(false, "part-as-whole", "an export whose sink failed has ended as if it were whole");
+        Require(false, "part-as-whole", "an export whose sink failed ended as if it were complete");
     }
 
     private async Task CheckExportAsync(AuditExportFormat format, CancellationToken stop)
     {
-        const int PieceBytes = 128 << 10;
+        const int ChunkBytes = 128 << 10;
         var exported = new List<byte>();
         int longest = 0;
         long count = await log.ExportAsync(
             AuditFilter.All,
             format,
-            (piece, _) =>
+            (chunk, _) =>
             {
-                longest = Math.Max(longest, piece.Length);
-                exported.AddRange(piece.Span);
+                longest = Math.Max(longest, chunk.Length);
+                exported.AddRange(chunk.Span);
                 return ValueTask.CompletedTask;
             },
             stop);
-        Require(longest <= PieceBytes, "export-in-one-piece", $"an export of {exported.Count} bytes has a piece of {longest}");
+        Require(longest <= ChunkBytes, "export-in-one-piece", $"an export of {exported.Count} bytes has a chunk of {longest}");
         string text = Encoding.UTF8.GetString([.. exported]);
         List<string[]> rows = format switch
         {
@@ -181,9 +180,9 @@ internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retire
             AuditExportFormat.Json => [.. JsonDocument.Parse(text).RootElement.EnumerateArray().Select(AuditExportText.FieldsOf)],
             _ => [.. AuditExportText.LinesOf(text).Select(static line => AuditExportText.FieldsOf(JsonDocument.Parse(line).RootElement))],
         };
-        Require(rows.Count == count, "wrong-export", $"an export as {format} says that it has {count} events, and has {rows.Count}");
+        Require(rows.Count == count, "wrong-export", $"an export as {format} reports {count} events, but has {rows.Count}");
 
-        // What became durable meanwhile, or was removed, cannot be compared.
+        // Events that became durable or were removed meanwhile cannot be compared.
         var records = (await ReadAsync(AuditFilter.All, stop)).ToDictionary(static record => AuditExportText.Number(record));
         string? previous = null;
         foreach (string[] row in rows)
@@ -192,10 +191,10 @@ internal sealed class AuditReading(IPlatform platform, AuditLog log, bool retire
             {
                 string[] expected = AuditExportText.FieldsOf(record, format);
                 Require(row.SequenceEqual(expected), "wrong-export", $"event {record.Sequence} is exported as {format} as "
-                    + $"{string.Join(" | ", row)}, and is {string.Join(" | ", expected)}");
+                    + $"{string.Join(" | ", row)}, but should be {string.Join(" | ", expected)}");
                 Require(
                     previous is null || previous == record.Previous, "wrong-export",
-                    $"an export as {format} has a hole before event {record.Sequence}");
+                    $"an export as {format} has a gap before event {record.Sequence}");
             }
 
             previous = row[^1];

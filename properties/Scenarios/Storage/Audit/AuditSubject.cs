@@ -6,7 +6,7 @@ internal sealed class AuditSubject : IStorageSubject
     public string Name => "audit";
 
     public string Description =>
-        "the audit log: a crash at every disk operation, every operation failing, long lives, clocks that jump, flipped bits";
+        "the audit log: a crash at every disk operation, every operation failing, many restarts, clocks that jump, flipped bits";
 
     public IReadOnlyList<string> RequiredProbes { get; } =
     [

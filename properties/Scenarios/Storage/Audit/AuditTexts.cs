@@ -3,8 +3,8 @@ using SimGraph.Storage.Audit;
 namespace SimGraph.Properties.Storage.Audit;
 
 /// <summary>
-/// What the events of workloads say: everything but their padding follows from the resource. Texts that formats have to escape, and some
-/// beside those.
+/// Generates the events of workloads. Everything except the padding is derived from the resource. The texts include characters that formats
+/// must escape, and their neighbours.
 /// </summary>
 internal static class AuditTexts
 {
@@ -26,7 +26,7 @@ internal static class AuditTexts
             : new Dictionary<string, string> { ["padding"] = new('p', size), ["a\"="] = ActorOf(resource), ["b"] = "\u0001\u001F\\]" },
     };
 
-    /// <summary>Whether a record says what the event said that has its resource.</summary>
+    /// <summary>Whether a record matches the event that was generated for its resource.</summary>
     public static bool IsRight(AuditRecord record) =>
         record.Actor == ActorOf(record.Resource)
         && record.Action == ActionOf(record.Resource)
@@ -40,7 +40,7 @@ internal static class AuditTexts
 
     private static string ActionOf(string resource) => Actions[Number(resource) % Actions.Count];
 
-    // The number at the end of it.
+    // The number at the end of the resource.
     private static int Number(string resource)
     {
         int number = 0;

@@ -28,7 +28,7 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
         await log.StopAsync();
         if (found.Check.FirstBad is { } defect)
         {
-            // A compressed file may have been named by its plain form, or the other way round, if the log got on with it meanwhile.
+            // The defect may name a compressed file by its plain name, or the reverse, if the log compressed the file meanwhile.
             return defect.File == path || path.StartsWith(defect.File, StringComparison.Ordinal)
                 || defect.File.StartsWith(path, StringComparison.Ordinal)
                 ? true
@@ -42,7 +42,7 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
             return false;
         }
 
-        // A damaged last batch looks exactly like a torn one, which is cut, and says so.
+        // A damaged last batch looks exactly like a torn write, which the log truncates and reports.
         return log.RecoveredBytesCut > 0 && expected.BeginsWith(found)
             ? true
             : throw new StorageViolationException(
@@ -58,7 +58,7 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
         if (expected.Certain.Count % 2 == 0 && newest.EndsWith(".jsonl", StringComparison.Ordinal)
             && !path.EndsWith(newest, StringComparison.Ordinal))
         {
-            // As after a power loss in the first line of a file: only its name says where the chain must end.
+            // Mimics a power loss in the first line of a file: only the file's name shows where the chain must end.
             await using IFile file = await platform.Disk.OpenAsync($"{plan.Options.Directory}/{newest}", FileOpenMode.Existing, stop);
             await file.SetLengthAsync(1, stop);
             expected = expected.Before(int.Parse(string.Concat(newest.Where(char.IsAsciiDigit)), CultureInfo.InvariantCulture));

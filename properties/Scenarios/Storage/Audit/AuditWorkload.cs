@@ -1,6 +1,6 @@
-// The audit log under crash test. The promises: what was acknowledged is there, in order, chained, readable, under the number and hash
-// that were given out, after every crash; of what was not, any prefix; nothing else, ever; only retention takes away, from the beginning,
-// and then says where the chain begins.
+// Crash tests of the audit log. After every crash, acknowledged events must be present, in order, chained and readable, with the number and
+// hash that were returned. Any prefix of the unacknowledged events may be present, and nothing else. Only retention removes events, from
+// the beginning, and it records where the chain then starts.
 
 using System.Globalization;
 using SimGraph.Runtime;
@@ -10,7 +10,7 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Storage.Audit;
 
-/// <summary>Appends events, several at a time, while files rotate, are compressed and removed, and clocks jump.</summary>
+/// <summary>Appends events, several at a time, while files are rotated, compressed and removed, and clocks jump.</summary>
 internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
 {
     private readonly List<Task> _appends = [];
@@ -35,14 +35,14 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         AuditLog log;
         try
         {
-            // Whatever it says of what a crash left, it changes nothing.
+            // The result does not matter here; verifying a folder after a crash must not change it.
             await prompt.CallAsync("verifying the folder", () => AuditLog.VerifyFolderAsync(platform.Disk, plan.Options.Directory, stop));
             log = await prompt.CallAsync("opening", () => OpenAsync(jumping, scope, stop));
         }
         catch (Exception exception) when (exception is AuditException
             || (exception is OperationCanceledException && stop.IsCancellationRequested))
         {
-            // The disk did not let it open, or it was told to stop: nothing is known that was not known before.
+            // The disk failed or a stop was requested during opening, so the expectation is unchanged.
             return;
         }
 
@@ -74,7 +74,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         await SettleAsync();
         if (_refused > 0)
         {
-            // What a stopped log refused was not taken: nothing of it may ever be there.
+            // Events that the stopped log refused must never appear.
             _expectation = _expectation with
             {
                 Pending = _expectation.Pending.RemoveRange(_expectation.Pending.Count - _refused, _refused),
@@ -106,7 +106,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         {
             throw new StorageViolationException(
                 "audit.not-sound-at-rest",
-                $"the folder of a stopped log: {folder.FirstBad}, last hash {folder.LastHash}, acknowledged was {expected.LastHash}");
+                $"the folder of a stopped log: {folder.FirstBad}, last hash {folder.LastHash}, expected {expected.LastHash}");
         }
 
         (long bytes, _) = await RetentionCheck.MeasureAsync(platform.Disk, plan.Options.Directory, stop);
@@ -120,7 +120,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         if (again.RecoveredBytesCut > 0)
         {
             throw new StorageViolationException(
-                "audit.cut-after-stop", $"{again.RecoveredBytesCut} bytes were cut although the log was stopped before");
+                "audit.cut-after-stop", $"{again.RecoveredBytesCut} bytes were cut although the log was stopped cleanly");
         }
 
         await again.StopAsync();
@@ -144,7 +144,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         }
     }
 
-    // After a stop no temporary file is left, and no file has two forms.
+    // After a stop, no temporary file remains, and no file exists both plain and compressed.
     private async Task CheckNamesAsync(IPlatform platform, CancellationToken stop)
     {
         IReadOnlyList<string> names = await platform.Disk.ListAsync(plan.Options.Directory, stop);
@@ -167,7 +167,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         catch (Exception exception) when (exception is AuditException
             || (exception is OperationCanceledException && stop.IsCancellationRequested))
         {
-            // A read failed or was given up: what is there is as unknown as before.
+            // A read failed or was cancelled, so the expectation is unchanged.
             return false;
         }
     }
@@ -213,13 +213,13 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         }
         catch (OperationCanceledException)
         {
-            // The workload ends.
+            // The workload is stopping.
         }
     }
 
     private void Post(AuditLog log, int size, CancellationToken stop)
     {
-        // Before the call: its first write may begin at once.
+        // Update the expectation before the call, because its first write may begin immediately.
         string resource = string.Create(CultureInfo.InvariantCulture, $"{_base + (ulong)_posted + 1}");
         _expectation = _expectation with { Pending = _expectation.Pending.Add(resource) };
         _posted++;
@@ -236,7 +236,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
                 throw new StorageViolationException("audit.wrong-number", $"event {number} was acknowledged as event {position.Sequence}");
             }
 
-            // The order of the calls is the order of the log: with this one, all before it are durable.
+            // The log preserves the order of calls, so all earlier events are durable too.
             _expectation = _expectation.Acknowledged(position);
         }
         catch (AuditException)
@@ -293,7 +293,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         catch (Exception exception) when (exception is AuditException
             || (exception is OperationCanceledException && stop.IsCancellationRequested))
         {
-            // A read failed, or was given up.
+            // A read failed or was cancelled.
         }
     }
 
@@ -306,7 +306,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         catch (Exception exception) when (exception is AuditException
             || (exception is OperationCanceledException && stop.IsCancellationRequested))
         {
-            // A read failed, or was given up.
+            // A read failed or was cancelled.
         }
     }
 

@@ -1,6 +1,6 @@
 namespace SimGraph.Properties.Storage.Audit;
 
-/// <summary>A machine's clock whose wall time somebody sets now and then. The monotonic time stays that of the machine.</summary>
+/// <summary>A machine's clock whose wall time can be made to jump. Its monotonic time is unaffected.</summary>
 internal sealed class JumpingClock(TimeProvider clock) : TimeProvider
 {
     private TimeSpan _offset;

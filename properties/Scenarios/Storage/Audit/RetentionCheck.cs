@@ -5,12 +5,12 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Storage.Audit;
 
-/// <summary>A log that is open and left alone keeps what it shall keep, and no more.</summary>
+/// <summary>Checks that an idle log retains what its options require, and no more.</summary>
 internal static class RetentionCheck
 {
     private static readonly TimeSpan Margin = TimeSpan.FromSeconds(10);
 
-    /// <summary>Bytes of all files of the chain.</summary>
+    /// <summary>Returns the total size of the chain's files, and the first sequence number of each.</summary>
     public static async Task<(long Bytes, ulong[] Firsts)> MeasureAsync(IDisk disk, string directory, CancellationToken stop)
     {
         long bytes = 0;
@@ -29,13 +29,13 @@ internal static class RetentionCheck
         return (bytes, [.. firsts]);
     }
 
-    /// <param name="platform">Its clock does not jump.</param>
-    /// <param name="log">Nothing is appended to it, and the disk is sound.</param>
-    /// <param name="options">What it shall keep.</param>
-    /// <param name="bytesBefore">Bytes before it was opened.</param>
-    /// <param name="before">What it held when it was opened.</param>
-    /// <param name="stop">Ends it.</param>
-    /// <exception cref="StorageViolationException">It kept too much, or too little.</exception>
+    /// <param name="platform">The platform, whose clock does not jump.</param>
+    /// <param name="log">An idle log on a disk without faults.</param>
+    /// <param name="options">The retention settings.</param>
+    /// <param name="bytesBefore">The log's size before it was opened.</param>
+    /// <param name="before">The log's content when it was opened.</param>
+    /// <param name="stop">Cancels the check.</param>
+    /// <exception cref="StorageViolationException">The log kept too much or too little.</exception>
     public static async Task CheckAsync(
         IPlatform platform, AuditLog log, AuditOptions options, long bytesBefore, AuditContent before, CancellationToken stop)
     {
@@ -45,7 +45,7 @@ internal static class RetentionCheck
         if (firsts.Length > 1 && bytes > options.RetentionBytesMax)
         {
             throw new StorageViolationException(
-                "audit.kept-too-much", $"{firsts.Length} files have {bytes} bytes, and {options.RetentionBytesMax} shall be kept");
+                "audit.kept-too-much", $"{firsts.Length} files have {bytes} bytes, but the limit is {options.RetentionBytesMax}");
         }
 
         if (before.Records.Count == 0)
@@ -61,7 +61,7 @@ internal static class RetentionCheck
         {
             throw new StorageViolationException(
                 "audit.kept-too-much",
-                $"the oldest file ends at {TimeOf(firsts[1] - 1):O}, it is {now:O}, and {options.RetentionAge} shall be kept");
+                $"the oldest file ends at {TimeOf(firsts[1] - 1):O}, the time is {now:O}, and the retention is {options.RetentionAge}");
         }
 
         bool mayBeTooMuch = bytesBefore > options.RetentionBytesMax;
@@ -70,12 +70,14 @@ internal static class RetentionCheck
             throw new StorageViolationException(
                 "audit.kept-too-little",
                 $"events up to {after.First - 1}, of {TimeOf(after.First - 1):O}, were removed at {now:O}; there were {bytesBefore} "
-                    + $"bytes, and {options} shall be kept");
+                    + $"bytes, and the options are {options}");
         }
     }
 
-    /// <summary>Sets the clock far ahead: if clocks count at once, what is too old by then goes, and otherwise nothing does.</summary>
-    /// <exception cref="StorageViolationException">It kept too much, or too little.</exception>
+    /// <summary>
+    /// Sets the clock far ahead. Without a settle time, events that are then too old must be removed; with one, none may be.
+    /// </summary>
+    /// <exception cref="StorageViolationException">The log kept too much or too little.</exception>
     public static async Task CheckAfterJumpAsync(JumpingPlatform platform, AuditLog log, AuditOptions options, CancellationToken stop)
     {
         if (options.RetentionAge is not { } age)
@@ -100,14 +102,14 @@ internal static class RetentionCheck
         if (options.ClockSettleTime == TimeSpan.Zero && jumped - oldest > age + Margin)
         {
             throw new StorageViolationException(
-                "audit.kept-too-much", $"the oldest file ends at {oldest:O}, it is {jumped:O}, and {age} shall be kept");
+                "audit.kept-too-much", $"the oldest file ends at {oldest:O}, the time is {jumped:O}, and the retention is {age}");
         }
 
         if (options.ClockSettleTime > TimeSpan.Zero && options.RetentionBytesMax is null && after.First > first)
         {
             throw new StorageViolationException(
                 "audit.kept-too-little",
-                $"the clock was set {age * 3} ahead, and events {first} to {after.First - 1} were removed at once, where clocks settle "
+                $"the clock was set {age * 3} ahead, and events {first} to {after.First - 1} were removed at once, but clocks settle "
                     + $"for {options.ClockSettleTime}");
         }
     }
@@ -121,7 +123,7 @@ internal static class RetentionCheck
         }
         catch (IOException)
         {
-            // As it was told.
+            // Expected.
         }
     }
 }

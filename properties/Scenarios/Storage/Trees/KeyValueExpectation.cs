@@ -4,32 +4,30 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>What a key-value store must hold, and what it may hold besides. Immutable.</summary>
-/// <param name="Certain">What was acknowledged, up to the first write that was not.</param>
-/// <param name="Pending">The writes behind it, in the order of their calls: those that were acknowledged are there.</param>
-/// <param name="Past">What was certain before, newest last: for damage that takes an end away.</param>
+/// <summary>The content that a key-value store must hold, and the writes that it may also hold. Immutable.</summary>
+/// <param name="Certain">The content after all acknowledged writes, up to the first unacknowledged one.</param>
+/// <param name="Pending">The later writes, in call order. The acknowledged ones must be present.</param>
+/// <param name="Past">Earlier certain contents, newest last, for recognising damage that loses the tail.</param>
 /// <param name="Next">Number of the next write.</param>
 internal sealed record KeyValueExpectation(
     TreeContent Certain, ImmutableList<PendingBatch> Pending, ImmutableList<TreeContent> Past, ulong Next)
 {
     public static KeyValueExpectation Nothing { get; } = new(TreeContent.Empty, [], [], 1);
 
-    /// <summary>A write begins.</summary>
     public KeyValueExpectation Begin(IReadOnlyList<PlannedChange> changes) =>
         this with { Pending = Pending.Add(new PendingBatch(Next, changes, false)), Next = Next + 1 };
 
-    /// <summary>A write was acknowledged.</summary>
     public KeyValueExpectation Acknowledge(ulong number)
     {
         int index = Pending.FindIndex(write => write.Number == number);
         return (this with { Pending = Pending.SetItem(index, Pending[index] with { IsAcknowledged = true }) }).Settled();
     }
 
-    /// <summary>A write was refused: nothing of it may ever be there.</summary>
+    /// <summary>Records a refused write, which must never appear.</summary>
     public KeyValueExpectation Refuse(ulong number) =>
         (this with { Pending = Pending.RemoveAll(write => write.Number == number) }).Settled();
 
-    /// <summary>This is what a store was found to hold, and from then on it is certain.</summary>
+    /// <summary>Makes the content that a store was found to hold certain.</summary>
     public KeyValueExpectation Found(TreeContent content) => this with
     {
         Certain = content,
@@ -37,8 +35,8 @@ internal sealed record KeyValueExpectation(
         Past = Past.Count > 200 ? [] : Past,
     };
 
-    /// <summary>What the store must hold, given all that it holds.</summary>
-    /// <exception cref="StorageViolationException">It cannot be.</exception>
+    /// <summary>Returns the allowed content that matches the store's actual pairs.</summary>
+    /// <exception cref="StorageViolationException">No allowed content matches.</exception>
     public TreeContent Find(IReadOnlyList<KeyValuePair<string, byte[]>> held)
     {
         foreach (TreeContent candidate in Candidates())
@@ -76,7 +74,6 @@ internal sealed record KeyValueExpectation(
         return true;
     }
 
-    /// <summary>Reads all.</summary>
     public static async Task<IReadOnlyList<KeyValuePair<string, byte[]>>> ReadAsync(LsmTree tree, CancellationToken stop)
     {
         var held = new List<KeyValuePair<string, byte[]>>();
@@ -91,33 +88,33 @@ internal sealed record KeyValueExpectation(
         return held;
     }
 
-    // Any number of the writes, in order; and without a run of them, that of a group which found no room and whose callers have not heard
-    // of it yet.
+    // Every prefix of the pending writes, optionally without one contiguous run: a group that found no room and whose callers have not been
+    // notified yet.
     private IEnumerable<TreeContent> Candidates()
     {
         for (int hole = 0; hole <= Pending.Count; hole++)
         {
-            for (int behind = hole; behind <= Pending.Count && (behind > hole || hole == 0); behind++)
+            for (int holeEnd = hole; holeEnd <= Pending.Count && (holeEnd > hole || hole == 0); holeEnd++)
             {
-                for (int end = Pending.Count; end >= behind; end--)
+                for (int end = Pending.Count; end >= holeEnd; end--)
                 {
-                    if (!Pending.Exists(write => write.IsAcknowledged && IsLeftOut(Pending.IndexOf(write), hole, behind, end)))
+                    if (!Pending.Exists(write => write.IsAcknowledged && IsLeftOut(Pending.IndexOf(write), hole, holeEnd, end)))
                     {
-                        yield return After(hole, behind, end);
+                        yield return After(hole, holeEnd, end);
                     }
                 }
             }
         }
     }
 
-    private static bool IsLeftOut(int index, int hole, int behind, int end) => index >= end || (index >= hole && index < behind);
+    private static bool IsLeftOut(int index, int hole, int holeEnd, int end) => index >= end || (index >= hole && index < holeEnd);
 
-    private TreeContent After(int hole, int behind, int end)
+    private TreeContent After(int hole, int holeEnd, int end)
     {
         TreeContent content = Certain;
         for (int i = 0; i < end; i++)
         {
-            content = i >= hole && i < behind ? content : content.After(Pending[i].Changes, Pending[i].Number);
+            content = i >= hole && i < holeEnd ? content : content.After(Pending[i].Changes, Pending[i].Number);
         }
 
         return content;

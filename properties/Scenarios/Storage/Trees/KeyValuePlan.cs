@@ -5,15 +5,14 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>What a key-value store's workload does, and on which store.</summary>
+/// <summary>The operations of a key-value store's workload, and the store's options.</summary>
 /// <param name="Tree">The tree's options and the operations.</param>
-/// <param name="SegmentBytes">Where segments of the log roll.</param>
-/// <param name="InFlightMax">Writes that may be under way at the same time.</param>
+/// <param name="SegmentBytes">The size at which log segments roll over.</param>
+/// <param name="InFlightMax">The maximum number of concurrent writes.</param>
 internal sealed record KeyValuePlan(LsmPlan Tree, int SegmentBytes, int InFlightMax) : WorkloadPlan
 {
     private static readonly int[] SegmentSizes = [300, 1_000, 3_000, 20_000];
 
-    /// <summary>The store's options.</summary>
     [JsonIgnore]
     public KeyValueOptions Options => new()
     {
@@ -23,7 +22,6 @@ internal sealed record KeyValuePlan(LsmPlan Tree, int SegmentBytes, int InFlight
         GroupBytesMax = 4 << 10,
     };
 
-    /// <summary>Draws a plan.</summary>
     public static KeyValuePlan Draw(Random random, StorageSize size)
     {
         int segmentBytes = SegmentSizes[random.Next(SegmentSizes.Length)];

@@ -1,6 +1,6 @@
-// The key-value store under crash test: log and tree together, and several writers at a time. The promises: a write that was acknowledged
-// is there after every crash; of those that were not, any number in the order of their calls; each is there whole or not at all; what was
-// refused is never there.
+// Crash tests of the key-value store: log and tree together, with several concurrent writers. An acknowledged write must be present after
+// every crash. Any number of unacknowledged writes may be present, in call order. Each write is atomic, and a refused write is never
+// present.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -10,7 +10,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>Writes, several under way at once, with flushes, compactions and reads between them.</summary>
+/// <summary>Runs several concurrent writes, with flushes, compactions and reads between them.</summary>
 internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IRotCheck
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
@@ -34,10 +34,10 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         {
             store = await prompt.CallAsync("opening", () => OpenAsync(platform, scope, stop));
         }
-        catch (Exception exception) when (IsOfTheDisk(exception)
+        catch (Exception exception) when (IsDiskFailure(exception)
             || (exception is OperationCanceledException && stop.IsCancellationRequested))
         {
-            // The disk did not let it open, or it was told to stop: nothing is known that was not known before.
+            // The disk failed or a stop was requested during opening, so the expectation is unchanged.
             await OrderlyEnd.StopAsync(scope.StopAsync);
             return;
         }
@@ -55,7 +55,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // It was told to stop.
+            // A stop was requested.
         }
 
         if (!plan.Tree.StopsBusy)
@@ -101,7 +101,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
                 return false;
             }
 
-            // A damaged last batch of the log looks exactly like a torn one, which is cut.
+            // A damaged last batch of the log looks exactly like a torn write, which is truncated.
             _ = expected.Pending.Count == 0 && expected.Past.Exists(past => KeyValueExpectation.IsSame(past, held)) ? expected.Certain
                 : expected.Find(held);
             return true;
@@ -147,7 +147,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         await again.StopAsync();
     }
 
-    private static bool IsOfTheDisk(Exception exception) =>
+    private static bool IsDiskFailure(Exception exception) =>
         exception is WriteAheadLogException or (LsmException and not LsmCorruptException);
 
     private static async Task WriteAsync(KeyValueStore store, PendingBatch write, CancellationToken stop)
@@ -186,7 +186,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
 
             if (operation.Kind is not (LsmOperationKind.Apply or LsmOperationKind.Wait))
             {
-                // What is under way may be visible or not: reads are compared when nothing is.
+                // Writes in flight may or may not be visible, so reads are compared only when there are none.
                 await SettleAsync();
             }
 
@@ -205,7 +205,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         switch (operation.Kind)
         {
             case LsmOperationKind.Replace or LsmOperationKind.MakeRoom or LsmOperationKind.WaitForDurable:
-                // The store's own business.
+                // The store performs these operations internally.
                 break;
             case LsmOperationKind.Apply:
                 await BeginAsync(store, platform.Clock, operation.Changes, stop);
@@ -234,7 +234,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
 
         if (!_failed)
         {
-            // Before the call: its first write may begin at once.
+            // Update the expectation before the call, because its first write may begin immediately.
             _expectation = _expectation.Begin(changes);
             _writes.Enqueue(FollowAsync(store, clock, _expectation.Pending[^1], stop));
         }
@@ -257,9 +257,9 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         {
             _expectation = _expectation.Refuse(write.Number);
         }
-        catch (Exception exception) when (IsOfTheDisk(exception))
+        catch (Exception exception) when (IsDiskFailure(exception))
         {
-            // Whether it is there is known after the next opening.
+            // The write's outcome is unknown until the next opening.
             _failed = true;
         }
     }
@@ -281,7 +281,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         }
         catch (OperationCanceledException) when (deadline.Token.IsCancellationRequested)
         {
-            // The disk is full for longer than this waits.
+            // The disk stayed full beyond the timeout.
         }
         catch (LsmException exception) when (exception is not LsmCorruptException)
         {

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>One operation of a tree's workload. None depends on another, so a plan stays sound when some are taken out of it.</summary>
-/// <param name="Kind">What it does.</param>
-/// <param name="Amount">How far the sequence goes on, what is compacted, how long it waits.</param>
-/// <param name="Changes">Changes of the batch.</param>
+/// <summary>One operation of a tree's workload. Operations are independent, so a plan stays valid when some are removed.</summary>
+/// <param name="Kind">The kind of operation.</param>
+/// <param name="Amount">Depending on the kind: the sequence increment, the range to compact, or the time to wait.</param>
+/// <param name="Changes">The changes of the batch.</param>
 internal sealed record LsmOperation(LsmOperationKind Kind, int Amount, IReadOnlyList<PlannedChange> Changes)
 {
     public override string ToString() => Kind == LsmOperationKind.Apply

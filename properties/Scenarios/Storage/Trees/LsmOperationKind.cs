@@ -6,34 +6,33 @@ internal enum LsmOperationKind
     /// <summary>Applies a batch.</summary>
     Apply,
 
-    /// <summary>Flushes what was applied.</summary>
     Flush,
 
     /// <summary>Compacts everything, or a range.</summary>
     Compact,
 
-    /// <summary>Puts other content in the place of everything.</summary>
+    /// <summary>Replaces the entire content.</summary>
     Replace,
 
     /// <summary>Makes room for a batch before it is applied.</summary>
     MakeRoom,
 
-    /// <summary>Waits until more than before is durable.</summary>
+    /// <summary>Waits until the durable sequence advances.</summary>
     WaitForDurable,
 
     /// <summary>Reads every key.</summary>
     Get,
 
-    /// <summary>Reads all, first to last.</summary>
+    /// <summary>Scans all keys forward.</summary>
     Scan,
 
-    /// <summary>Reads all, last to first.</summary>
+    /// <summary>Scans all keys backward.</summary>
     ScanBack,
 
     /// <summary>Takes a snapshot and keeps it.</summary>
     TakeSnapshot,
 
-    /// <summary>Compares the oldest snapshot with what the tree held then, and lets it go.</summary>
+    /// <summary>Compares the oldest snapshot with the tree's content at that time, and releases it.</summary>
     CheckSnapshot,
 
     /// <summary>Opens a cursor, moves it a little, and keeps it.</summary>
@@ -42,7 +41,7 @@ internal enum LsmOperationKind
     /// <summary>Moves the oldest cursor to its end.</summary>
     CheckCursor,
 
-    /// <summary>Lets time go by.</summary>
+    /// <summary>Lets time pass.</summary>
     Wait,
 
     /// <summary>Reads all tables.</summary>

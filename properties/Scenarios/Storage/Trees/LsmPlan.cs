@@ -4,9 +4,9 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>What a tree's workload does, and on which tree.</summary>
-/// <param name="Options">The tree's options, but <see cref="TreeOptions"/> says how many levels it has.</param>
-/// <param name="StopsBusy">Whether it stops the tree with snapshots and cursors open.</param>
+/// <summary>The operations of a tree's workload, and the tree's options.</summary>
+/// <param name="Options">The tree's options, except the level count, which <see cref="TreeOptions"/> sets.</param>
+/// <param name="StopsBusy">Whether the workload stops the tree with snapshots and cursors open.</param>
 /// <param name="Operations">The operations, in order.</param>
 internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList<LsmOperation> Operations) : WorkloadPlan
 {
@@ -24,12 +24,11 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
     ];
 
     /// <summary>
-    /// The tree's options. The number of levels is part of what is stored: a tree keeps it for life, whatever else changes.
+    /// The tree's effective options. The level count is persisted, so it must stay the same across restarts even when other options change.
     /// </summary>
     [JsonIgnore]
     public LsmOptions TreeOptions => Options with { LevelCount = 4 };
 
-    /// <summary>Draws a plan.</summary>
     public static LsmPlan Draw(Random random, StorageSize size)
     {
         int count = size switch
@@ -52,10 +51,10 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
         return new LsmPlan(options, stopsBusy, operations);
     }
 
-    /// <summary>A batch of one to eight changes.</summary>
+    /// <summary>Draws a batch of one to eight changes.</summary>
     public static PlannedChange[] DrawChanges(Random random)
     {
-        // Batches that only delete are as likely as others: a memtable of them must be flushed, too.
+        // Delete-only batches are common, because a memtable that holds only deletions must be flushed too.
         bool deletesOnly = random.Next(4) == 0;
         var changes = new PlannedChange[1 + random.Next(8)];
         for (int i = 0; i < changes.Length; i++)
@@ -75,7 +74,7 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
         return changes;
     }
 
-    /// <summary>A tree so small that a few batches make it flush, compact and stall.</summary>
+    /// <summary>Draws options so small that a few batches make the tree flush, compact and stall.</summary>
     public static LsmOptions DrawOptions(Random random)
     {
         int compactionTables = 1 + random.Next(4);

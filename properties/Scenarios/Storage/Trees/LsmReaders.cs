@@ -5,17 +5,21 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>Snapshots and cursors that stay open between a workload's operations, each with what it must show. Not thread-safe.</summary>
+/// <summary>
+/// Snapshots and cursors that stay open between a workload's operations, each with its expected content. Not thread-safe.
+/// </summary>
 internal sealed class LsmReaders(LsmTree tree)
 {
     private const int OpenMax = 3;
     private readonly Queue<(LsmSnapshot Snapshot, TreeContent Content)> _snapshots = new();
     private readonly Queue<(LsmCursor Cursor, TreeContent Content, bool Backward, int Moved)> _cursors = new();
 
-    /// <summary>Whether the past is looked at.</summary>
+    /// <summary>Whether any snapshot is open.</summary>
     public bool HoldSnapshots => _snapshots.Count > 0;
 
-    /// <summary>Everything was replaced: what snapshots show is gone, cursors go on, those of snapshots as well.</summary>
+    /// <summary>
+    /// Releases the snapshots after a replacement has invalidated them. Cursors remain valid, even those opened on a snapshot.
+    /// </summary>
     public void ForgetSnapshots()
     {
         while (_snapshots.TryDequeue(out (LsmSnapshot Snapshot, TreeContent Content) gone))
@@ -24,7 +28,7 @@ internal sealed class LsmReaders(LsmTree tree)
         }
     }
 
-    /// <summary>A read. A disk that fails explains that it does not end; it says nothing then.</summary>
+    /// <summary>Runs a read. A disk failure may abort it, in which case nothing is checked.</summary>
     public async Task TryAsync(Func<Task> read)
     {
         try
@@ -33,7 +37,7 @@ internal sealed class LsmReaders(LsmTree tree)
         }
         catch (DiskException)
         {
-            // Nothing is known.
+            // The read has no result to check.
         }
         catch (LsmCorruptException exception)
         {
@@ -41,7 +45,7 @@ internal sealed class LsmReaders(LsmTree tree)
         }
     }
 
-    /// <summary>A failing disk explains what failed, but not that something durable is damaged.</summary>
+    /// <summary>A disk failure can explain a failed operation, but never damage to durable data.</summary>
     public static void CheckNotDamaged(LsmException exception)
     {
         if (exception is LsmCorruptException || exception.InnerException is LsmCorruptException)
@@ -50,7 +54,7 @@ internal sealed class LsmReaders(LsmTree tree)
         }
     }
 
-    /// <summary>Performs an operation that changes nothing in the tree; the others are the workload's.</summary>
+    /// <summary>Performs a read-only operation; the workload performs the others itself.</summary>
     public async Task PerformAsync(IPlatform platform, LsmOperation operation, TreeContent now, CancellationToken stop)
     {
         switch (operation.Kind)
@@ -74,7 +78,7 @@ internal sealed class LsmReaders(LsmTree tree)
                 await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(1 << (2 * operation.Amount)), stop);
                 break;
             default:
-                throw new ArgumentOutOfRangeException(nameof(operation), operation.Kind, "the operation is the workload's");
+                throw new ArgumentOutOfRangeException(nameof(operation), operation.Kind, "not a read-only operation");
         }
     }
 
@@ -87,7 +91,7 @@ internal sealed class LsmReaders(LsmTree tree)
         {
             _snapshots.Enqueue((tree.TakeSnapshot(), content));
 
-            // The end of a second reader of the same moment must not release the first one's.
+            // Releasing a second snapshot of the same sequence must not release the first.
             tree.TakeSnapshot().Dispose();
         }
     }
@@ -101,7 +105,7 @@ internal sealed class LsmReaders(LsmTree tree)
         }
     }
 
-    /// <summary>Opens a cursor, at the newest snapshot if there is one, and moves it a few keys far.</summary>
+    /// <summary>Opens a cursor, sometimes on the newest snapshot, and advances it by a few keys.</summary>
     private async Task OpenCursorAsync(TreeContent content, int moves, CancellationToken stop)
     {
         if (_cursors.Count == OpenMax)
@@ -143,7 +147,7 @@ internal sealed class LsmReaders(LsmTree tree)
         }
     }
 
-    /// <summary>After a stop: what is still open fails clearly.</summary>
+    /// <summary>Checks that cursors that are still open after a stop fail clearly.</summary>
     public async Task CheckClosedAsync()
     {
         foreach ((LsmCursor cursor, _, _, _) in _cursors)
@@ -191,7 +195,7 @@ internal sealed class LsmReaders(LsmTree tree)
 
         if (moved == pairs.Length && cursor.IsValid)
         {
-            throw new StorageViolationException("lsm.wrong-scan", "a cursor shows a key behind all that exists");
+            throw new StorageViolationException("lsm.wrong-scan", "a cursor shows a key after the last expected one");
         }
 
         return moved;

@@ -1,4 +1,4 @@
-// What is looked at after a crash, power loss, stop or flipped bit: the other half of LsmWorkload.
+// The checks after a crash, power loss, stop or flipped bit: the other half of LsmWorkload.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -22,8 +22,8 @@ internal sealed class LsmRecovery(LsmOptions options)
         }
     }
 
-    /// <summary>Opens the tree, compares, goes on, and opens it again.</summary>
-    /// <exception cref="StorageViolationException">It broke a promise.</exception>
+    /// <summary>Opens the tree, compares it, applies more batches, and reopens it.</summary>
+    /// <exception cref="StorageViolationException">The tree violated a guarantee.</exception>
     public async Task CheckAsync(IPlatform platform, TreeExpectation expected, CancellationToken stop)
     {
         var batch = new WriteBatch();
@@ -39,7 +39,7 @@ internal sealed class LsmRecovery(LsmOptions options)
                 await LsmWorkload.ApplyAsync(tree, batch, expected.History[i], stop);
             }
 
-            // What deletes only, and what comes behind it.
+            // A delete-only batch, followed by a put.
             expected = await ApplyNextAsync(
                 tree, batch, expected,
                 [new PlannedChange(PlannedChangeKind.DeleteRange, 0, 9, 0), new PlannedChange(PlannedChangeKind.Delete, 3, 0, 0)], stop);
@@ -59,8 +59,8 @@ internal sealed class LsmRecovery(LsmOptions options)
         await CheckFilesAsync(platform, stop);
     }
 
-    /// <summary>After a flipped bit: true if it was noticed, false if it is harmless.</summary>
-    /// <exception cref="StorageViolationException">Damaged bytes were taken for good ones.</exception>
+    /// <summary>Opens the tree after a bit flip. Returns true if the damage was detected, false if it is harmless.</summary>
+    /// <exception cref="StorageViolationException">Damaged bytes were accepted as valid.</exception>
     public async Task<bool> CheckRottenAsync(IPlatform platform, TreeExpectation expected, CancellationToken stop)
     {
         await using var scope = new TaskScope(platform.Tasks, "rot");
@@ -73,8 +73,8 @@ internal sealed class LsmRecovery(LsmOptions options)
                 return true;
             }
 
-            // A damaged last record of the manifest looks exactly like a torn one. Then the tree says that it holds less, and its owner
-            // sees that.
+            // A damaged last manifest record looks exactly like a torn write. The tree then reports a lower durable sequence, which its
+            // owner can detect.
             int index = expected.IndexOf(tree.DurableSequence);
             if (index < 0)
             {
@@ -113,8 +113,8 @@ internal sealed class LsmRecovery(LsmOptions options)
         }
     }
 
-    // A stop may leave a table that was half written or no longer used; the next opening removes it. A tree that is stopped before its
-    // tasks did anything has just its own files.
+    // A stop may leave a partly written or unused table, which the next opening removes. A tree that is stopped before its background tasks
+    // have done anything has only its live files.
     private async Task CheckFilesAsync(IPlatform platform, CancellationToken stop)
     {
         await using var scope = new TaskScope(platform.Tasks, "check-files");

@@ -5,7 +5,7 @@ internal sealed class LsmSubject : IStorageSubject
 {
     public string Name => "lsm";
 
-    public string Description => "the LSM tree: a crash at every disk operation, every operation failing, long lives, flipped bits";
+    public string Description => "the LSM tree: a crash at every disk operation, every operation failing, restarts, flipped bits";
 
     public IReadOnlyList<string> RequiredProbes { get; } =
     [

@@ -10,13 +10,13 @@ namespace SimGraph.Properties.Storage.Trees;
 
 internal sealed partial class LsmWorkload
 {
-    // One level holds all of it, and, where nobody looks at the past, nothing that is not there any more.
+    // After a full compaction, one level holds everything and, unless a snapshot is open, no obsolete entry remains.
     private void CheckCompacted(LsmTree tree, LsmRange range, ulong last)
     {
         if (tree.DurableSequence < last)
         {
             throw new StorageViolationException(
-                "lsm.compaction-left-behind", $"a compaction returned, and {tree.DurableSequence} of {last} is durable");
+                "lsm.compaction-left-behind", $"a compaction returned, but only {tree.DurableSequence} of {last} is durable");
         }
 
         LsmStatistics statistics = tree.Statistics;
@@ -26,7 +26,7 @@ internal sealed partial class LsmWorkload
             && (statistics.Levels.Count(static level => level.Tables > 0) > 1 || (!_readers!.HoldSnapshots && entries > pairs)))
         {
             throw new StorageViolationException(
-                "lsm.not-compacted", $"all was compacted, {pairs} keys exist, and the levels hold {string.Join(", ", statistics.Levels)}");
+                "lsm.not-compacted", $"after compacting, {pairs} keys exist, but the levels hold {string.Join(", ", statistics.Levels)}");
         }
     }
 
@@ -39,12 +39,12 @@ internal sealed partial class LsmWorkload
         }
         catch (LsmFailedException)
         {
-            // Reads go on.
+            // Reads must still work.
             await _readers!.TryAsync(() => TreeInspector.CheckAsync(tree, _shown ?? _expectation.Last.Content, null, stop));
             return;
         }
 
-        throw new StorageViolationException("lsm.accepts-after-failure", "the tree failed, and then took a batch");
+        throw new StorageViolationException("lsm.accepts-after-failure", "the tree failed, and then accepted a batch");
     }
 
     private static void CheckReleased(LsmTree tree)
@@ -52,7 +52,7 @@ internal sealed partial class LsmWorkload
         if (tree.Unreleased is not (0, 0) and (int snapshots, int tables))
         {
             throw new StorageViolationException(
-                "lsm.not-released", $"all readers have ended, and {snapshots} snapshots and {tables} tables are still held");
+                "lsm.not-released", $"all readers have ended, but {snapshots} snapshots and {tables} tables are still held");
         }
     }
 
@@ -68,7 +68,7 @@ internal sealed partial class LsmWorkload
             return;
         }
 
-        throw new StorageViolationException("lsm.answers-after-stop", "a stopped tree answered");
+        throw new StorageViolationException("lsm.answers-after-stop", "a stopped tree answered a read");
     }
 
     private static void CheckStall(LsmTree tree, LsmStalledException exception)
@@ -76,7 +76,7 @@ internal sealed partial class LsmWorkload
         if (tree.Statistics.FailedAttempts == 0 || exception.Message.Contains("damaged", StringComparison.Ordinal))
         {
             throw new StorageViolationException(
-                "lsm.stalled-without-cause", $"no failing call of the disk explains it: {exception.Message}");
+                "lsm.stalled-without-cause", $"no disk failure explains the stall: {exception.Message}");
         }
     }
 }

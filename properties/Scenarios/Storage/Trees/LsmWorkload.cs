@@ -1,7 +1,7 @@
-// The LSM tree under crash test. It has no log, so its owner's memory stands for one: the history of batches in the expectation. The
-// promises: the tree opens with a sequence that is at least what it called durable, holds exactly what was applied up to there, and takes
-// what came behind it again; a batch is there whole or not at all; snapshots and cursors show their moment whatever happens meanwhile;
-// after a failure nothing is accepted; a stop leaves no file that nothing refers to.
+// Crash tests of the LSM tree. The tree has no log, so the history of batches in the expectation stands in for its owner's log. The tree
+// must open with at least the sequence that it reported durable, hold exactly the batches up to that sequence, and accept the later ones
+// again. Batches are atomic; snapshots and cursors keep their view whatever happens meanwhile; no write is accepted after a failure; and a
+// stop leaves no unreferenced file.
 
 using System.Globalization;
 using SimGraph.Runtime;
@@ -24,7 +24,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
     private LsmTree? _tree;
     private bool _failed;
 
-    // What a tree shows that failed while its content was replaced: a restart decides which of the two it is.
+    // The content that a tree shows after failing during a replacement. Only a restart decides between the old and the new content.
     private TreeContent? _shown;
 
     public object Expectation
@@ -55,7 +55,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         }
         catch (Exception exception) when (IsQuiet(exception, stop))
         {
-            // The disk did not let it open, or it was told to stop: nothing is known that was not known before.
+            // The disk failed or a stop was requested during opening, so the expectation is unchanged.
             return;
         }
 
@@ -70,7 +70,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // It was told to stop.
+            // A stop was requested.
         }
 
         if (!plan.StopsBusy)
@@ -99,7 +99,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
     public Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop) =>
         new LsmRecovery(plan.TreeOptions).CheckRottenAsync(platform, (TreeExpectation)expectation, stop);
 
-    // A failing disk explains it. Damage is never explained: what is durable stays as it is.
+    // True for a cancellation or a disk failure. Corruption is never expected, because durable data stays intact.
     private static bool IsQuiet(Exception exception, CancellationToken stop) =>
         (exception is LsmException and not LsmCorruptException)
             || (exception is OperationCanceledException && stop.IsCancellationRequested);
@@ -113,7 +113,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
 
     private async Task PerformAsync(LsmTree tree, IPlatform platform, Promptness prompt, CancellationToken stop)
     {
-        // What the tree does not hold comes again from its owner's log.
+        // Replay the batches that the tree lost, as its owner would from its log.
         for (int i = 1; i < _expectation.History.Count && !_failed; i++)
         {
             if (!await prompt.CallAsync("applying again", () => TryApplyAsync(tree, _expectation.History[i], stop)))
@@ -176,7 +176,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         }
     }
 
-    // With a failing disk a problem may be an error of the disk.
+    // With a failing disk, other problems may be mere disk errors, so only damage counts.
     private static async Task VerifyAsync(LsmTree tree, CancellationToken stop)
     {
         LsmVerification verification = await tree.VerifyAsync(stop);
@@ -192,16 +192,16 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         TreeExpectation before = _expectation;
         var moment = new TreeMoment(sequence, operation.Changes, before.Last.Content.After(operation.Changes, sequence));
 
-        // Before the call: a flush may begin at once.
+        // Update the expectation before the call, because a flush may begin immediately.
         _expectation = before with { History = before.History.Add(moment) };
         if (!await TryApplyAsync(tree, moment, stop))
         {
-            // Nothing was changed, and nothing of it may ever be there.
+            // The batch was not applied and must never appear.
             _expectation = _expectation with { History = before.History };
         }
     }
 
-    // Room that was made for a batch is there when it comes, whatever becomes of the disk.
+    // Room that was made for a batch must be available when the batch arrives, whatever happens to the disk.
     private async Task MakeRoomAsync(LsmTree tree, LsmOperation operation, CancellationToken stop)
     {
         const long BatchBytes = 8 << 10;
@@ -222,10 +222,10 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         await ApplyNewAsync(tree, operation, stop);
     }
 
-    // Half of those who wait give up soon, and go on with something else.
+    // Half of the waits time out quickly, and the workload continues with the next operation.
     private static TimeSpan PatienceOf(int amount) => amount % 2 == 0 ? Patience : Impatience;
 
-    // Only what is not durable yet is waited for, and for long only if nothing else makes it so.
+    // Waits only if some data is not durable yet, and starts a flush so that the wait can end.
     private async Task WaitForDurableAsync(LsmTree tree, IPlatform platform, int amount, CancellationToken stop)
     {
         ulong before = tree.DurableSequence;
@@ -242,12 +242,12 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
             ulong durable = await waiting;
             if (durable <= before)
             {
-                throw new StorageViolationException("lsm.waited-for-nothing", $"who waits for more than {before} is told of {durable}");
+                throw new StorageViolationException("lsm.waited-for-nothing", $"a wait for more than {before} returned {durable}");
             }
         }
         catch (OperationCanceledException) when (deadline.Token.IsCancellationRequested)
         {
-            // The disk takes longer than this waits.
+            // The disk took longer than the timeout.
         }
         catch (LsmException exception) when (exception is not LsmCorruptException)
         {
@@ -264,12 +264,12 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         try
         {
             await TreeReplacing.RunAsync(
-                tree, next, givesUp: operation.Amount % 4 == 0,
+                tree, next, abandons: operation.Amount % 4 == 0,
                 () => _expectation = _expectation with { History = _expectation.History.Add(next) }, prompt, stop);
         }
         catch (LsmException exception) when (exception is not LsmCorruptException)
         {
-            // What was not written is thrown away; where the last step fails, the tree has.
+            // An unfinished replacement is discarded; if the last step fails, the tree has failed.
             _failed |= exception is LsmFailedException;
             _shown = _failed ? before : null;
             return;
@@ -281,7 +281,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
             if (tree.DurableSequence < sequence)
             {
                 throw new StorageViolationException(
-                    "lsm.replaced-not-durable", $"everything was replaced at {sequence}, and {tree.DurableSequence} is durable");
+                    "lsm.replaced-not-durable", $"everything was replaced at {sequence}, but only {tree.DurableSequence} is durable");
             }
         }
     }
@@ -336,7 +336,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         {
             throw new StorageViolationException(
                 "lsm.flush-left-behind",
-                string.Create(CultureInfo.InvariantCulture, $"a flush returned, and {tree.DurableSequence} of {last} is durable"));
+                string.Create(CultureInfo.InvariantCulture, $"a flush returned, but only {tree.DurableSequence} of {last} is durable"));
         }
     }
 
@@ -356,7 +356,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
         }
         catch (OperationCanceledException) when (deadline.Token.IsCancellationRequested)
         {
-            // The disk takes longer than this waits.
+            // The disk took longer than the timeout.
         }
         catch (LsmException exception) when (exception is not LsmCorruptException)
         {

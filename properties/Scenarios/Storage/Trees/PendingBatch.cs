@@ -1,7 +1,7 @@
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>A write that was begun. Immutable.</summary>
-/// <param name="Number">Counts writes; tells their values apart.</param>
-/// <param name="Changes">What it changes.</param>
-/// <param name="IsAcknowledged">Whether the store said that it is durable.</param>
+/// <summary>A write that has been started. Immutable.</summary>
+/// <param name="Number">The write's number, which makes its values unique.</param>
+/// <param name="Changes">The write's changes.</param>
+/// <param name="IsAcknowledged">Whether the store reported it as durable.</param>
 internal sealed record PendingBatch(ulong Number, IReadOnlyList<PlannedChange> Changes, bool IsAcknowledged);

@@ -9,7 +9,7 @@ internal sealed record TreeContent(ImmutableSortedDictionary<string, TreeValue> 
 {
     public static TreeContent Empty { get; } = new(ImmutableSortedDictionary.Create<string, TreeValue>(StringComparer.Ordinal));
 
-    /// <summary>The content after a batch: its changes in order, the last one of a key wins.</summary>
+    /// <summary>The content after a batch. Changes apply in order, so the last change of a key wins.</summary>
     public TreeContent After(IReadOnlyList<PlannedChange> changes, ulong sequence)
     {
         ImmutableSortedDictionary<string, TreeValue>.Builder pairs = Pairs.ToBuilder();
@@ -40,7 +40,7 @@ internal sealed record TreeContent(ImmutableSortedDictionary<string, TreeValue> 
         return new TreeContent(pairs.ToImmutable());
     }
 
-    /// <summary>Puts the changes of a batch into the component's own.</summary>
+    /// <summary>Copies planned changes into a <see cref="WriteBatch"/>.</summary>
     public static void Fill(WriteBatch batch, IReadOnlyList<PlannedChange> changes, ulong sequence)
     {
         batch.Clear();

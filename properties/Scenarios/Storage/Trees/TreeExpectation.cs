@@ -3,9 +3,10 @@ using System.Collections.Immutable;
 namespace SimGraph.Properties.Storage.Trees;
 
 /// <summary>
-/// What a tree without a log must hold: everything up to a sequence that it names, which is at least the certain one. Immutable.
+/// The expected content of a tree without a log: everything up to the sequence that it reports, which must be at least the certain one.
+/// Immutable.
 /// </summary>
-/// <param name="Certain">What the tree itself called durable.</param>
+/// <param name="Certain">The sequence that the tree reported as durable.</param>
 /// <param name="History">The batches applied, oldest first; the first one is at or before <paramref name="Certain"/>.</param>
 internal sealed record TreeExpectation(ulong Certain, ImmutableList<TreeMoment> History)
 {
@@ -13,8 +14,8 @@ internal sealed record TreeExpectation(ulong Certain, ImmutableList<TreeMoment> 
 
     public TreeMoment Last => History[^1];
 
-    /// <summary>What the tree must hold if it opens with this sequence.</summary>
-    /// <exception cref="StorageViolationException">It cannot be.</exception>
+    /// <summary>Returns the content that the tree must hold if it opens with this sequence.</summary>
+    /// <exception cref="StorageViolationException">The sequence is not possible.</exception>
     public TreeMoment Find(ulong sequence)
     {
         if (sequence < Certain)
@@ -31,9 +32,9 @@ internal sealed record TreeExpectation(ulong Certain, ImmutableList<TreeMoment> 
                 $"the tree holds everything up to sequence {sequence}, which no batch had; the last was {Last.Sequence}");
     }
 
-    /// <summary>The place of a sequence in the history; -1 if it is not there.</summary>
+    /// <summary>The index of a sequence in the history, or -1.</summary>
     public int IndexOf(ulong sequence) => History.FindLastIndex(moment => moment.Sequence == sequence);
 
-    /// <summary>A tree was opened and holds this: what was before it counts no longer.</summary>
+    /// <summary>Records that a tree opened at this moment, and drops the earlier history.</summary>
     public TreeExpectation Found(TreeMoment moment) => new(moment.Sequence, History.RemoveRange(0, IndexOf(moment.Sequence)));
 }

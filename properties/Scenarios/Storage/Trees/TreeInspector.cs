@@ -1,18 +1,16 @@
-// Compares a tree with its specification in all the ways in which it can be read.
-
 using System.Globalization;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>Says how a tree differs from what it must hold.</summary>
+/// <summary>Compares a tree with its expected content through every kind of read.</summary>
 internal static class TreeInspector
 {
     private const int SeekStride = 7;
     private const int MixedMoves = 6;
 
-    /// <summary>Reads it in every way.</summary>
-    /// <exception cref="StorageViolationException">It differs.</exception>
+    /// <summary>Checks point reads, and scans in both directions.</summary>
+    /// <exception cref="StorageViolationException">The tree differs from the expected content.</exception>
     public static async Task CheckAsync(LsmTree tree, TreeContent expected, LsmSnapshot? at, CancellationToken stop)
     {
         await CheckGetsAsync((key, token) => tree.GetAsync(key, at, token), expected, stop);
@@ -23,14 +21,14 @@ internal static class TreeInspector
         }
     }
 
-    /// <summary>Reads all of it once.</summary>
+    /// <summary>Checks one full scan.</summary>
     public static async Task ScanAsync(LsmTree tree, TreeContent expected, bool backward, CancellationToken stop)
     {
         await using LsmCursor cursor = tree.OpenCursor(LsmRange.All, null);
         await CheckCursorAsync(cursor, expected, backward, stop);
     }
 
-    /// <summary>Reads every key, those that do not exist, too.</summary>
+    /// <summary>Reads every key, including those that do not exist.</summary>
     public static async Task CheckGetsAsync(
         Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask<LsmValue>> get, TreeContent expected, CancellationToken stop)
     {
@@ -47,7 +45,7 @@ internal static class TreeInspector
         }
     }
 
-    /// <summary>Seeks in ranges, from both sides, to keys in them, before them and behind them.</summary>
+    /// <summary>Seeks forward and backward in ranges, to keys inside, before and after them.</summary>
     public static async Task CheckSeeksAsync(LsmTree tree, TreeContent expected, CancellationToken stop)
     {
         for (int number = 0; number < TreeKeys.Count; number += SeekStride)
@@ -67,7 +65,7 @@ internal static class TreeInspector
         }
     }
 
-    /// <summary>A cursor that turns round, and seeks the key that it shows, must not remember where it came from.</summary>
+    /// <summary>A cursor that changes direction, or seeks its current key, must not depend on its earlier moves.</summary>
     private static async Task CheckMixedMovesAsync(
         LsmCursor cursor, KeyValuePair<string, TreeValue>[] pairs, Random random, CancellationToken stop)
     {
@@ -100,11 +98,11 @@ internal static class TreeInspector
         }
         else if (cursor.IsValid)
         {
-            throw new StorageViolationException("lsm.wrong-seek", $"a cursor shows {Name(cursor.Key)} where nothing lies");
+            throw new StorageViolationException("lsm.wrong-seek", $"a cursor shows {Name(cursor.Key)} where no key is expected");
         }
     }
 
-    /// <summary>Moves a cursor through everything.</summary>
+    /// <summary>Checks a cursor over the entire content.</summary>
     public static async Task CheckCursorAsync(LsmCursor cursor, TreeContent expected, bool backward, CancellationToken stop)
     {
         if (backward)
@@ -125,11 +123,11 @@ internal static class TreeInspector
 
         if (cursor.IsValid)
         {
-            throw new StorageViolationException("lsm.wrong-scan", $"a cursor shows {Name(cursor.Key)} behind all that exists");
+            throw new StorageViolationException("lsm.wrong-scan", $"a cursor shows {Name(cursor.Key)} after the last expected key");
         }
     }
 
-    /// <summary>Compares what a cursor shows.</summary>
+    /// <summary>Checks a cursor's current key and value.</summary>
     public static void CheckShown(LsmCursor cursor, KeyValuePair<string, TreeValue> expected)
     {
         if (!cursor.IsValid || TreeKeys.TextOf(cursor.Key.Span) != expected.Key || !expected.Value.IsSame(cursor.Value.Span))
@@ -137,7 +135,7 @@ internal static class TreeInspector
             string shown = cursor.IsValid ? $"{Name(cursor.Key)} {Shown(true, cursor.Value)}" : "nothing";
             throw new StorageViolationException(
                 "lsm.wrong-scan",
-                $"a cursor shows {shown}, expected is {Name(TreeKeys.BytesOf(expected.Key))} {Shown(true, expected.Value)}");
+                $"a cursor shows {shown} instead of {Name(TreeKeys.BytesOf(expected.Key))} {Shown(true, expected.Value)}");
         }
     }
 

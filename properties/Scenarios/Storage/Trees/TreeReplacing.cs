@@ -2,26 +2,28 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>Puts other content in the place of everything in a tree, or begins to and gives it up.</summary>
+/// <summary>Replaces the entire content of a tree, or starts a replacement and abandons it.</summary>
 internal static class TreeReplacing
 {
-    /// <summary>The changes that make the new content of the old one: a tree that did not get it gets them from its owner's log.</summary>
+    /// <summary>
+    /// The changes that turn the old content into the new. A tree that lost the replacement replays them from its owner's log.
+    /// </summary>
     public static PlannedChange[] ChangesOf(LsmOperation operation) =>
     [
         .. Enumerable.Range(0, TreeKeys.Count).Select(static key => new PlannedChange(PlannedChangeKind.Delete, key, 0, 0)),
         .. operation.Changes.Where(static change => change.Kind == PlannedChangeKind.Put),
     ];
 
-    /// <summary>Replaces the content by that of a moment.</summary>
-    /// <param name="tree">The tree.</param>
-    /// <param name="next">What it shall hold.</param>
-    /// <param name="givesUp">Abandon it when it is written.</param>
-    /// <param name="onReplace">Called before the tree may hold it.</param>
-    /// <param name="prompt">Watches the calls.</param>
-    /// <param name="stop">Ends it.</param>
-    /// <exception cref="LsmException">The disk failed, or the tree has.</exception>
+    /// <summary>Replaces the tree's content with that of a moment.</summary>
+    /// <param name="tree">The tree whose content is replaced.</param>
+    /// <param name="next">The new content and its sequence.</param>
+    /// <param name="abandons">Whether to abandon the replacement once it is written.</param>
+    /// <param name="onReplace">Called just before the new content may take effect.</param>
+    /// <param name="prompt">Checks that cancelled calls end promptly.</param>
+    /// <param name="stop">Cancels the replacement.</param>
+    /// <exception cref="LsmException">The disk or the tree has failed.</exception>
     public static async Task RunAsync(
-        LsmTree tree, TreeMoment next, bool givesUp, Action onReplace, Promptness prompt, CancellationToken stop)
+        LsmTree tree, TreeMoment next, bool abandons, Action onReplace, Promptness prompt, CancellationToken stop)
     {
         LsmReplacement replacement = tree.BeginReplacement(next.Sequence);
         bool isTaken = false;
@@ -36,18 +38,18 @@ internal static class TreeReplacing
 
             await CheckOrderAsync(replacement, next.Content, stop);
             await prompt.CallAsync("finishing a replacement", () => replacement.FinishAsync(stop));
-            if (!givesUp)
+            if (!abandons)
             {
                 isTaken = true;
                 onReplace();
 
-                // Not watched: what the manifest says is made durable, or nobody knows what a restart finds.
+                // Not checked for promptness: the manifest change must become durable, or the state after a restart would be unknown.
                 await tree.ReplaceAsync(replacement, stop);
             }
         }
         finally
         {
-            // From the call on it is the tree's.
+            // Once ReplaceAsync is called, the tree owns the replacement.
             if (!isTaken)
             {
                 await replacement.AbandonAsync();
@@ -56,7 +58,7 @@ internal static class TreeReplacing
         }
     }
 
-    // What came before, or the same again, is refused and changes nothing.
+    // A key that is not greater than the previous one must be refused without effect.
     private static async Task CheckOrderAsync(LsmReplacement replacement, TreeContent content, CancellationToken stop)
     {
         if (content.Pairs.IsEmpty)
@@ -73,6 +75,6 @@ internal static class TreeReplacing
             return;
         }
 
-        throw new StorageViolationException("lsm.replacement-out-of-order", "a replacement took the same key twice");
+        throw new StorageViolationException("lsm.replacement-out-of-order", "a replacement accepted the same key twice");
     }
 }

@@ -1,8 +1,8 @@
 namespace SimGraph.Properties.Storage.Trees;
 
-/// <summary>A value by its recipe, so that models stay small.</summary>
-/// <param name="Seed">Tells values apart.</param>
-/// <param name="Size">Length.</param>
+/// <summary>A value, stored as the seed and size that generate it, so that models stay small.</summary>
+/// <param name="Seed">Makes the value unique.</param>
+/// <param name="Size">The length in bytes.</param>
 internal readonly record struct TreeValue(ulong Seed, int Size)
 {
     public byte[] ToBytes()
@@ -34,7 +34,7 @@ internal readonly record struct TreeValue(ulong Seed, int Size)
         return true;
     }
 
-    // Half of it compresses.
+    // Half of the bytes are compressible.
     private byte At(int i) =>
         i % 32 < 16 ? (byte)(Seed + (ulong)(i / 32)) : (byte)((Seed * 37) + ((ulong)i * 101) + ((ulong)i * Seed >> 3));
 }

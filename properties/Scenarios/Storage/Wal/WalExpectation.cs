@@ -3,16 +3,17 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Storage.Wal;
 
-/// <summary>What a log must hold, and what it may hold besides. Immutable.</summary>
-/// <param name="Certain">What was acknowledged.</param>
-/// <param name="Pending">What was appended behind it and not acknowledged, in order: any prefix may be there, the last batch of it in
-/// part.</param>
-/// <param name="Past">What was certain before, newest last: for damage that takes an end away.</param>
+/// <summary>The content that a log must hold, and the batches that it may also hold. Immutable.</summary>
+/// <param name="Certain">The acknowledged content.</param>
+/// <param name="Pending">
+/// The unacknowledged batches appended after it, in order. Any prefix may be present, and its last batch may be partial.
+/// </param>
+/// <param name="Past">Earlier certain contents, newest last, for recognising damage that loses the tail.</param>
 internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> Pending, ImmutableList<WalModel> Past)
 {
     public static WalExpectation Nothing { get; } = new(WalModel.Empty, [], [WalModel.Empty]);
 
-    /// <summary>The log after everything that was appended.</summary>
+    /// <summary>The log after all pending batches.</summary>
     public WalModel Whole()
     {
         WalModel model = Certain;
@@ -24,7 +25,7 @@ internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> 
         return model;
     }
 
-    /// <summary>The first batches became certain.</summary>
+    /// <summary>Records that the first pending batches were acknowledged.</summary>
     public WalExpectation Acknowledged(int count)
     {
         WalModel model = Certain;
@@ -38,8 +39,8 @@ internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> 
         return new WalExpectation(model, Pending.RemoveRange(0, count), past);
     }
 
-    /// <summary>This is what a recovery found, and from then on it is certain. It must be among what may be there.</summary>
-    /// <exception cref="StorageViolationException">It is not.</exception>
+    /// <summary>Returns the allowed content that matches a recovery's result.</summary>
+    /// <exception cref="StorageViolationException">No allowed content matches.</exception>
     public WalModel Find(LogRecovery recovery)
     {
         WalModel found = WalModel.Of(recovery);
@@ -65,7 +66,7 @@ internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> 
         bool isOlder = Past.Exists(found.Holds);
         throw new StorageViolationException(
             isOlder ? "wal.acknowledged-lost" : "wal.impossible-content",
-            $"the log holds\n  {found.Describe()}\nbut certain is\n  {Certain.Describe()}\nand with the {Pending.Count} batches that were "
+            $"the log holds\n  {found.Describe()}\nbut must hold\n  {Certain.Describe()}\nand with the {Pending.Count} batches that were "
                 + $"not acknowledged it would be\n  {model.Describe()}");
     }
 }

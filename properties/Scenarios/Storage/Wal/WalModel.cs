@@ -5,10 +5,10 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Storage.Wal;
 
-/// <summary>The specification of a log as a list: what a batch does, without files. Immutable.</summary>
+/// <summary>The specification of a log as a list, without files. Immutable.</summary>
 /// <param name="State">The newest state; null if there was none.</param>
-/// <param name="Start">The log begins behind it.</param>
-/// <param name="Entries">The entries behind it.</param>
+/// <param name="Start">The position after which the log begins.</param>
+/// <param name="Entries">The entries after the start.</param>
 internal sealed record WalModel(ReadOnlyMemory<byte>? State, LogPosition Start, ImmutableList<LogEntry> Entries)
 {
     public static WalModel Empty { get; } = new(null, default, []);
@@ -28,7 +28,7 @@ internal sealed record WalModel(ReadOnlyMemory<byte>? State, LogPosition Start, 
         return model;
     }
 
-    /// <summary>The models after each part of the batch: what a crash may leave of it.</summary>
+    /// <summary>The models after each part of the batch, which are the states that a crash may leave.</summary>
     public IEnumerable<WalModel> Steps(LogBatch batch)
     {
         WalModel model = this;
@@ -54,7 +54,7 @@ internal sealed record WalModel(ReadOnlyMemory<byte>? State, LogPosition Start, 
         }
     }
 
-    /// <summary>The term of an entry that is there.</summary>
+    /// <summary>The term of an entry in the log.</summary>
     public ulong TermOf(ulong index) => Entries[(int)(index - Start.Index - 1)].Term;
 
     /// <summary>True when both are the same log, byte for byte.</summary>
@@ -84,7 +84,7 @@ internal sealed record WalModel(ReadOnlyMemory<byte>? State, LogPosition Start, 
         return true;
     }
 
-    /// <summary>In a line: the start, the end, and the last entries.</summary>
+    /// <summary>A one-line summary: the state, the start, and the last entries.</summary>
     public string Describe()
     {
         const int EntriesShown = 12;

@@ -3,12 +3,13 @@ using System.Globalization;
 namespace SimGraph.Properties.Storage.Wal;
 
 /// <summary>
-/// One operation, relative to the log as it is when its turn comes: so a plan stays sound when others are taken out of it.
+/// One operation of a log's workload. It is relative to the log at the time it runs, so a plan stays valid when other operations are
+/// removed.
 /// </summary>
-/// <param name="Kind">What it does.</param>
-/// <param name="Count">How many entries.</param>
-/// <param name="Size">Bytes of each, about; of the state, too.</param>
-/// <param name="Distance">How far from the log's end.</param>
+/// <param name="Kind">The kind of operation.</param>
+/// <param name="Count">The number of entries.</param>
+/// <param name="Size">The approximate size in bytes of each entry, and of the state.</param>
+/// <param name="Distance">The distance from the log's end.</param>
 internal sealed record WalOperation(WalOperationKind Kind, int Count, int Size, int Distance)
 {
     public override string ToString() => Kind switch

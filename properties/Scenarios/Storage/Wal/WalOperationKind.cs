@@ -6,10 +6,10 @@ internal enum WalOperationKind
     /// <summary>Appends entries after the last one, without waiting.</summary>
     Append,
 
-    /// <summary>Appends an entry without naming its index.</summary>
+    /// <summary>Appends an entry and lets the log assign its index.</summary>
     AppendNext,
 
-    /// <summary>Appends a batch that leaves a gap: it is refused, and nothing of it may show, now or later.</summary>
+    /// <summary>Appends a batch that leaves a gap. It must be refused and must never appear.</summary>
     Refused,
 
     /// <summary>Appends entries that replace the last ones.</summary>
@@ -24,7 +24,7 @@ internal enum WalOperationKind
     /// <summary>Moves the start to an entry of the log.</summary>
     Start,
 
-    /// <summary>Moves the start after the log's end, which forgets all entries.</summary>
+    /// <summary>Moves the start past the log's end, which discards all entries.</summary>
     Install,
 
     /// <summary>Deletes segments before the start.</summary>

@@ -4,12 +4,12 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Storage.Wal;
 
-/// <summary>What a log's workload does, and on which log.</summary>
-/// <param name="SegmentBytes">Where segments roll.</param>
-/// <param name="QueueLength">Batches that may wait.</param>
-/// <param name="Preallocated">Zeros that are written ahead; 0 for none.</param>
-/// <param name="CompressedFrom">Payloads of this many bytes are compressed; 0 for never.</param>
-/// <param name="StopsBusy">Whether it stops the log without waiting for what was appended last.</param>
+/// <summary>The operations of a log's workload, and the log's options.</summary>
+/// <param name="SegmentBytes">The size at which segments roll over.</param>
+/// <param name="QueueLength">The capacity of the queue of batches.</param>
+/// <param name="Preallocated">Bytes preallocated with zeros; 0 for none.</param>
+/// <param name="CompressedFrom">Payloads of at least this many bytes are compressed; 0 for never.</param>
+/// <param name="StopsBusy">Whether the workload stops the log without waiting for pending appends.</param>
 /// <param name="Operations">The operations, in order.</param>
 internal sealed record WalPlan(
     int SegmentBytes, int QueueLength, int Preallocated, int CompressedFrom, bool StopsBusy,
@@ -27,7 +27,6 @@ internal sealed record WalPlan(
         WalOperationKind.Settle,
     ];
 
-    /// <summary>The log's options.</summary>
     [JsonIgnore]
     public WriteAheadLogOptions Options => new()
     {
@@ -37,7 +36,6 @@ internal sealed record WalPlan(
         CompressedBytesMin = CompressedFrom,
     };
 
-    /// <summary>Draws a plan.</summary>
     public static WalPlan Draw(Random random, StorageSize size)
     {
         int count = size switch

@@ -5,7 +5,7 @@ internal sealed class WalSubject : IStorageSubject
 {
     public string Name => "wal";
 
-    public string Description => "the write-ahead log: a crash at every disk operation, every operation failing, long lives, flipped bits";
+    public string Description => "the write-ahead log: a crash at every disk operation, every operation failing, restarts, flipped bits";
 
     public IReadOnlyList<string> RequiredProbes { get; } =
     [

@@ -1,5 +1,5 @@
-// The write-ahead log under crash test. The promises: what was acknowledged is there after every crash; of what was not, any prefix;
-// nothing else, ever; and a log that lost durable bytes refuses to open, unless the loss looks like a torn last batch.
+// Crash tests of the write-ahead log. After every crash, acknowledged batches must be present, any prefix of the unacknowledged ones may
+// be, and nothing else. A log that lost durable bytes must refuse to open, unless the loss looks like a torn last batch.
 
 using System.Globalization;
 using SimGraph.Runtime;
@@ -8,7 +8,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Storage.Wal;
 
-/// <summary>Appends, overwrites, moves of the start and truncations, several at a time.</summary>
+/// <summary>Runs appends, overwrites, moves of the start and truncations, several at a time.</summary>
 internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
 {
     private const int EntriesAfterCheck = 2;
@@ -37,7 +37,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         catch (Exception exception) when (exception is WriteAheadLogException
             || (exception is OperationCanceledException && stop.IsCancellationRequested))
         {
-            // The disk did not let it open, or it was told to stop: nothing is known that was not known before.
+            // The disk failed or a stop was requested during opening, so the expectation is unchanged.
             return;
         }
 
@@ -74,7 +74,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         await SettleAsync();
         if (_refused > 0)
         {
-            // What a stopped log refused was not taken: nothing of it may ever be there.
+            // Batches that the stopped log refused must never appear.
             _expectation = _expectation with
             {
                 Pending = _expectation.Pending.RemoveRange(_expectation.Pending.Count - _refused, _refused),
@@ -110,7 +110,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         if (again.Recovered.BytesCut > 0)
         {
             throw new StorageViolationException(
-                "wal.cut-after-stop", $"{again.Recovered.BytesCut} bytes were cut although the log was stopped before");
+                "wal.cut-after-stop", $"{again.Recovered.BytesCut} bytes were cut although the log was stopped cleanly");
         }
 
         await again.StopAsync();
@@ -137,7 +137,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
             return false;
         }
 
-        // A damaged last batch looks exactly like a torn one, which is cut.
+        // A damaged last batch looks exactly like a torn write, which is truncated.
         return log.Recovered.BytesCut > 0 && expected.Past.Exists(found.Holds)
             ? true
             : throw new StorageViolationException(
@@ -150,7 +150,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         byte[] bytes = new byte[size];
         for (int i = 0; i < size; i++)
         {
-            // Every other entry repeats itself, so that it compresses.
+            // Every other entry has a repeating pattern, so that it compresses.
             int part = index % 2 == 0 ? i % 8 : i * i;
             bytes[i] = (byte)(((int)index * 37) + (salt * 11) + (part * 3) + 1);
         }
@@ -220,7 +220,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         {
             ulong index = first + (ulong)i;
 
-            // Terms tell an entry from the one that it replaces.
+            // The term distinguishes an entry from the one that it replaces.
             entries[i] = new LogEntry(index, (ulong)_posted + 1, LogEntryKind.Command, Payload(index, operation.Size + i, _posted));
         }
 
@@ -229,13 +229,13 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
 
     private void Post(WriteAheadLog log, LogBatch batch, CancellationToken cancellationToken = default)
     {
-        // Before the call: its first write may begin at once.
+        // Update the expectation before the call, because its first write may begin immediately.
         _expectation = _expectation with { Pending = _expectation.Pending.Add(batch) };
         _accepted = _accepted.After(batch);
         _appends.Add(FollowAsync(log.AppendAsync(batch, cancellationToken), ++_posted));
     }
 
-    /// <summary>A cancellation ends only the wait for room in the queue, and then nothing of the batch may ever be in the log.</summary>
+    /// <summary>A cancellation can only end the wait for room in the queue, and the batch must then never appear in the log.</summary>
     private async Task PostAndCancelAsync(WriteAheadLog log, LogBatch batch)
     {
         using var cancellation = new CancellationTokenSource();
@@ -255,7 +255,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         }
     }
 
-    // To a log that is being stopped, or is: it refuses, or it accepted and keeps; it does not leave anybody waiting.
+    // Appends to a stopping or stopped log. The log must either refuse the batch or keep it, and must not leave the caller waiting.
     private void PostLate(WriteAheadLog log) =>
         Post(log, new LogBatch { Entries = Entries(_accepted.Last + 1, new WalOperation(WalOperationKind.Append, 1, 8, 0)) });
 
@@ -299,7 +299,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         }
 
         throw new StorageViolationException(
-            "wal.gap-accepted", string.Create(CultureInfo.InvariantCulture, $"entry {index} was accepted behind {_accepted.Last}"));
+            "wal.gap-accepted", string.Create(CultureInfo.InvariantCulture, $"entry {index} was accepted after {_accepted.Last}"));
     }
 
     private async Task FollowAsync(Task append, int number)
@@ -323,7 +323,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
             throw new StorageViolationException("wal.refused-what-fits", exception.Message);
         }
 
-        // The order of the calls is the order of the log: with this one, all before it are durable.
+        // The log preserves the order of calls, so all earlier batches are durable too.
         if (number > _certain)
         {
             _expectation = _expectation.Acknowledged(number - _certain);
