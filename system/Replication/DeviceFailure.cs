@@ -4,9 +4,9 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Replication;
 
-/// <summary>Tells a device that fails, which is an event of operation, from a bug.</summary>
+/// <summary>Distinguishes device failures, which are expected in operation, from bugs.</summary>
 internal static class DeviceFailure
 {
-    /// <summary>True if the disk, or what keeps log and state on it, said that it failed.</summary>
+    /// <summary>True if the disk, the write-ahead log or the LSM tree reported a failure.</summary>
     public static bool Is(Exception exception) => exception is DiskException or WriteAheadLogException or LsmException;
 }

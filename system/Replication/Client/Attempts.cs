@@ -2,7 +2,7 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Client;
 
-/// <summary>The attempts of one operation, and what they may have left behind.</summary>
+/// <summary>The retry state of one operation.</summary>
 internal sealed class Attempts(TimeSpan startedAt)
 {
     private string? _refusal;
@@ -10,24 +10,24 @@ internal sealed class Attempts(TimeSpan startedAt)
     /// <summary>When the operation began, on the monotonic clock.</summary>
     public TimeSpan StartedAt => startedAt;
 
-    /// <summary>Attempts that failed in a row.</summary>
+    /// <summary>Number of consecutive failed attempts.</summary>
     public int Failed { get; set; }
 
     /// <summary>Leader hints followed without a pause since the last pause.</summary>
     public int HintsFollowed { get; set; }
 
-    /// <summary>Members in a row that refused the handshake for good.</summary>
+    /// <summary>Number of consecutive members that refused the handshake permanently.</summary>
     public int Refusals { get; set; }
 
-    /// <summary>True once an attempt may have reached the log and no answer tells.</summary>
+    /// <summary>True once an attempt may have reached the log and its outcome is unknown.</summary>
     public bool MayBeApplied { get; set; }
 
-    /// <summary>What went wrong last; null before the first attempt has failed.</summary>
+    /// <summary>The latest failure; null until an attempt has failed.</summary>
     public string? LastFailure { get; set; }
 
     /// <summary>
-    /// A connection failed. That a member refused this client is not forgotten when another one cannot be reached after it: it is what
-    /// the user can change.
+    /// Records a connection failure. An earlier handshake refusal stays in the message even if another member is unreachable later, because
+    /// the refusal is something that the user can fix.
     /// </summary>
     public void Note(Exception failure)
     {

@@ -5,11 +5,11 @@ using SimGraph.Runtime.Network;
 namespace SimGraph.Replication.Client;
 
 /// <summary>A client's connection to one node: one request at a time.</summary>
-/// <param name="dialled">Its handshake is done.</param>
+/// <param name="dialled">A connection that has completed its handshake.</param>
 /// <param name="address">The node's address.</param>
-/// <param name="writer">Shared with the connections before and after it.</param>
-/// <param name="openedAt">When it was opened, on the monotonic clock.</param>
-/// <param name="ageLimit">How old it may become.</param>
+/// <param name="writer">Reused across the client's successive connections.</param>
+/// <param name="openedAt">When the connection was opened, on the monotonic clock.</param>
+/// <param name="ageLimit">The connection's maximum age.</param>
 internal sealed class ClientConnection(
     DialledConnection dialled, NetworkAddress address, FrameWriter writer, TimeSpan openedAt, TimeSpan ageLimit) : IClientConnection
 {
@@ -18,10 +18,8 @@ internal sealed class ClientConnection(
 
     public NetworkAddress Address => address;
 
-    /// <summary>The node's number.</summary>
     public int Node => dialled.Node;
 
-    /// <summary>Connects as a client.</summary>
     public static Task<DialledConnection> DialAsync(
         IPlatform platform, ClientOptions options, NetworkAddress address, CancellationToken cancellationToken)
     {
@@ -34,7 +32,7 @@ internal sealed class ClientConnection(
     public static ClientResponse DecodeResponse(NetworkAddress address, FrameKind kind, ReadOnlyMemory<byte> payload) =>
         kind == FrameKind.ClientResponse
             ? ClientResponse.Decode(payload.Span)
-            : throw new ProtocolException($"{address} sent a frame of kind {(byte)kind} where a response must be");
+            : throw new ProtocolException($"{address} sent a frame of kind {(byte)kind} instead of a response");
 
     public bool IsDue(TimeSpan now, TimeSpan idleLimit) => now - _openedAt > ageLimit || now - _usedAt > idleLimit;
 

@@ -6,65 +6,67 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Client;
 
-/// <summary>How a client reaches a cluster. <see cref="Validate"/> says what is wrong with it.</summary>
+/// <summary>Options for connecting to a cluster, checked by <see cref="Validate"/>.</summary>
 public sealed record ClientOptions
 {
-    /// <summary>Members to ask; one that lives is enough to find the leader. May be empty if there are <see cref="Seeds"/>.</summary>
+    /// <summary>
+    /// The members to contact; one live member is enough to find the leader. May be empty if there are <see cref="Seeds"/>.
+    /// </summary>
     public required ImmutableArray<NetworkAddress> Addresses { get; init; }
 
     /// <summary>
-    /// Where discovery of the cluster's nodes is asked for the members, at first if there are no <see cref="Addresses"/>, and again when
-    /// none that is known serves. Null: never.
+    /// Discovery seeds to query for the members: at the start if there are no <see cref="Addresses"/>, and whenever no known member serves
+    /// a request. Null disables discovery.
     /// </summary>
     public ISeedSource? Seeds { get; init; }
 
-    /// <summary>Name of the cluster; nodes of another one refuse.</summary>
+    /// <summary>Name of the cluster; nodes of other clusters refuse the connection.</summary>
     public string ClusterId { get; init; } = "simgraph";
 
-    /// <summary>How long a connection may take. 2 s.</summary>
+    /// <summary>Timeout for connecting. Default 2 s.</summary>
     public TimeSpan ConnectLimit { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a handshake may take. 2 s.</summary>
+    /// <summary>Timeout for the handshake. Default 2 s.</summary>
     public TimeSpan HandshakeLimit { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long one node may take to answer before another is asked. 5 s.</summary>
+    /// <summary>How long to wait for one node's response before trying another. Default 5 s.</summary>
     public TimeSpan RequestLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long an operation may take in all, the wait for its turn included. 60 s.</summary>
+    /// <summary>Total timeout of an operation, including the wait for its turn. Default 60 s.</summary>
     public TimeSpan OperationLimit { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// A connection is replaced before it is older than this: each at an age of its own, of three quarters of it at least. Shorter than
-    /// what the nodes allow, so that no request meets a connection that they just end. 30 min.
+    /// Maximum age of a connection. Each one is replaced at a random age between three quarters of this and this. Keep it below the nodes'
+    /// limit, so that no request uses a connection that a node is just closing. Default 30 min.
     /// </summary>
     public TimeSpan ConnectionAgeLimit { get; init; } = TimeSpan.FromMinutes(30);
 
-    /// <summary>A connection that was not used for so long is replaced. Shorter than what the nodes allow. 2 min.</summary>
+    /// <summary>Idle time after which a connection is replaced. Keep it below the nodes' limit. Default 2 min.</summary>
     public TimeSpan ConnectionIdleLimit { get; init; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>First pause after a failed attempt; doubles up to <see cref="RetryDelayMax"/>, with jitter. 20 ms.</summary>
+    /// <summary>Delay after the first failed attempt; doubles up to <see cref="RetryDelayMax"/>, with jitter. Default 20 ms.</summary>
     public TimeSpan RetryDelayMin { get; init; } = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Longest pause between two attempts. 1 s.</summary>
+    /// <summary>Maximum delay between two attempts. Default 1 s.</summary>
     public TimeSpan RetryDelayMax { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Operations of one client at a time, of which one is under way and the others wait; more are refused. 1,024.</summary>
+    /// <summary>Maximum concurrent operations of one client: one runs, the others wait, and more are refused. Default 1,024.</summary>
     public int OperationsMax { get; init; } = 1024;
 
-    /// <summary>Largest answer accepted. 4 MiB.</summary>
+    /// <summary>Largest accepted response. Default 4 MiB.</summary>
     public int FramePayloadMax { get; init; } = FrameFormat.DefaultPayloadMax;
 
     /// <summary>
-    /// Told why an operation is not done yet, each time before it waits for the next attempt; null for nobody. Called by the operation,
-    /// so it must return soon.
+    /// If set, receives the reason for the retry each time an operation backs off. The operation calls it synchronously, so it must return
+    /// quickly.
     /// </summary>
     public IProgress<string>? Waiting { get; init; }
 
-    /// <summary>Throws if the options make no sense.</summary>
-    /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
+    /// <summary>Throws if the options are invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option.</exception>
     public void Validate()
     {
-        Require(!Addresses.IsDefault, "Addresses is no list");
+        Require(!Addresses.IsDefault, "Addresses is not initialized");
         Require(!Addresses.IsEmpty || Seeds is not null, "Addresses is empty and there are no Seeds: name at least one member");
         Require(!string.IsNullOrEmpty(ClusterId), "ClusterId is empty");
         Require(

@@ -1,8 +1,7 @@
-// Finds the leader and gets one request answered by it: over one connection, with retries, back-off and leader hints. A request that is
-// sent again is the same bytes; that this is harmless is the business of the layer above (reads change nothing, writes carry session and
-// number).
+// Finds the leader and gets one request answered by it, over one connection, with retries, back-off and leader hints. A retry sends the
+// same bytes. The layer above makes that safe: reads change nothing, and writes carry a session and a request number.
 //
-// Concurrency model: one caller at a time; the client's lock sees to it. No task of its own.
+// Concurrency model: one caller at a time, enforced by the client's lock. The class starts no tasks.
 
 using System.Text;
 using SimGraph.Replication.Peers;
@@ -13,7 +12,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Client;
 
-/// <summary>Asks the leader of a cluster, whoever it is. Not thread-safe.</summary>
+/// <summary>Sends requests to the current leader of a cluster. Not thread-safe.</summary>
 internal sealed class ClusterCaller
 {
     private readonly IPlatform _platform;
@@ -25,7 +24,7 @@ internal sealed class ClusterCaller
     private readonly SharedConnections? _shared;
     private IClientConnection? _connection;
     private NetworkAddress? _hint;
-    private NetworkAddress? _again;
+    private NetworkAddress? _reconnectTo;
     private ulong _requests;
 
     public ClusterCaller(IPlatform platform, ClientOptions options, SharedConnections? shared = null)
@@ -41,9 +40,9 @@ internal sealed class ClusterCaller
     /// <summary>The node that answered last; 0 if the connection to it has ended or is shared.</summary>
     public int AnsweredBy => (_connection as ClientConnection)?.Node ?? 0;
 
-    /// <summary>Sends until the request is done, or accepted if that is enough for it; returns the answer.</summary>
-    /// <exception cref="RequestRefusedException">No node will ever serve it.</exception>
-    /// <exception cref="TimeoutException">The operation's limit passed.</exception>
+    /// <summary>Retries until the request is done, or accepted if its kind needs no more, and returns the response.</summary>
+    /// <exception cref="RequestRefusedException">No node will ever serve the request.</exception>
+    /// <exception cref="TimeoutException">The operation timed out.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     public async Task<ClientResponse> CallAsync(
         RequestKind kind, ReadOnlyMemory<byte> body, Attempts attempts, CancellationToken cancellationToken)
@@ -54,7 +53,7 @@ internal sealed class ClusterCaller
             _shared?.ThrowIfStopped();
             if (TimeLeft(attempts) <= TimeSpan.Zero)
             {
-                string failure = attempts.LastFailure ?? "none, the time was up before";
+                string failure = attempts.LastFailure ?? "none, it timed out before the first attempt";
                 throw new TimeoutException($"not done within {_options.OperationLimit.TotalSeconds:0.###} s; last failure: {failure}");
             }
 
@@ -70,7 +69,7 @@ internal sealed class ClusterCaller
             }
             finally
             {
-                // Also when the caller's patience ended it: one who never waits for long must come to look elsewhere all the same.
+                // Count cancelled attempts too, so that a caller with short timeouts still triggers rediscovery eventually.
                 _members.Tried(isServed: answer is not null);
             }
 
@@ -93,13 +92,13 @@ internal sealed class ClusterCaller
         }
     }
 
-    // Null: another attempt is due.
+    // Returns null if another attempt is needed.
     private async Task<ClientResponse?> TryOnceAsync(
         RequestKind kind, ReadOnlyMemory<byte> body, Attempts attempts, CancellationToken cancellationToken)
     {
         bool sent = false;
         bool answered = false;
-        bool isOfUse = false;
+        bool isReusable = false;
         try
         {
             await RetireAsync();
@@ -107,7 +106,7 @@ internal sealed class ClusterCaller
             TimeSpan left = TimeLeft(attempts);
             if (left <= TimeSpan.Zero)
             {
-                isOfUse = true;
+                isReusable = true;
                 return null;
             }
 
@@ -118,8 +117,8 @@ internal sealed class ClusterCaller
             answered = true;
             connection.Touch(_platform.Clock.Elapsed());
             attempts.Refusals = 0;
-            ClientResponse? answer = await JudgeAsync(kind, response, connection.Address, attempts);
-            isOfUse = true;
+            ClientResponse? answer = await HandleResponseAsync(kind, response, connection.Address, attempts);
+            isReusable = true;
             return answer;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
@@ -140,20 +139,20 @@ internal sealed class ClusterCaller
                 attempts.MayBeApplied = true;
             }
 
-            if (!isOfUse)
+            if (!isReusable)
             {
                 await CloseAsync();
             }
         }
     }
 
-    // Between two requests, so that nothing waits for an answer.
+    // Called between two requests, so no response is outstanding.
     private async Task RetireAsync()
     {
         if (_connection is { } connection && connection.IsDue(_platform.Clock.Elapsed(), _options.ConnectionIdleLimit))
         {
             _platform.Probes.Reachable("client.connection-retired");
-            _again = connection.Address;
+            _reconnectTo = connection.Address;
             await CloseAsync();
         }
     }
@@ -172,7 +171,7 @@ internal sealed class ClusterCaller
     private static bool IsCommand(RequestKind kind) =>
         kind is RequestKind.Command or (>= RequestKind.DefaultCommand and <= RequestKind.AllCommand);
 
-    private async ValueTask<ClientResponse?> JudgeAsync(
+    private async ValueTask<ClientResponse?> HandleResponseAsync(
         RequestKind kind, ClientResponse response, NetworkAddress address, Attempts attempts)
     {
         switch (response.Status)
@@ -199,7 +198,7 @@ internal sealed class ClusterCaller
                 _hint = LeaderHint.Decode(response.Body.Span);
                 break;
             default:
-                attempts.LastFailure = $"{address} stops";
+                attempts.LastFailure = $"{address} is stopping";
                 break;
         }
 
@@ -209,7 +208,7 @@ internal sealed class ClusterCaller
 
     private async Task<IClientConnection> ConnectAsync(Attempts attempts, CancellationToken cancellationToken)
     {
-        // A pause may have used up the very last of the time.
+        // The last back-off may have used up the remaining time.
         TimeSpan left = TimeLeft(attempts);
         using var deadline = Deadline.After(_platform.Clock, left > TimeSpan.Zero ? left : TimeSpan.FromTicks(1), cancellationToken);
         NetworkAddress address = await NextAddressAsync(deadline.Token);
@@ -225,9 +224,9 @@ internal sealed class ClusterCaller
 
     private async Task<NetworkAddress> NextAddressAsync(CancellationToken cancellationToken)
     {
-        if (_again is { } again)
+        if (_reconnectTo is { } again)
         {
-            _again = null;
+            _reconnectTo = null;
             return again;
         }
 
@@ -244,7 +243,7 @@ internal sealed class ClusterCaller
 
     private async Task PauseAsync(Attempts attempts, CancellationToken cancellationToken)
     {
-        // A hint is followed at once, but two nodes that point at each other must not be asked in a tight loop.
+        // A hint is followed at once, but two nodes that point at each other must not cause a tight loop.
         if (_hint is not null && attempts.HintsFollowed < _members.Count)
         {
             attempts.HintsFollowed++;

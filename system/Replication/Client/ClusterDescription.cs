@@ -2,14 +2,14 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Replication.Client;
 
-/// <summary>Who belongs to a cluster.</summary>
-/// <param name="Index">Index of the log entry that says so; 0 for the membership that the cluster began with.</param>
-/// <param name="Membership">Its members.</param>
+/// <summary>The membership of a cluster.</summary>
+/// <param name="Index">Index of the log entry that holds the membership; 0 for the initial membership.</param>
+/// <param name="Membership">The voters and learners.</param>
 public sealed record ClusterDescription(ulong Index, Membership Membership)
 {
     /// <summary>
-    /// The member that leads, if this answers <see cref="ClusterAdministrator.DescribeAsync"/>; null otherwise, because the answer to a
-    /// change may come from a former leader.
+    /// The leader, in a result of <see cref="ClusterAdministrator.DescribeAsync"/>; null otherwise, because the response to a change may
+    /// come from a former leader.
     /// </summary>
     public NodeId? Leader { get; init; }
 }

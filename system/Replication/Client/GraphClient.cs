@@ -1,10 +1,10 @@
-// The client of a cluster. Writes are applied exactly once, in a session. What cannot be decided, because the caller gave up or the
-// session is gone, is said to be unknown; it is never reported as failed or done.
+// The client of a cluster. Writes are applied exactly once, in a session. If a write's outcome cannot be determined, because the caller
+// cancelled or the session expired, it is reported as unknown, never as failed or done.
 //
-// Every operation ends within its limit, whatever the cluster and the network do, and every buffer and queue here has a bound.
+// Every operation ends within its timeout, whatever the cluster and the network do, and every buffer and queue is bounded.
 //
-// Concurrency model: operations take turns. No task of its own, so stopping means: no new operation, the present one ends, the connection
-// closes.
+// Concurrency model: operations run one at a time. The client starts no tasks, so stopping it just refuses new operations, cancels the
+// current one, and closes the connection.
 
 using System.Buffers;
 using SimGraph.Replication.StateMachine;
@@ -28,7 +28,7 @@ public sealed class GraphClient
 
     /// <param name="platform">Clock, network and randomness.</param>
     /// <param name="options">Validated here.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <exception cref="ArgumentException">The options are invalid.</exception>
     public GraphClient(IPlatform platform, ClientOptions options)
         : this(platform, options, shared: null)
     {
@@ -46,39 +46,43 @@ public sealed class GraphClient
         _session = new WriteSession(SubmitAsync);
     }
 
-    /// <summary>The session and number under which the last write was sent: its name in the log. Session 0 if it never was.</summary>
+    /// <summary>The session and request number of the last write, which identify it in the log. The session is 0 if none is open.</summary>
     public (ulong Session, ulong Request) LastWrite => (_session.Id, _session.LastRequest);
 
     /// <summary>
-    /// Applies a command exactly once; returns when it is acknowledged as the cluster is configured, but not before it is applied, with
-    /// what the graph made of it.
+    /// Applies a command exactly once and returns its outcome. Waits for the acknowledgement that the cluster is configured for, and at
+    /// least until the command is applied.
     /// </summary>
-    /// <exception cref="OutcomeUnknownException">It was sent, and nobody can tell whether it is applied.</exception>
-    /// <exception cref="RequestRefusedException">It cannot be served, or too many operations of this client wait; it was not
-    /// applied.</exception>
-    /// <exception cref="TimeoutException">No leader answered in time; it was not applied.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled; it was not applied.</exception>
-    /// <exception cref="ObjectDisposedException">The client is stopped; it was not applied.</exception>
+    /// <exception cref="OutcomeUnknownException">The command was sent, and may or may not be applied.</exception>
+    /// <exception cref="RequestRefusedException">
+    /// The command cannot be served, or too many operations of this client are waiting; it was not applied.
+    /// </exception>
+    /// <exception cref="TimeoutException">No leader answered in time; the command was not applied.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled; the command was not applied.</exception>
+    /// <exception cref="ObjectDisposedException">The client is stopped; the command was not applied.</exception>
     public async Task<GraphOutcome> WriteAsync(GraphCommand command, CancellationToken cancellationToken) =>
         (await WriteAsync(command, RequestKind.Command, cancellationToken)).Outcome!;
 
-    /// <summary>Applies a command at most once; returns when it is acknowledged in the way that is asked for.</summary>
+    /// <summary>Applies a command at most once, and returns when it has the requested acknowledgement.</summary>
     /// <returns>
-    /// What the graph made of it; or, for a write that was to be acknowledged asynchronously, that the leader has it. Such a write is
-    /// applied once or never, and nobody will say which. </returns>
-    /// <exception cref="OutcomeUnknownException">It was sent, and nobody can tell whether it is applied, or not every member that was to
-    /// have it has.</exception>
-    /// <exception cref="RequestRefusedException">It cannot be served, or too many operations of this client wait; it was not
-    /// applied.</exception>
-    /// <exception cref="TimeoutException">No leader answered in time; it was not applied.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled; it was not applied.</exception>
-    /// <exception cref="ObjectDisposedException">The client is stopped; it was not applied.</exception>
+    /// The command's outcome or, for an asynchronous acknowledgement, confirmation that the leader has it. Such a write is applied once or
+    /// never, and the client does not learn which.
+    /// </returns>
+    /// <exception cref="OutcomeUnknownException">
+    /// The command was sent, and either may or may not be applied, or has not reached every required member.
+    /// </exception>
+    /// <exception cref="RequestRefusedException">
+    /// The command cannot be served, or too many operations of this client are waiting; it was not applied.
+    /// </exception>
+    /// <exception cref="TimeoutException">No leader answered in time; the command was not applied.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled; the command was not applied.</exception>
+    /// <exception cref="ObjectDisposedException">The client is stopped; the command was not applied.</exception>
     public async Task<WriteAnswer> WriteAsync(
         GraphCommand command, WriteAcknowledgement acknowledgement, CancellationToken cancellationToken) =>
         await WriteAsync(command, KindOf(acknowledgement), cancellationToken);
 
     /// <summary>Answers a query with the state after every write that was acknowledged before the call (linearizable).</summary>
-    /// <exception cref="RequestRefusedException">It cannot be served, or too many operations of this client wait.</exception>
+    /// <exception cref="RequestRefusedException">The query cannot be served, or too many operations of this client are waiting.</exception>
     /// <exception cref="TimeoutException">No leader answered in time.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     /// <exception cref="ObjectDisposedException">The client is stopped.</exception>
@@ -86,9 +90,9 @@ public sealed class GraphClient
         ReadAsync(query, ReadMode.Quorum, cancellationToken);
 
     /// <summary>
-    /// Answers a query with the state after every write that was acknowledged before the call, in the way that the mode says.
+    /// Answers a query with the state after every write that was acknowledged before the call, using the given read mode.
     /// </summary>
-    /// <exception cref="RequestRefusedException">It cannot be served.</exception>
+    /// <exception cref="RequestRefusedException">The query cannot be served.</exception>
     /// <exception cref="TimeoutException">No leader answered in time.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     /// <exception cref="ObjectDisposedException">The client is stopped.</exception>
@@ -108,7 +112,7 @@ public sealed class GraphClient
             cancellationToken);
     }
 
-    /// <summary>Ends the present operation and closes the connection. Idempotent, safe from anywhere.</summary>
+    /// <summary>Cancels the current operation and closes the connection. Idempotent and thread-safe.</summary>
     public Task StopAsync() => _turns.StopAsync(async () =>
     {
         await _caller.CloseAsync();

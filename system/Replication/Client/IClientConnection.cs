@@ -6,18 +6,17 @@ namespace SimGraph.Replication.Client;
 /// <summary>A client's connection to one node, after its handshake.</summary>
 internal interface IClientConnection
 {
-    /// <summary>The node's address.</summary>
     NetworkAddress Address { get; }
 
-    /// <summary>Whether the next request is to go over another connection.</summary>
+    /// <summary>Whether the connection should be replaced before the next request.</summary>
     bool IsDue(TimeSpan now, TimeSpan idleLimit);
 
-    /// <summary>It was used.</summary>
+    /// <summary>Records that the connection was used.</summary>
     void Touch(TimeSpan now);
 
-    /// <summary>Sends a request and waits for its response. Whatever it throws, the caller must close the connection.</summary>
+    /// <summary>Sends a request and waits for its response. After any exception, the caller must close the connection.</summary>
     Task<ClientResponse> AskAsync(ClientRequest request, CancellationToken cancellationToken);
 
-    /// <summary>Closes it, as soon as no request of another client waits.</summary>
+    /// <summary>Closes the connection as soon as no other client has a request pending on it.</summary>
     Task CloseAsync();
 }

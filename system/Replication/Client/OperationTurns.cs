@@ -1,15 +1,15 @@
-// The operations of one client, one at a time: whose turn it is runs, a bounded number wait, and no wait is longer than an operation may
-// take. Once stopped, no operation begins, the present one is cancelled, and whoever waits is told that the client is stopped.
+// Runs the operations of one client one at a time. A bounded number may wait, each no longer than the operation timeout. After a stop, no
+// operation begins, the current one is cancelled, and waiting ones fail with ObjectDisposedException.
 //
-// Concurrency model: callable from anywhere; no task of its own.
+// Concurrency model: callable from any task; starts no tasks.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Client;
 
-/// <summary>Lets the operations of one client run in turn, within bounds. Thread-safe.</summary>
-#pragma warning disable CA1001 // StopAsync is the end of it; the token source holds no timer and no handle.
+/// <summary>Serializes the operations of one client, with a bounded queue. Thread-safe.</summary>
+#pragma warning disable CA1001 // StopAsync ends its lifetime; the token source holds no timer and no handle.
 internal sealed class OperationTurns
 #pragma warning restore CA1001
 {
@@ -23,7 +23,7 @@ internal sealed class OperationTurns
 
     /// <param name="clock">Measures the wait for a turn.</param>
     /// <param name="limit">Longest wait for a turn.</param>
-    /// <param name="operationsMax">Operations at a time, the present one among them; more are refused.</param>
+    /// <param name="operationsMax">Maximum concurrent operations, including the running one; more are refused.</param>
     /// <param name="owner">Name of the client's type, for <see cref="ObjectDisposedException"/>.</param>
     public OperationTurns(TimeProvider clock, TimeSpan limit, int operationsMax, string owner)
     {
@@ -34,8 +34,8 @@ internal sealed class OperationTurns
     }
 
     /// <summary>Waits for the turn and runs an operation.</summary>
-    /// <exception cref="RequestRefusedException">Too many wait; it was not begun.</exception>
-    /// <exception cref="TimeoutException">The turn did not come in time; it was not begun.</exception>
+    /// <exception cref="RequestRefusedException">Too many operations are waiting; this one was not started.</exception>
+    /// <exception cref="TimeoutException">The turn did not come in time; the operation was not started.</exception>
     /// <exception cref="ObjectDisposedException">The client is stopped.</exception>
     public async Task<T> RunAsync<T>(Func<CancellationToken, Task<T>> operation, CancellationToken cancellationToken)
     {
@@ -70,7 +70,7 @@ internal sealed class OperationTurns
     }
 
     /// <summary>
-    /// Cancels the present operation, waits for its end, and runs what closes the client. Idempotent, safe from anywhere.
+    /// Cancels the current operation, waits for it to end, and runs <paramref name="close"/>. Idempotent and thread-safe.
     /// </summary>
     public async Task StopAsync(Func<Task> close)
     {

@@ -1,4 +1,4 @@
 namespace SimGraph.Replication.Client;
 
-/// <summary>A write was sent, and what became of it cannot be told: it may have been applied once, or never will be.</summary>
+/// <summary>A write was sent, but its outcome is unknown: it is applied either once or not at all.</summary>
 public sealed class OutcomeUnknownException(string message, Exception? innerException = null) : Exception(message, innerException);

@@ -1,14 +1,14 @@
 namespace SimGraph.Replication.Client;
 
-/// <summary>How the leader makes sure, before it answers a query, that it still leads.</summary>
+/// <summary>How the leader confirms that it still leads before it answers a query.</summary>
 public enum ReadMode
 {
-    /// <summary>It asks a quorum. Clocks decide nothing.</summary>
+    /// <summary>The leader checks with a quorum. Does not depend on clocks.</summary>
     Quorum = 0,
 
     /// <summary>
-    /// By its lease, without asking, if the members were told a bound on the drift of their clocks and the lease holds; otherwise it asks.
-    /// Linearizable as long as the bound is kept.
+    /// The leader relies on its lease, if a clock drift bound is configured and the lease is valid; otherwise it checks with a quorum.
+    /// Linearizable as long as the clocks stay within the bound.
     /// </summary>
     Lease = 1,
 }

@@ -1,5 +1,5 @@
-// Concurrency model: any task asks; the task of the connection opens it, sends and receives. One lock guards the state, and waiters are
-// completed outside it.
+// Concurrency model: any task may send a request; the connection's own task opens it, sends and receives. One lock guards the state, and
+// waiters are completed outside it.
 //
 // Fault model: a client that times out, is cancelled or is redirected retires the connection. Later requests then use a new one, and this
 // one closes when its last request has ended. A failure of the connection fails all its requests, and each client retries in its session.
@@ -34,7 +34,7 @@ internal sealed class SharedConnection(
 
     public NetworkAddress Address => address;
 
-    /// <summary>True once it has failed, or a client has closed it.</summary>
+    /// <summary>True once the connection has failed, or a client has closed it.</summary>
     public bool IsRetired => _isRetired;
 
     public bool IsDue(TimeSpan now, TimeSpan idleLimit) =>
@@ -42,7 +42,7 @@ internal sealed class SharedConnection(
 
     public void Touch(TimeSpan now) => Volatile.Write(ref _usedAtTicks, now.Ticks);
 
-    /// <summary>Starts its task. Called once.</summary>
+    /// <summary>Starts the connection's task. Called once.</summary>
     public void Start(TaskScope scope)
     {
         try
@@ -55,7 +55,7 @@ internal sealed class SharedConnection(
         }
     }
 
-    /// <summary>Waits for the handshake; throws why it failed.</summary>
+    /// <summary>Waits for the handshake, and throws its exception if it fails.</summary>
     public Task WaitUntilOpenAsync(CancellationToken cancellationToken)
     {
         Waiter waiter;

@@ -26,7 +26,7 @@ public sealed class SharedConnections
     private readonly Random _ages;
 
     /// <param name="platform">Clock, network, tasks and randomness.</param>
-    /// <param name="options">For all its clients; validated here.</param>
+    /// <param name="options">Used for all clients; validated here.</param>
     /// <exception cref="ArgumentException">The options are not valid.</exception>
     public SharedConnections(IPlatform platform, ClientOptions options)
     {
@@ -42,10 +42,9 @@ public sealed class SharedConnections
     /// <summary>Creates a client that uses these connections. Stop it before they are stopped.</summary>
     public GraphClient CreateClient() => new(_platform, _options, this);
 
-    /// <summary>Closes the connections and ends their tasks. Writes that wait have an unknown outcome. Idempotent.</summary>
+    /// <summary>Closes the connections and ends their tasks. Pending writes have an unknown outcome. Idempotent.</summary>
     public Task StopAsync() => _scope.StopAsync();
 
-    /// <exception cref="ObjectDisposedException">It is stopped.</exception>
     internal void ThrowIfStopped() => ObjectDisposedException.ThrowIf(_scope.Stopping.IsCancellationRequested, this);
 
     /// <summary>The connection to a node. Concurrent callers wait for the same attempt to open it.</summary>

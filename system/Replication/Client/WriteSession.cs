@@ -1,9 +1,9 @@
-// The session under which the writes of one client go: opened with the first write, opened anew when the cluster has forgotten it. Each
-// write has a number of its own, and whoever sends it again sends the same bytes, so it is applied once (dissertation, section 6.3). What
-// cannot be decided is said to be unknown, never failed or done. A write that is acknowledged asynchronously is not sent again once it is
-// accepted, and so may be lost; it is applied at most once all the same, under a number that no later write takes.
+// The session for one client's writes: opened with the first write, and reopened when the cluster has expired it. Each write has its own
+// number, and a retry sends the same bytes, so the write is applied once (dissertation, section 6.3). An outcome that cannot be determined
+// is reported as unknown, never as failed or done. A write with asynchronous acknowledgement is not retried once it is accepted, so it may
+// be lost; it is still applied at most once, under a number that no later write reuses.
 //
-// Concurrency model: one write at a time; its owner sees to that.
+// Concurrency model: one write at a time, enforced by the owner.
 
 using System.Buffers;
 using SimGraph.Replication.StateMachine;
@@ -11,28 +11,28 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Client;
 
-/// <summary>Writes exactly once through whatever brings commands to the cluster.</summary>
+/// <summary>Provides exactly-once writes on top of a delegate that submits commands to the cluster.</summary>
 internal sealed class WriteSession(WriteSession.Submission submit)
 {
     private readonly ArrayBufferWriter<byte> _command = new();
 
     /// <summary>
-    /// Brings a command to the cluster until it is answered; counts in the attempts whether it may be applied unanswered. The bytes are
-    /// the session's, for the time of the call.
+    /// Submits a command until it is answered, and records in the attempts whether it may have been applied without a response. The bytes
+    /// belong to the session and are valid only during the call.
     /// </summary>
     public delegate Task<CommandAnswer> Submission(
         RequestKind kind, ReadOnlyMemory<byte> command, Attempts attempts, CancellationToken cancellationToken);
 
-    /// <summary>The session; 0 while there is none.</summary>
+    /// <summary>The session id; 0 while no session is open.</summary>
     public ulong Id { get; private set; }
 
     /// <summary>The number of the last write.</summary>
     public ulong LastRequest { get; private set; }
 
-    /// <summary>Writes an encoded graph command, acknowledged as its kind says.</summary>
-    /// <exception cref="OutcomeUnknownException">It was sent, and nobody can tell whether it is applied.</exception>
-    /// <exception cref="RequestRefusedException">It cannot be served; it was not applied.</exception>
-    /// <exception cref="TimeoutException">Nobody answered in time; it was not applied.</exception>
+    /// <summary>Writes an encoded graph command, with the acknowledgement that its kind specifies.</summary>
+    /// <exception cref="OutcomeUnknownException">The command was sent, and may or may not be applied.</exception>
+    /// <exception cref="RequestRefusedException">The command cannot be served; it was not applied.</exception>
+    /// <exception cref="TimeoutException">No leader answered in time; the command was not applied.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled; it was not applied.</exception>
     public async Task<WriteAnswer> WriteAsync(
         RequestKind kind, ReadOnlyMemory<byte> graphCommand, Attempts attempts, CancellationToken cancellationToken)
@@ -75,7 +75,7 @@ internal sealed class WriteSession(WriteSession.Submission submit)
                 case ClientResultStatus.Answered when result.Outcome is { } outcome:
                     return WriteAnswer.Applied(outcome);
                 case ClientResultStatus.SessionExpired or ClientResultStatus.StaleRequest:
-                    // The answer says that this attempt changed nothing; an earlier one, unanswered, may have.
+                    // This attempt changed nothing, but an earlier, unanswered one may have.
                     Id = 0;
                     if (attempts.MayBeApplied)
                     {
@@ -91,7 +91,7 @@ internal sealed class WriteSession(WriteSession.Submission submit)
 
     private async Task OpenAsync(TimeSpan startedAt, CancellationToken cancellationToken)
     {
-        // Attempts of its own: a session opened twice harms nobody, so nothing about the write becomes unknown here.
+        // Use separate attempts: opening a session twice is harmless, so it must not make the write's outcome unknown.
         CommandAnswer answer = await SubmitAsync(
             RequestKind.QuorumCommand, ClientCommand.OpenSession, new Attempts(startedAt), cancellationToken);
         if (answer.Result is not { Status: ClientResultStatus.SessionOpened } result)

@@ -5,12 +5,12 @@ using SimGraph.Replication.Wire;
 namespace SimGraph.Replication.Discovery;
 
 /// <summary>The answer to a <see cref="DiscoveryRequest"/>.</summary>
-/// <param name="Version">The answerer's version of discovery.</param>
-/// <param name="Verdict">What the answerer thinks of the asker.</param>
-/// <param name="KnownEpoch">The newest epoch of the asker that the answerer knows; 0 if it announced nothing.</param>
-/// <param name="Reason">Why the asker is not believed; empty if it is.</param>
-/// <param name="Own">The answerer; null if it refuses.</param>
-/// <param name="Others">Whom the answerer has heard itself and finds healthy; empty if not asked for.</param>
+/// <param name="Version">The responder's discovery protocol version.</param>
+/// <param name="Verdict">The responder's decision about the requester.</param>
+/// <param name="KnownEpoch">The newest epoch of the requester that the responder knows; 0 if the requester did not announce itself.</param>
+/// <param name="Reason">Why the requester is refused; empty if it is accepted.</param>
+/// <param name="Own">The responder's own record; null if it refuses the request.</param>
+/// <param name="Others">The members that the responder considers healthy from direct contact; empty unless requested.</param>
 internal readonly record struct DiscoveryAnswer(
     ushort Version, DiscoveryVerdict Verdict, ulong KnownEpoch, string Reason, MemberRecord? Own,
     IReadOnlyList<MemberRecord> Others) : IFramePayload
@@ -18,7 +18,6 @@ internal readonly record struct DiscoveryAnswer(
     /// <summary>Longest reason in UTF-8 bytes.</summary>
     public const int ReasonBytesMax = 2048;
 
-    /// <summary>Longest answer.</summary>
     public const int BytesMax = FixedLength + ReasonBytesMax + ((MemberTableOptions.MembersLimit + 1) * MemberRecordCodec.BytesMax);
 
     private const int FixedLength = sizeof(uint) + sizeof(ushort) + 1 + sizeof(ulong) + sizeof(ushort) + 1 + sizeof(ushort);
@@ -39,7 +38,7 @@ internal readonly record struct DiscoveryAnswer(
         }
     }
 
-    /// <exception cref="ProtocolException">Not an answer.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed.</exception>
     public static DiscoveryAnswer Decode(ReadOnlySpan<byte> payload)
     {
         var reader = new WireReader(payload, "discovery answer");
@@ -66,7 +65,7 @@ internal readonly record struct DiscoveryAnswer(
 
         if (own is null != (verdict == (byte)DiscoveryVerdict.Refused))
         {
-            throw new ProtocolException("discovery answer: who refuses says nothing of itself, and who does not names itself");
+            throw new ProtocolException("discovery answer: the responder's record must be absent exactly when it refuses");
         }
 
         var others = new List<MemberRecord>();

@@ -7,7 +7,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Discovery;
 
-/// <summary>A connection over which questions are asked, one at a time. Disposal aborts it.</summary>
+/// <summary>A connection for discovery requests, one at a time. Disposing it aborts the connection.</summary>
 internal sealed class DiscoveryConnection : IAsyncDisposable
 {
     private readonly TimeProvider _clock;
@@ -26,7 +26,7 @@ internal sealed class DiscoveryConnection : IAsyncDisposable
 
     /// <summary>Connects; leaves nothing open when it fails.</summary>
     /// <exception cref="NetworkException">No connection.</exception>
-    /// <exception cref="TimeoutException">The limit passed.</exception>
+    /// <exception cref="TimeoutException">Connecting timed out.</exception>
     public static async Task<DiscoveryConnection> DialAsync(
         IPlatform platform, NetworkAddress address, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -42,12 +42,12 @@ internal sealed class DiscoveryConnection : IAsyncDisposable
         }
     }
 
-    /// <summary>Asks, and waits for the answer. When it fails, the connection is of no more use.</summary>
-    /// <returns>The answer, and when the question was asked.</returns>
+    /// <summary>Sends a request and waits for the answer. After a failure, the connection is unusable.</summary>
+    /// <returns>The answer, and the time at which the request was sent.</returns>
     /// <exception cref="NetworkException">The connection broke.</exception>
-    /// <exception cref="TimeoutException">The limit passed.</exception>
+    /// <exception cref="TimeoutException">The request timed out.</exception>
     /// <exception cref="ProtocolException">The other side does not speak this protocol.</exception>
-    /// <exception cref="DiscoveryRefusedException">The other side does not answer such a question.</exception>
+    /// <exception cref="DiscoveryRefusedException">The other side refused the request.</exception>
     public async Task<(DiscoveryAnswer Answer, TimeSpan AskedAt)> AskAsync(
         DiscoveryRequest request, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -90,7 +90,7 @@ internal sealed class DiscoveryConnection : IAsyncDisposable
         MemberRecord own = answer.Own!;
         if (request.To != 0 && own.Node != new NodeId(request.To))
         {
-            throw new ProtocolException($"{_address} answers as node {own.Node.Value} to a question to node {request.To}");
+            throw new ProtocolException($"{_address} answers as node {own.Node.Value} to a request for node {request.To}");
         }
     }
 

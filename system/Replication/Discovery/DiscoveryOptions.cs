@@ -6,22 +6,21 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Discovery;
 
-/// <summary>How a node makes itself known and finds others.</summary>
+/// <summary>Options for how a node announces itself and finds other members.</summary>
 public sealed record DiscoveryOptions
 {
-    /// <summary>This node.</summary>
     public required NodeId Self { get; init; }
 
     /// <summary>Nodes of other clusters are refused.</summary>
     public required string ClusterId { get; init; }
 
-    /// <summary>Where peers and clients reach this node: what is announced.</summary>
+    /// <summary>The announced address for peers and clients.</summary>
     public required NetworkAddress Address { get; init; }
 
-    /// <summary>Where discovery listens, a port of its own; port 0 takes any.</summary>
+    /// <summary>The address that discovery listens on, with its own port; port 0 picks a free one.</summary>
     public required NetworkAddress ListenAddress { get; init; }
 
-    /// <summary>Host under which others reach the listener; that of <see cref="ListenAddress"/> when null.</summary>
+    /// <summary>The host name that other nodes use to reach the listener; defaults to that of <see cref="ListenAddress"/>.</summary>
     public string? AdvertisedHost { get; init; }
 
     /// <summary>Folder of the boot counter.</summary>
@@ -30,35 +29,35 @@ public sealed record DiscoveryOptions
     /// <summary>Failure detection.</summary>
     public MemberTableOptions Table { get; init; } = new();
 
-    /// <summary>Pause between two announcements to the seeds. Default 30 s.</summary>
+    /// <summary>Time between two announcements to the seeds. Default 30 s.</summary>
     public TimeSpan AnnounceInterval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>The same as long as no other member is alive. Default 2 s.</summary>
+    /// <summary>Time between two announcements while no other member is healthy. Default 2 s.</summary>
     public TimeSpan LonelyAnnounceInterval { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a connection may take. Default 3 s.</summary>
+    /// <summary>Timeout for connecting. Default 3 s.</summary>
     public TimeSpan DialLimit { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long a question to a seed, or sending an answer, may take. Default 5 s.</summary>
+    /// <summary>Timeout for a request to a seed, and for sending an answer. Default 5 s.</summary>
     public TimeSpan ExchangeLimit { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Silence after which an accepted connection is closed. Default 15 s.</summary>
     public TimeSpan IdleLimit { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Most accepted connections. Default 128.</summary>
+    /// <summary>Maximum number of accepted connections. Default 128.</summary>
     public int ConnectionsMax { get; init; } = 128;
 
-    /// <summary>Most events that wait for the observer. Default 1,024.</summary>
+    /// <summary>Maximum number of events queued for the observer. Default 1,024.</summary>
     public int EventsMax { get; init; } = 1024;
 
     /// <summary>How long a stop waits for a start or another stop, and then for the tasks. Default 10 s.</summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long a heartbeat may be on its way before it is given up and its connection made anew.</summary>
+    /// <summary>Timeout of a heartbeat, after which its connection is replaced.</summary>
     internal TimeSpan ProbeLimit => Min(Table.HeartbeatInterval * 2, ExchangeLimit);
 
-    /// <summary>Throws if the options make no sense.</summary>
-    /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
+    /// <summary>Throws if the options are invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option.</exception>
     public void Validate()
     {
         Require(Self.Value >= 1, "Self: nodes are numbered from 1");

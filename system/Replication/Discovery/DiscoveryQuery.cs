@@ -4,23 +4,23 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Discovery;
 
-/// <summary>Asks for the members without being one: for client libraries and tools.</summary>
+/// <summary>Lets client libraries and tools query the members of a cluster without joining it.</summary>
 public static class DiscoveryQuery
 {
     private static readonly TimeSpan DialLimit = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan ExchangeLimit = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Asks the seeds, in their order, until one answers: that one, and those whom it finds healthy, in order of their ids. Their
-    /// addresses are what a client library is to be given.
+    /// Queries the seeds in order until one answers. Returns that seed and the members that it considers healthy, sorted by id. Pass their
+    /// addresses to a client library.
     /// </summary>
-    /// <exception cref="NetworkException">No seed answered; the message says why, of each.</exception>
+    /// <exception cref="NetworkException">No seed answered; the message gives the reason for each.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     public static async Task<IReadOnlyList<MemberRecord>> FindAsync(
         IPlatform platform, string clusterId, ISeedSource seeds, CancellationToken cancellationToken) =>
         await FindAsync(platform, clusterId, seeds, 0, cancellationToken);
 
-    /// <summary>The same, beginning with another seed: who asks again should not get the answer of the same one again.</summary>
+    /// <summary>Starts with the seed at the given index, so that a repeated query can reach a different seed.</summary>
     internal static async Task<IReadOnlyList<MemberRecord>> FindAsync(
         IPlatform platform, string clusterId, ISeedSource seeds, int first, CancellationToken cancellationToken)
     {

@@ -4,22 +4,21 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Discovery;
 
-/// <summary>A question: who are you, and, if wanted, whom do you know. Complete in itself: there is no handshake before it.</summary>
-/// <param name="Version">Version of discovery; the answerer serves its own only.</param>
-/// <param name="ClusterId">Must be the answerer's own.</param>
-/// <param name="To">The node that is meant, so that a wrong address is noticed; 0 for "whoever you are".</param>
-/// <param name="WantsList">Whether the answer is to name the other members.</param>
-/// <param name="Announced">The asker, who so announces itself; null for a client.</param>
+/// <summary>Requests a node's own record, and optionally the members that it knows. Self-contained: no handshake precedes it.</summary>
+/// <param name="Version">The discovery protocol version; a node serves only its own version.</param>
+/// <param name="ClusterId">Must match the responder's cluster.</param>
+/// <param name="To">The intended node, so that a wrong address is detected; 0 for any node.</param>
+/// <param name="WantsList">Whether the answer should list the other members.</param>
+/// <param name="Announced">The requester's own record, as an announcement; null for a client.</param>
 internal readonly record struct DiscoveryRequest(
     ushort Version, string ClusterId, int To, bool WantsList, MemberRecord? Announced) : IFramePayload
 {
-    /// <summary>The version of this code.</summary>
     public const ushort CurrentVersion = 1;
 
-    /// <summary>First four bytes of question and answer: "SGD1".</summary>
+    /// <summary>The first four bytes of requests and answers: "SGD1".</summary>
     public const uint Magic = 0x31444753;
 
-    /// <summary>Longest question: nothing larger is read from a stranger.</summary>
+    /// <summary>Maximum request size; nothing larger is read from an unknown peer.</summary>
     public const int BytesMax = 1024;
 
     private const int FixedLength = sizeof(uint) + sizeof(ushort) + sizeof(ushort) + sizeof(int) + 1 + 1;
@@ -29,7 +28,7 @@ internal readonly record struct DiscoveryRequest(
     public int Length =>
         FixedLength + Encoding.UTF8.GetByteCount(ClusterId) + (Announced is { } record ? MemberRecordCodec.LengthOf(record) : 0);
 
-    /// <exception cref="ProtocolException">Not a question.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed.</exception>
     public static DiscoveryRequest Decode(ReadOnlySpan<byte> payload)
     {
         var reader = new WireReader(payload, "discovery request");
@@ -42,7 +41,7 @@ internal readonly record struct DiscoveryRequest(
         string clusterId = reader.ReadText(HandshakeRequest.ClusterIdBytesMax);
         if (version != CurrentVersion)
         {
-            // What follows is of a version that this code does not know; magic, version and cluster never change their places.
+            // The rest is in an unknown format. Magic, version and cluster id have the same position in every version.
             return new DiscoveryRequest(version, clusterId, 0, false, null);
         }
 

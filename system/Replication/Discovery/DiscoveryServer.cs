@@ -1,8 +1,8 @@
-// The answering side of discovery.
+// The server side of discovery.
 //
-// Concurrency model: one task accepts, one per connection reads and answers; all in the scope that is given.
-// Fault model: strangers, garbage, silence, floods. Each costs bounded memory and its own connection. When all places are taken, the one
-// that has not asked anything sensible for longest has to go, so that silent strangers cannot keep members out.
+// Concurrency model: one task accepts, and one per connection reads and answers, all in the given scope.
+// Fault model: unknown peers, garbage, silence and floods. Each costs bounded memory and only its own connection. At the connection limit,
+// the connection that has gone longest without a valid request is evicted, so that silent peers cannot lock members out.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
@@ -14,7 +14,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Discovery;
 
-/// <summary>Answers the questions of other nodes and of clients.</summary>
+/// <summary>Answers the discovery requests of other nodes and of clients.</summary>
 internal sealed class DiscoveryServer(
     IPlatform platform, DiscoveryOptions options, SharedMemberTable table, IListener listener, TaskScope scope, ILogger logger)
 {
@@ -24,7 +24,6 @@ internal sealed class DiscoveryServer(
     private readonly SortedDictionary<long, Guest> _guests = [];
     private long _accepted;
 
-    /// <summary>Begins to accept.</summary>
     public void Start() => scope.Run("accept", AcceptAsync);
 
     private async Task AcceptAsync(CancellationToken cancellationToken)
@@ -83,7 +82,8 @@ internal sealed class DiscoveryServer(
         }
     }
 
-    // The place is free once the guest's task has seen the abort: the newcomer is refused, and finds it when it comes again.
+    // The slot is freed only when the evicted connection's task sees the abort, so the new connection is refused and gets the slot on
+    // retry.
     private void MakeRoom(TimeSpan now)
     {
         platform.Probes.Reachable("discovery.connections-full");
@@ -108,7 +108,7 @@ internal sealed class DiscoveryServer(
         try
         {
             var reader = new FrameReader(guest.Connection, DiscoveryRequest.BytesMax);
-            await ConverseAsync(guest, reader, cancellationToken);
+            await AnswerRequestsAsync(guest, reader, cancellationToken);
             reason = reader.Failure ?? "the other side closed it";
         }
         catch (Exception exception) when (DiscoveryFailure.IsExpected(exception))
@@ -125,7 +125,7 @@ internal sealed class DiscoveryServer(
         DiscoveryLog.InboundEnded(logger, guest.Connection.RemoteAddress, reason);
     }
 
-    private async Task ConverseAsync(Guest guest, FrameReader reader, CancellationToken cancellationToken)
+    private async Task AnswerRequestsAsync(Guest guest, FrameReader reader, CancellationToken cancellationToken)
     {
         var writer = new FrameWriter();
         do
@@ -134,11 +134,11 @@ internal sealed class DiscoveryServer(
             {
                 if (kind != FrameKind.DiscoveryRequest)
                 {
-                    throw new ProtocolException($"a frame of kind {(byte)kind} where a question of discovery must be");
+                    throw new ProtocolException($"a frame of kind {(byte)kind} instead of a discovery request");
                 }
 
                 DiscoveryRequest request = DiscoveryRequest.Decode(payload.Span);
-                string? refusal = Judge(request);
+                string? refusal = FindRefusalReason(request);
                 writer.Clear();
                 writer.Write(refusal is null ? table.Answer(request) : Refuse(refusal));
                 await SendAsync(guest.Connection, writer, cancellationToken);
@@ -181,11 +181,11 @@ internal sealed class DiscoveryServer(
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            throw new TimeoutException($"takes no answer for {options.ExchangeLimit.TotalSeconds:0.###} s");
+            throw new TimeoutException($"did not read the answer within {options.ExchangeLimit.TotalSeconds:0.###} s");
         }
     }
 
-    // A reset would overtake the refusal: the other side closes first, or the limit ends it.
+    // A reset could overtake the refusal, so wait until the other side closes or the timeout expires.
     private async Task LingerAsync(IConnection connection, CancellationToken cancellationToken)
     {
         connection.CompleteWrites();
@@ -199,11 +199,11 @@ internal sealed class DiscoveryServer(
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            // Long enough.
+            // The peer has had enough time to read the refusal.
         }
     }
 
-    private string? Judge(in DiscoveryRequest request)
+    private string? FindRefusalReason(in DiscoveryRequest request)
     {
         if (request.Version != DiscoveryRequest.CurrentVersion)
         {

@@ -1,6 +1,6 @@
-// Discovery of one node: it makes itself known to seeds, asks every member that it hears of for signs of life, and answers the same
-// questions of others. It listens at a port of its own, not at the node's: it has to answer while the node recovers, or is no member yet;
-// its lifetime is independent; and a cluster whose data ports are swamped still knows who lives.
+// Discovery for one node: it announces the node to seeds, sends heartbeats to every known member, and answers the same requests from other
+// nodes. It listens on its own port, not the node's, for three reasons: it must answer while the node recovers or is not yet a member, its
+// lifetime is independent, and a cluster with overloaded data ports must still know which members are alive.
 //
 // Lifecycle: Start once, Stop any number of times from anywhere, also before or during Start; a stopped service stays stopped. Stop
 // cancels a Start in progress. The observer is called by one task of the scope, so that no call comes after Stop has returned.
@@ -18,8 +18,8 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Discovery;
 
-/// <summary>Finds the members of the cluster and watches over them. Thread-safe.</summary>
-#pragma warning disable CA1001 // StopAsync is the end of it; the token source holds no timer and no handle.
+/// <summary>Finds the members of the cluster and monitors their liveness. Thread-safe.</summary>
+#pragma warning disable CA1001 // StopAsync ends its lifetime; the token source holds no timer and no handle.
 public sealed class DiscoveryService
 #pragma warning restore CA1001
 {
@@ -37,11 +37,11 @@ public sealed class DiscoveryService
     private bool _started;
     private bool _stopped;
 
-    /// <param name="platform">Everything outside.</param>
+    /// <param name="platform">Clock, network, disk and tasks.</param>
     /// <param name="options">Validated here.</param>
-    /// <param name="seeds">Whom to announce to.</param>
-    /// <param name="observer">Is told what changes.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <param name="seeds">The addresses to announce this node to.</param>
+    /// <param name="observer">Receives member events.</param>
+    /// <exception cref="ArgumentException">The options are invalid.</exception>
     public DiscoveryService(IPlatform platform, DiscoveryOptions options, ISeedSource seeds, IDiscoveryObserver? observer = null)
     {
         ArgumentNullException.ThrowIfNull(platform);
@@ -56,13 +56,15 @@ public sealed class DiscoveryService
         _scope = new TaskScope(platform.Tasks, $"discovery-{options.Self.Value}");
     }
 
-    /// <summary>What this node announces, its epoch and addresses included; null before it has started.</summary>
+    /// <summary>The record that this node announces, including its epoch and addresses; null before the service has started.</summary>
     public MemberRecord? Own => Table?.Own;
 
-    /// <summary>Everybody that is known, as of now; null before the service has started.</summary>
+    /// <summary>A current snapshot of all known members; null before the service has started.</summary>
     public MemberSnapshot? Members => Table?.Snapshot();
 
-    /// <summary>Why others refuse this node: its identity belongs to another process. Null as long as that is not known.</summary>
+    /// <summary>
+    /// The reason why other members refuse this node: another process has its identity. Null until such a refusal is known.
+    /// </summary>
     public string? FencedBecause => Table?.FencedBecause;
 
     private SharedMemberTable? Table
@@ -76,12 +78,14 @@ public sealed class DiscoveryService
         }
     }
 
-    /// <summary>Counts this boot, takes the port and begins. Leaves nothing open when it fails.</summary>
-    /// <exception cref="InvalidOperationException">Started before.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled, or the service was stopped, before or meanwhile.</exception>
+    /// <summary>Increments the boot counter, opens the port and starts the tasks. Leaves nothing open when it fails.</summary>
+    /// <exception cref="InvalidOperationException">The service was already started.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// The token was cancelled, or the service was stopped before or during the call.
+    /// </exception>
     /// <exception cref="BootCounterException">The boot counter is damaged.</exception>
     /// <exception cref="Runtime.Disk.DiskException">The disk failed.</exception>
-    /// <exception cref="NetworkException">The address cannot be listened at.</exception>
+    /// <exception cref="NetworkException">The service cannot listen on the address.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (_stopRequested.IsCancellationRequested)
@@ -114,11 +118,12 @@ public sealed class DiscoveryService
     }
 
     /// <summary>
-    /// Ends every task, closes the port and every connection. Idempotent, safe from anywhere at any time but from the observer. All
-    /// callers wait for the same end, after which the observer is never called again.
+    /// Ends every task, and closes the port and every connection. Idempotent, and safe to call at any time from anywhere except the
+    /// observer. All callers wait for the same shutdown, after which the observer is never called again.
     /// </summary>
-    /// <exception cref="StopTimeoutException">Something did not end within twice <see cref="DiscoveryOptions.StopLimit"/>; a later call
-    /// waits again.</exception>
+    /// <exception cref="StopTimeoutException">
+    /// The shutdown did not finish within twice <see cref="DiscoveryOptions.StopLimit"/>; a later call waits again.
+    /// </exception>
     public async Task StopAsync()
     {
         _stopRequested.Cancel();
@@ -137,20 +142,20 @@ public sealed class DiscoveryService
         }
     }
 
-    /// <summary>What another member says of itself, or others of it; null if nothing is known, or the service has not started.</summary>
+    /// <summary>The newest known record of another member; null if it is unknown, or the service has not started.</summary>
     public MemberRecord? Find(NodeId node) => Table?.Find(node);
 
-    /// <summary>Changes what this node says of itself.</summary>
+    /// <summary>Updates this node's own record.</summary>
     /// <exception cref="InvalidOperationException">Not started.</exception>
     public void UpdateSelf(MemberRole role, ulong term, int priority) => StartedTable().UpdateSelf(role, term, priority);
 
-    /// <summary>Forgets a member that was taken out; an older boot of it stays refused. False if it is not known.</summary>
+    /// <summary>Forgets a removed member; its older boots stay refused. False if the member is unknown.</summary>
     /// <exception cref="InvalidOperationException">Not started.</exception>
     public bool Forget(NodeId node) => StartedTable().Forget(node);
 
     /// <summary>
-    /// Waits until the members are as wanted, or the limit has passed, and returns them as they are then. For a node that joins by seeds
-    /// only.
+    /// Waits until the members satisfy a condition or the timeout expires, and returns the snapshot at that time. Intended for a node that
+    /// joins through seeds only.
     /// </summary>
     /// <exception cref="InvalidOperationException">Not started.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled, or the service was stopped.</exception>
@@ -182,13 +187,13 @@ public sealed class DiscoveryService
             _table = table;
         }
 
-        _scope.Run("events", token => TellAsync(table, token));
+        _scope.Run("events", token => DispatchEventsAsync(table, token));
         new DiscoveryServer(_platform, _options, table, _listener!, _scope.CreateChild("server"), _logger).Start();
         new MemberProber(_platform, _options, table, _scope.CreateChild("probes"), _logger).Start();
         new SeedAnnouncer(_platform, _options, _seeds, table, _scope.CreateChild("seeds"), _logger).Start();
     }
 
-    private async Task TellAsync(SharedMemberTable table, CancellationToken cancellationToken)
+    private async Task DispatchEventsAsync(SharedMemberTable table, CancellationToken cancellationToken)
     {
         while (true)
         {

@@ -1,8 +1,8 @@
-// Heartbeats: this node asks every other member that it knows, once an interval, over a connection of its own that it keeps. An answer is
-// the only evidence of life, so every node asks for itself; nobody reports on behalf of another.
+// Heartbeats: this node probes every other known member once per interval, over a dedicated, persistent connection. An answer is the only
+// evidence of liveness, so every node probes for itself and none reports on behalf of another.
 //
-// Concurrency model: one task ticks, and starts one task for each member that has none; that ends when the member is forgotten. A member
-// that does not answer costs its own task one connection attempt at a time, and nobody else anything.
+// Concurrency model: one task ticks, and starts a probe task for each member that has none; that task ends when the member is removed. An
+// unresponsive member costs its own task one connection attempt at a time, and does not affect other members.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
@@ -13,7 +13,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Discovery;
 
-/// <summary>Asks the known members for signs of life.</summary>
+/// <summary>Sends heartbeats to the known members.</summary>
 internal sealed class MemberProber(IPlatform platform, DiscoveryOptions options, SharedMemberTable table, TaskScope scope, ILogger logger)
 {
     private const int TicksPerHeartbeat = 4;
@@ -21,7 +21,6 @@ internal sealed class MemberProber(IPlatform platform, DiscoveryOptions options,
     private readonly object _gate = new();
     private readonly SortedSet<NodeId> _probed = [];
 
-    /// <summary>Begins.</summary>
     public void Start() => scope.Run("tick", TickAsync);
 
     private async Task TickAsync(CancellationToken cancellationToken)
@@ -54,7 +53,7 @@ internal sealed class MemberProber(IPlatform platform, DiscoveryOptions options,
         }
         catch (ScopeStoppedException)
         {
-            // The stop comes in between; the next wait of the caller ends by it.
+            // The service is stopping, which cancels the caller's next wait.
         }
     }
 

@@ -6,10 +6,9 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Discovery;
 
-/// <summary>Bytes of a <see cref="MemberRecord"/>.</summary>
+/// <summary>Encodes and decodes a <see cref="MemberRecord"/>.</summary>
 internal static class MemberRecordCodec
 {
-    /// <summary>Longest record.</summary>
     public const int BytesMax = FixedLength + (2 * MemberRecord.HostBytesMax);
 
     private const int FixedLength = sizeof(int) + sizeof(ulong) + sizeof(ulong) + 1 + sizeof(ulong) + sizeof(int)
@@ -30,7 +29,7 @@ internal static class MemberRecordCodec
         WriteAddress(writer, record.DiscoveryAddress);
     }
 
-    /// <exception cref="ProtocolException">Not a record that makes sense.</exception>
+    /// <exception cref="ProtocolException">The record is malformed or invalid.</exception>
     public static MemberRecord Read(ref WireReader reader)
     {
         var record = new MemberRecord

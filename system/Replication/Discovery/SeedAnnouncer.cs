@@ -1,5 +1,5 @@
-// Announcements to the seeds: at once, then again and again. They are how a node that knows nobody becomes known, how it learns whom there
-// is, and how two halves of a cluster that have forgotten each other meet again.
+// Announces this node to the seeds at startup and then periodically. This is how a new node becomes known and learns the members, and how
+// two halves of a cluster that have forgotten each other reconnect.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Discovery;
@@ -15,7 +15,6 @@ namespace SimGraph.Replication.Discovery;
 internal sealed class SeedAnnouncer(
     IPlatform platform, DiscoveryOptions options, ISeedSource seeds, SharedMemberTable table, TaskScope scope, ILogger logger)
 {
-    /// <summary>Begins.</summary>
     public void Start() => scope.Run("announce", AnnounceAsync);
 
     private async Task AnnounceAsync(CancellationToken cancellationToken)
@@ -23,24 +22,24 @@ internal sealed class SeedAnnouncer(
         while (true)
         {
             IReadOnlyList<NetworkAddress> addresses = await seeds.FindAsync(cancellationToken);
-            var asked = new List<Task>();
+            var announcements = new List<Task>();
             foreach (NetworkAddress address in addresses.Take(ISeedSource.SeedsMax))
             {
                 if (address != table.Own.DiscoveryAddress)
                 {
                     try
                     {
-                        asked.Add(scope.Run("seed", token => AnnounceAsync(address, token)).Completion);
+                        announcements.Add(scope.Run("seed", token => AnnounceAsync(address, token)).Completion);
                     }
                     catch (ScopeStoppedException)
                     {
-                        // The stop comes in between; the next wait ends by it.
+                        // The service is stopping, which cancels the next wait.
                         break;
                     }
                 }
             }
 
-            await Join.AllAsync(asked);
+            await Join.AllAsync(announcements);
             bool isLonely = table.Snapshot().Healthy.Count == 1;
             await platform.Clock.DelayAsync(isLonely ? options.LonelyAnnounceInterval : options.AnnounceInterval, cancellationToken);
         }

@@ -1,4 +1,4 @@
-// The member table between the tasks of the service: one lock, and a bounded queue of events to one task that calls the observer.
+// Shares the member table between the service's tasks: one lock, and a bounded queue of events for the task that calls the observer.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
@@ -7,7 +7,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Discovery;
 
-/// <summary>The members, thread-safe.</summary>
+/// <summary>A thread-safe wrapper of the member table.</summary>
 internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, int eventsMax)
 {
     private readonly object _gate = new();
@@ -15,7 +15,6 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
     private readonly AsyncSignal _changed = new();
     private bool _overflowed;
 
-    /// <summary>What this node says of itself.</summary>
     public MemberRecord Own
     {
         get
@@ -27,7 +26,6 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
         }
     }
 
-    /// <summary>Everybody, as of now.</summary>
     public MemberSnapshot Snapshot()
     {
         lock (_gate)
@@ -71,7 +69,7 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
         _changed.Set();
     }
 
-    /// <summary>Somebody asks: what is to be told.</summary>
+    /// <summary>Handles a request and builds its answer.</summary>
     public DiscoveryAnswer Answer(in DiscoveryRequest request)
     {
         DiscoveryAnswer answer;
@@ -90,7 +88,7 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
         return answer;
     }
 
-    /// <summary>Somebody answered a question that was asked at that moment.</summary>
+    /// <summary>Handles the answer to a request that was sent at <paramref name="askedAt"/>.</summary>
     public void Take(in DiscoveryAnswer answer, TimeSpan askedAt)
     {
         lock (_gate)
@@ -98,7 +96,7 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
             TimeSpan now = clock.Elapsed();
             table.HearRefusal(new Admission((AdmissionVerdict)answer.Verdict, answer.KnownEpoch, answer.Reason));
 
-            // Who is refused is not believed about others either.
+            // Gossip from a refused member is ignored.
             if (table.HearAnswer(answer.Own!, askedAt, now).IsWelcome)
             {
                 foreach (MemberRecord other in answer.Others)
@@ -113,7 +111,7 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
         _changed.Set();
     }
 
-    /// <summary>Why this node is refused by others; null as long as it is not.</summary>
+    /// <summary>Why other members refuse this node; null while they do not.</summary>
     public string? FencedBecause
     {
         get
@@ -125,7 +123,7 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
         }
     }
 
-    /// <summary>Everybody else, for the heartbeats.</summary>
+    /// <summary>All other members, as heartbeat targets.</summary>
     public IReadOnlyList<MemberRecord> ToProbe()
     {
         lock (_gate)
@@ -134,7 +132,7 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
         }
     }
 
-    /// <summary>What is known of another member; null if nothing is.</summary>
+    /// <summary>The record of another member; null if it is unknown.</summary>
     public MemberRecord? Find(NodeId node)
     {
         lock (_gate)
@@ -146,7 +144,7 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
     /// <summary>Waits until there may be an event.</summary>
     public Task WaitAsync(CancellationToken cancellationToken) => _changed.WaitAsync(cancellationToken);
 
-    /// <summary>The oldest event that waits; null if none does.</summary>
+    /// <summary>The oldest queued event; null if there is none.</summary>
     public MemberEvent? TakeEvent()
     {
         lock (_gate)
@@ -166,7 +164,7 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
     {
         foreach (MemberEvent change in table.TakeEvents())
         {
-            // Once one is missing, those behind it would tell a wrong story: the observer looks at the whole instead.
+            // After a dropped event, later ones would be misleading. The observer gets Overflow instead and rereads all members.
             _overflowed |= _events.Count >= eventsMax;
             if (!_overflowed)
             {

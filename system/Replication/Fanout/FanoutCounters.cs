@@ -1,15 +1,15 @@
 namespace SimGraph.Replication.Fanout;
 
-/// <summary>What a component of the fan-out dropped, for its status. Thread-safe.</summary>
+/// <summary>Counts the messages that a fan-out component dropped, for its status. Thread-safe.</summary>
 internal sealed class FanoutCounters
 {
     private long _malformed;
     private long _repliesDropped;
 
-    /// <summary>Payloads that were not what the wire format says.</summary>
+    /// <summary>Payloads that violated the wire format.</summary>
     public long MalformedCount => Interlocked.Read(ref _malformed);
 
-    /// <summary>Answers that no peer, or none with room, was there for.</summary>
+    /// <summary>Replies dropped because the peer was gone or its queue was full.</summary>
     public long RepliesDroppedCount => Interlocked.Read(ref _repliesDropped);
 
     public void Malformed() => Interlocked.Increment(ref _malformed);

@@ -14,7 +14,7 @@ internal static partial class FanoutLog
 
     [LoggerMessage(
         EventId = 5502, Level = LogLevel.Information,
-        Message = "Read replica {Replica} is {Health}: {Behind} entries and {Lag} behind, last heard {Silence} ago")]
+        Message = "Read replica {Replica} is {Health}: lags by {Behind} entries and {Lag}, last seen {Silence} ago")]
     public static partial void HealthChanged(
         ILogger logger, string replica, ReplicaHealth health, ulong behind, TimeSpan lag, TimeSpan silence);
 
@@ -23,7 +23,7 @@ internal static partial class FanoutLog
 
     [LoggerMessage(
         EventId = 5512, Level = LogLevel.Warning,
-        Message = "Read replica {Replica} heard nothing from {Address} for {Silence}: it turns to {Next}")]
+        Message = "Read replica {Replica} received nothing from {Address} for {Silence}: switching to {Next}")]
     public static partial void SourceSilent(ILogger logger, string replica, NetworkAddress address, TimeSpan silence, NetworkAddress next);
 
     [LoggerMessage(
@@ -33,10 +33,10 @@ internal static partial class FanoutLog
 
     [LoggerMessage(
         EventId = 5514, Level = LogLevel.Warning,
-        Message = "Read replica {Replica} could not make its state durable; it goes on, and would catch up from further back")]
+        Message = "Read replica {Replica} could not make its state durable; it continues, but has more to catch up on after a restart")]
     public static partial void StateNotFlushed(ILogger logger, string replica, Exception exception);
 
-    [LoggerMessage(EventId = 5515, Level = LogLevel.Critical, Message = "Read replica {Replica} ends: it cannot go on safely")]
+    [LoggerMessage(EventId = 5515, Level = LogLevel.Critical, Message = "Read replica {Replica} is stopping: it cannot continue safely")]
     public static partial void ReplicaFatal(ILogger logger, string replica, Exception exception);
 
     [LoggerMessage(EventId = 5516, Level = LogLevel.Warning, Message = "Read replica {Replica} cannot bind to {Address}: {Reason}")]

@@ -28,7 +28,7 @@ internal sealed class DataFolder : IAsyncDisposable
         _identity = identity;
     }
 
-    /// <summary>Number of this folder; never 0.</summary>
+    /// <summary>Identifies this folder; never 0.</summary>
     public ulong Incarnation => _identity.Incarnation;
 
     /// <summary>The cluster that the folder belongs to; the default value until it is known.</summary>
@@ -39,9 +39,9 @@ internal sealed class DataFolder : IAsyncDisposable
     /// <param name="folder">Path on the disk; created if it does not exist.</param>
     /// <param name="clusterId">Name of the cluster.</param>
     /// <param name="node">Number of the node; 0 for a read replica.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="DataFolderException">It is in use, damaged, or belongs to another node or cluster.</exception>
-    /// <exception cref="RecoveryException">A restore made it for another cluster, or did not complete.</exception>
+    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <exception cref="DataFolderException">The folder is in use, damaged, or belongs to another node or cluster.</exception>
+    /// <exception cref="RecoveryException">The folder was restored for another cluster, or its restore did not complete.</exception>
     /// <exception cref="DiskException">The disk failed.</exception>
     public static async Task<DataFolder> OpenAsync(
         IPlatform platform, string folder, string clusterId, int node, CancellationToken cancellationToken)
@@ -64,7 +64,7 @@ internal sealed class DataFolder : IAsyncDisposable
         }
     }
 
-    /// <summary>Writes down to which cluster the folder belongs, when a committed entry has said it.</summary>
+    /// <summary>Persists the UID of the folder's cluster, once a committed entry has established it.</summary>
     /// <exception cref="DiskException">The disk failed.</exception>
     public async Task JoinAsync(ClusterUid cluster, CancellationToken cancellationToken)
     {

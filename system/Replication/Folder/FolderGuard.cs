@@ -1,14 +1,14 @@
-// Judges whether another node's data folder is the one that the cluster knows. What is refused here would not count anyway
-// (ConsensusCore.Identities.cs): the refusal tells the operator what to do.
+// Checks whether another node's data folder is the one that the cluster knows. Consensus would not count a refused node anyway
+// (ConsensusCore.Identities.cs); the refusal exists to give the operator a remedy.
 //
-// Concurrency model: the event loop says what has changed; connections ask.
+// Concurrency model: the event loop reports changes; connections query.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Folder;
 
-/// <summary>What this node says of its data folder, and what it accepts from others. Thread-safe.</summary>
+/// <summary>Describes this node's data folder in handshakes, and checks those of its peers. Thread-safe.</summary>
 internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnation, ClusterUid cluster)
 {
     private readonly object _gate = new();
@@ -16,7 +16,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
     private Membership _membership = Membership.Empty;
     private ulong _membershipIndex;
 
-    /// <summary>For a handshake with another node.</summary>
+    /// <summary>This node's claim for a handshake with another node.</summary>
     public FolderClaim Claim
     {
         get
@@ -30,7 +30,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
         }
     }
 
-    /// <summary>Another membership is in force.</summary>
+    /// <summary>Records a new membership.</summary>
     public void Follow(Membership membership, ulong index)
     {
         lock (_gate)
@@ -40,7 +40,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
         }
     }
 
-    /// <summary>A committed entry has said to which cluster the folder belongs.</summary>
+    /// <summary>Records the cluster UID that a committed entry has established.</summary>
     public void Join(ClusterUid joined)
     {
         lock (_gate)
@@ -49,7 +49,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
         }
     }
 
-    /// <summary>Why nothing may be exchanged with a node; null if its folder is the right one, as far as this node knows.</summary>
+    /// <summary>The reason to refuse a peer; null if its folder is the right one, as far as this node knows.</summary>
     public string? Refuse(NodeId peer, FolderClaim claim)
     {
         FolderClaim own = Claim;
@@ -71,7 +71,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
         }
     }
 
-    // Every log of a cluster that has had its UID since its first entry says so.
+    // If a cluster has had its UID since its first entry, every log of that cluster contains the UID.
     private static bool IsOfAnotherCluster(FolderClaim one, FolderClaim other) =>
         one.Cluster.IsKnown && (other.Cluster.IsKnown ? one.Cluster != other.Cluster : one.Cluster.IsOriginal && other.PredatesUid);
 }

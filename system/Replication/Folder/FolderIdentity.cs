@@ -3,14 +3,13 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Folder;
 
-/// <summary>Content of the file <c>identity</c>: whose data a folder holds. Its form is in docs/formats.md.</summary>
+/// <summary>Content of the file <c>identity</c>, which names the owner of a folder. The format is in docs/formats.md.</summary>
 /// <param name="ClusterId">Name of the cluster.</param>
 /// <param name="Node">The node; 0 for a read replica.</param>
-/// <param name="Incarnation">Number of the folder, drawn when this file was first written.</param>
-/// <param name="Cluster">The cluster's UID; the default value until a committed entry has said it.</param>
+/// <param name="Incarnation">Identifies the folder; drawn when this file was first written.</param>
+/// <param name="Cluster">The cluster's UID; the default value until a committed entry has established it.</param>
 internal sealed record FolderIdentity(string ClusterId, int Node, ulong Incarnation, ClusterUid Cluster)
 {
-    /// <summary>Longest encoding.</summary>
     public const int BytesMax = 512;
 
     private const uint Version = 1;
@@ -18,7 +17,7 @@ internal sealed record FolderIdentity(string ClusterId, int Node, ulong Incarnat
 
     private static ReadOnlySpan<byte> Magic => "SIMGRIDN"u8;
 
-    /// <exception cref="FormatException">Not such a file.</exception>
+    /// <exception cref="FormatException">The file is malformed.</exception>
     public static FolderIdentity Decode(ReadOnlySpan<byte> bytes)
     {
         WireReader reader = CheckedFile.Open(bytes, Magic, Version, What);

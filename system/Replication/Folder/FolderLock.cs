@@ -6,8 +6,7 @@ namespace SimGraph.Replication.Folder;
 internal static class FolderLock
 {
     /// <summary>
-    /// Name of the file that is locked. It stays when the lock is released: a process that deleted it could take the lock from another
-    /// one.
+    /// Name of the lock file. It is never deleted, because a process that deleted it could take the lock from another process.
     /// </summary>
     public const string FileName = "lock";
 

@@ -3,13 +3,13 @@ using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>An inspection that somebody waits for.</summary>
+/// <summary>An inspection whose result a caller awaits.</summary>
 internal abstract class AnsweredInspection<TResult> : ReplicaInspection
 {
     private readonly object _gate = new();
     private readonly TaskCompletionSource<TResult> _result = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>What is found when the node stops.</summary>
+    /// <summary>The result if the node is stopping.</summary>
     protected abstract TResult Nothing { get; }
 
     public override void Refuse() => Answer(Nothing);
@@ -22,7 +22,7 @@ internal abstract class AnsweredInspection<TResult> : ReplicaInspection
         return await _result.Task;
     }
 
-    /// <summary>Gives a result that needs no disposal.</summary>
+    /// <summary>Sets a result that needs no disposal.</summary>
     protected void Answer(TResult result)
     {
         lock (_gate)
@@ -31,7 +31,9 @@ internal abstract class AnsweredInspection<TResult> : ReplicaInspection
         }
     }
 
-    /// <summary>Gives a result with a frozen state. Nothing is frozen for a caller that has given up: nobody would release it.</summary>
+    /// <summary>
+    /// Sets a result with a frozen state. Freezes nothing if the caller has cancelled, because the state would never be released.
+    /// </summary>
     protected void AnswerFrozen(ReplicatedStateMachine machine, Func<FrozenState, TResult> resultOf)
     {
         lock (_gate)

@@ -2,8 +2,8 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>How far the state machine of a node is.</summary>
+/// <summary>The progress of a node's state machine.</summary>
 /// <param name="Position">The last entry that was applied.</param>
-/// <param name="Digest">Hash of the state after it.</param>
+/// <param name="Digest">Hash of the state after that entry.</param>
 /// <param name="Bytes">Payload bytes of all entries that this process has applied.</param>
 internal readonly record struct AppliedState(LogPosition Position, UInt128 Digest, long Bytes);

@@ -1,8 +1,9 @@
-// Changes of the membership and of the leader on behalf of clients. A change is answered when its entry is applied, with the membership
-// that it made; a transfer when the target is seen to lead. What is so already counts as done, so that a client may ask again.
+// Membership changes and leadership transfers on behalf of clients. A change is answered when its entry is applied, with the resulting
+// membership; a transfer is answered when the target is seen to lead. A change that is already in effect counts as done, so that a client
+// may retry.
 //
-// What is answered from the membership in force, a refusal too, is a read: it is said once it is committed and a quorum has confirmed that
-// nobody has replaced this leader. An operator takes a machine away on the strength of it.
+// Any answer derived from the current membership, including a refusal, is a read: it is sent only once the membership is committed and a
+// quorum has confirmed that this node still leads. An operator may shut down a machine based on it.
 
 using System.Text;
 using SimGraph.Cluster.Consensus;
@@ -15,28 +16,28 @@ namespace SimGraph.Replication.Node;
 
 internal sealed partial class ClientRequestHandler
 {
-    private const string UnderWayText = "the change before, or a transfer, is still under way";
+    private const string InProgressText = "the previous change, or a transfer, is still in progress";
 
     private PendingTransfer? _transfer;
 
-    /// <summary>Begins what the request asks for, or answers why not.</summary>
-    public void Administer(in ReplicaEvent asked)
+    /// <summary>Begins the requested operation, or replies with the reason why it cannot.</summary>
+    public void Administer(in ReplicaEvent input)
     {
-        Invariant.Check(asked.Client is not null, "a client request comes with its client");
+        Invariant.Check(input.Client is not null, "a client request comes with its client");
         AdministrationRequest request;
         try
         {
-            request = AdministrationRequest.Decode(asked.Body.Span);
+            request = AdministrationRequest.Decode(input.Body.Span);
         }
         catch (ProtocolException exception)
         {
-            asked.Client.Reply(asked.RequestId, ResponseStatus.Invalid, Encoding.UTF8.GetBytes(exception.Message));
+            input.Client.Reply(input.RequestId, ResponseStatus.Invalid, Encoding.UTF8.GetBytes(exception.Message));
             return;
         }
 
         if (core.Role != ConsensusRole.Leader)
         {
-            asked.Client.Reply(asked.RequestId, ResponseStatus.NotLeader, Hint());
+            input.Client.Reply(input.RequestId, ResponseStatus.NotLeader, Hint());
             return;
         }
 
@@ -44,30 +45,30 @@ internal sealed partial class ClientRequestHandler
         switch (request.Kind)
         {
             case AdministrationKind.Describe:
-                AnswerConfirmed(asked, ResponseStatus.Done, Describe());
+                AnswerConfirmed(input, ResponseStatus.Done, Describe());
                 break;
             case AdministrationKind.AddLearner or AdministrationKind.Move when !IsAddress(request.Address):
-                Reply(asked, ResponseStatus.Invalid, $"'{request.Address}' is not an address of the form host:port");
+                Reply(input, ResponseStatus.Invalid, $"'{request.Address}' is not an address of the form host:port");
                 break;
             case AdministrationKind.AddLearner:
-                Change(asked, MembershipChange.Add(new Member(node, request.Address, request.Priority)));
+                Change(input, MembershipChange.Add(new Member(node, request.Address, request.Priority)));
                 break;
             case AdministrationKind.Move:
-                Change(asked, MembershipChange.Move(node, request.Address));
+                Change(input, MembershipChange.Move(node, request.Address));
                 break;
             case AdministrationKind.Promote:
-                Change(asked, MembershipChange.Promote(node));
+                Change(input, MembershipChange.Promote(node));
                 break;
             case AdministrationKind.Remove:
-                Change(asked, MembershipChange.Remove(node));
+                Change(input, MembershipChange.Remove(node));
                 break;
             default:
-                Transfer(asked, node);
+                Transfer(input, node);
                 break;
         }
     }
 
-    /// <summary>Answers who waits for a transfer that has ended.</summary>
+    /// <summary>Replies to the client of a transfer that has ended.</summary>
     public void ReleaseTransfer()
     {
         if (_transfer is not { } transfer || core.TransferTarget is not null)
@@ -78,7 +79,7 @@ internal sealed partial class ClientRequestHandler
         if (core.Role == ConsensusRole.Leader)
         {
             _transfer = null;
-            transfer.Client.Reply(transfer.RequestId, ResponseStatus.Busy, "the transfer ended, and the leader stayed"u8.ToArray());
+            transfer.Client.Reply(transfer.RequestId, ResponseStatus.Busy, "the transfer ended without a change of leader"u8.ToArray());
         }
         else if (core.Leader is { } leader)
         {
@@ -106,57 +107,57 @@ internal sealed partial class ClientRequestHandler
         }
     }
 
-    private void Change(in ReplicaEvent asked, in MembershipChange change)
+    private void Change(in ReplicaEvent input, in MembershipChange change)
     {
         MembershipDecision decision = core.TryChangeMembership(change, out LogPosition position);
         switch (decision)
         {
             case MembershipDecision.Begun:
-                writes.Add(new PendingWrite(position, asked.Client!, asked.RequestId));
+                writes.Add(new PendingWrite(position, input.Client!, input.RequestId));
                 break;
             case MembershipDecision.NoChange:
-                AnswerConfirmed(asked, ResponseStatus.Done, Describe());
+                AnswerConfirmed(input, ResponseStatus.Done, Describe());
                 break;
             case MembershipDecision.NotLeader:
             case MembershipDecision.NotYet:
-                Reply(asked, ResponseStatus.Busy, UnderWayText);
+                Reply(input, ResponseStatus.Busy, InProgressText);
                 break;
             case MembershipDecision.NotCaughtUp:
                 ulong held = core.MatchOf(change.Member.Id) ?? 0;
                 string progress = $"it is known to hold entry {held} of {core.Last.Index}";
-                Reply(asked, ResponseStatus.Busy, $"node {change.Member.Id} has not caught up: {progress}");
+                Reply(input, ResponseStatus.Busy, $"node {change.Member.Id} has not caught up: {progress}");
                 break;
             case MembershipDecision.Unknown:
-                AnswerConfirmed(asked, ResponseStatus.Refused, $"node {change.Member.Id} is not a member: add it first");
+                AnswerConfirmed(input, ResponseStatus.Refused, $"node {change.Member.Id} is not a member: add it first");
                 break;
             case MembershipDecision.LastVoter:
-                AnswerConfirmed(asked, ResponseStatus.Refused, $"node {change.Member.Id} is the only voter: promote another one first");
+                AnswerConfirmed(input, ResponseStatus.Refused, $"node {change.Member.Id} is the only voter: promote another one first");
                 break;
             default:
-                AnswerConfirmed(asked, ResponseStatus.Refused, "there is no room for another member");
+                AnswerConfirmed(input, ResponseStatus.Refused, "there is no room for another member");
                 break;
         }
     }
 
-    private void Transfer(in ReplicaEvent asked, NodeId target)
+    private void Transfer(in ReplicaEvent input, NodeId target)
     {
         TransferDecision decision = _transfer is null ? core.TryTransferLeadership(target) : TransferDecision.NotYet;
         switch (decision)
         {
             case TransferDecision.Begun:
-                _transfer = new PendingTransfer(target, asked.Client!, asked.RequestId);
+                _transfer = new PendingTransfer(target, input.Client!, input.RequestId);
                 break;
             case TransferDecision.NoChange:
-                AnswerConfirmed(asked, ResponseStatus.Done, Describe());
+                AnswerConfirmed(input, ResponseStatus.Done, Describe());
                 break;
             case TransferDecision.NotCaughtUp:
-                Reply(asked, ResponseStatus.Busy, $"node {target} has not caught up yet");
+                Reply(input, ResponseStatus.Busy, $"node {target} has not caught up yet");
                 break;
             case TransferDecision.Unknown:
-                AnswerConfirmed(asked, ResponseStatus.Refused, $"node {target} is not a voter");
+                AnswerConfirmed(input, ResponseStatus.Refused, $"node {target} is not a voter");
                 break;
             default:
-                Reply(asked, ResponseStatus.Busy, "another transfer is under way");
+                Reply(input, ResponseStatus.Busy, "another transfer is in progress");
                 break;
         }
     }
@@ -167,27 +168,27 @@ internal sealed partial class ClientRequestHandler
         _transfer = null;
     }
 
-    private void AnswerConfirmed(in ReplicaEvent asked, ResponseStatus status, string text) =>
-        AnswerConfirmed(asked, status, Encoding.UTF8.GetBytes(text));
+    private void AnswerConfirmed(in ReplicaEvent input, ResponseStatus status, string text) =>
+        AnswerConfirmed(input, status, Encoding.UTF8.GetBytes(text));
 
-    // Whether a change that is under way comes about is not known, and neither then is the answer.
-    private void AnswerConfirmed(in ReplicaEvent asked, ResponseStatus status, byte[] body)
+    // While a change is uncommitted, its outcome is unknown, and so is the answer.
+    private void AnswerConfirmed(in ReplicaEvent input, ResponseStatus status, byte[] body)
     {
         if (core.MembershipIndex > core.CommitIndex)
         {
-            Reply(asked, ResponseStatus.Busy, UnderWayText);
+            Reply(input, ResponseStatus.Busy, InProgressText);
         }
         else
         {
-            Collect(asked, ref _collecting, new PreparedAnswer(status, body));
+            Collect(input, ref _collecting, new PreparedAnswer(status, body));
         }
     }
 
     private byte[] Describe() => new AdministrationAnswer(core.MembershipIndex, core.Membership).Encode();
 
-    private static void Reply(in ReplicaEvent asked, ResponseStatus status, string text) =>
-        Reply(asked, status, Encoding.UTF8.GetBytes(text));
+    private static void Reply(in ReplicaEvent input, ResponseStatus status, string text) =>
+        Reply(input, status, Encoding.UTF8.GetBytes(text));
 
-    private static void Reply(in ReplicaEvent asked, ResponseStatus status, byte[] body) =>
-        asked.Client!.Reply(asked.RequestId, status, body);
+    private static void Reply(in ReplicaEvent input, ResponseStatus status, byte[] body) =>
+        input.Client!.Reply(input.RequestId, status, body);
 }

@@ -1,6 +1,6 @@
-// Client requests between their arrival and their answer. A command is answered when the entry at its position is applied (PendingWrites);
-// a query when its read-index is confirmed and applied. A client whose outcome is unknown asks again with the same request number, and the
-// session table decides.
+// Tracks client requests from their arrival to their response. A command is answered when the entry at its position is applied
+// (PendingWrites); a query when its read-index is confirmed and applied. A client with an unknown outcome retries with the same request
+// number, and the session table deduplicates.
 //
 // Concurrency model: owned by the event loop.
 
@@ -18,12 +18,10 @@ internal sealed partial class ClientRequestHandler(
     ConsensusCore core, PeerDirectory peers, PendingAcknowledgements acknowledgements, PendingWrites writes, StateWorker state,
     QueryRunner queries)
 {
-    private static readonly byte[] OverloadedText = "the leader has too much to do: ask again later"u8.ToArray();
+    private static readonly byte[] OverloadedText = "the leader is overloaded: retry later"u8.ToArray();
     private static readonly byte[] StoppingText = "the node stops"u8.ToArray();
 
-    /// <summary>
-    /// Bytes of queries that wait for their confirmation: a leader that hears from nobody must not gather them without bound.
-    /// </summary>
+    /// <summary>Limit on the size of unconfirmed queries, so that an isolated leader does not accumulate them without bound.</summary>
     private const long WaitingReadBytesMax = 64L * 1024 * 1024;
 
     private readonly SortedDictionary<ulong, ReadBatch> _unconfirmed = [];
@@ -38,44 +36,44 @@ internal sealed partial class ClientRequestHandler(
     public int WaitingRequests =>
         writes.Count + acknowledgements.Waiting + _waitingReads + queries.Open.Count + (_transfer is null ? 0 : 1);
 
-    /// <summary>True while <see cref="SubmitReads"/> is to look at the lease.</summary>
+    /// <summary>True if <see cref="SubmitReads"/> will check the lease.</summary>
     public bool WantsLease => _collectingLease is not null;
 
-    /// <summary>Puts a command into the log, or answers that this cannot be done.</summary>
-    public void Propose(in ReplicaEvent asked)
+    /// <summary>Appends a command to the log, or replies that this is not possible.</summary>
+    public void Propose(in ReplicaEvent input)
     {
-        Invariant.Check(asked.Client is not null, "a client request comes with its client");
-        bool byAll = asked.Acknowledgement == WriteAcknowledgement.All;
+        Invariant.Check(input.Client is not null, "a client request comes with its client");
+        bool byAll = input.Acknowledgement == WriteAcknowledgement.All;
         if (byAll && acknowledgements.IsFull)
         {
-            asked.Client.Reply(asked.RequestId, ResponseStatus.Busy, OverloadedText);
+            input.Client.Reply(input.RequestId, ResponseStatus.Busy, OverloadedText);
         }
-        else if (core.TryPropose(LogEntryKind.Command, asked.Body, out LogPosition position))
+        else if (core.TryPropose(LogEntryKind.Command, input.Body, out LogPosition position))
         {
-            var write = new PendingWrite(position, asked.Client, asked.RequestId, byAll);
-            if (asked.Acknowledgement != WriteAcknowledgement.Asynchronous || state.IsBusy
-                || !acknowledgements.TryAwaitPersisted(write, asked.Body))
+            var write = new PendingWrite(position, input.Client, input.RequestId, byAll);
+            if (input.Acknowledgement != WriteAcknowledgement.Asynchronous || state.IsBusy
+                || !acknowledgements.TryAwaitPersisted(write, input.Body))
             {
                 writes.Add(write);
             }
         }
         else if (core.Role == ConsensusRole.Leader)
         {
-            asked.Client.Reply(asked.RequestId, ResponseStatus.Busy, OverloadedText);
+            input.Client.Reply(input.RequestId, ResponseStatus.Busy, OverloadedText);
         }
         else
         {
-            asked.Client.Reply(asked.RequestId, ResponseStatus.NotLeader, Hint());
+            input.Client.Reply(input.RequestId, ResponseStatus.NotLeader, Hint());
         }
     }
 
-    /// <summary>Takes a query; <see cref="SubmitReads"/> asks for the confirmation of all that were taken.</summary>
-    public void CollectRead(in ReplicaEvent asked) => Collect(asked, ref _collecting, prepared: null);
+    /// <summary>Collects a query; <see cref="SubmitReads"/> requests confirmation for all collected queries.</summary>
+    public void CollectRead(in ReplicaEvent input) => Collect(input, ref _collecting, prepared: null);
 
-    /// <summary>Takes a query that the lease may answer.</summary>
-    public void CollectLeaseRead(in ReplicaEvent asked) => Collect(asked, ref _collectingLease, prepared: null);
+    /// <summary>Collects a query that the lease may answer.</summary>
+    public void CollectLeaseRead(in ReplicaEvent input) => Collect(input, ref _collectingLease, prepared: null);
 
-    /// <summary>Asks the core to confirm the queries taken since the last call.</summary>
+    /// <summary>Requests confirmation from the core for the queries collected since the last call.</summary>
     public void SubmitReads()
     {
         if (_collectingLease is { } leased)
@@ -99,7 +97,7 @@ internal sealed partial class ClientRequestHandler(
         }
     }
 
-    /// <summary>Takes what the core says about reads.</summary>
+    /// <summary>Handles the core's confirmed and failed reads.</summary>
     public void OnReads(Ready ready)
     {
         IReadOnlyList<ReadConfirmation> confirmations = ready.Reads;
@@ -154,7 +152,7 @@ internal sealed partial class ClientRequestHandler(
         queries.Run(cancellationToken);
     }
 
-    /// <summary>Answers commands whose outcome this node will not learn any more.</summary>
+    /// <summary>Answers commands whose outcome this node can no longer learn.</summary>
     public void ReleaseLostWrites()
     {
         writes.ReleaseLost(core.Role == ConsensusRole.Leader ? core.Term : null);
@@ -164,14 +162,14 @@ internal sealed partial class ClientRequestHandler(
         }
     }
 
-    /// <summary>The leader changed, or its address.</summary>
+    /// <summary>Called when the leader or its address changes.</summary>
     public void FollowLeader() => writes.Hint = Hint();
 
-    /// <summary>The node stops: refuses a request that was not begun.</summary>
-    public static void RefuseStopping(in ReplicaEvent asked) =>
-        asked.Client?.Reply(asked.RequestId, ResponseStatus.Stopping, StoppingText);
+    /// <summary>Refuses a request that had not begun when the node started to stop.</summary>
+    public static void RefuseStopping(in ReplicaEvent input) =>
+        input.Client?.Reply(input.RequestId, ResponseStatus.Stopping, StoppingText);
 
-    /// <summary>The node stops: answers everything that waits.</summary>
+    /// <summary>Answers all pending requests when the node stops.</summary>
     public void Close()
     {
         writes.ReleaseLost(ledTerm: null);
@@ -219,26 +217,26 @@ internal sealed partial class ClientRequestHandler(
         _waitingReadBytes -= batch.Bytes;
     }
 
-    private void Collect(in ReplicaEvent asked, ref ReadBatch? batch, PreparedAnswer? prepared)
+    private void Collect(in ReplicaEvent input, ref ReadBatch? batch, PreparedAnswer? prepared)
     {
-        Invariant.Check(asked.Client is not null, "a client request comes with its client");
+        Invariant.Check(input.Client is not null, "a client request comes with its client");
         if (core.Role != ConsensusRole.Leader)
         {
-            asked.Client.Reply(asked.RequestId, ResponseStatus.NotLeader, Hint());
+            input.Client.Reply(input.RequestId, ResponseStatus.NotLeader, Hint());
             return;
         }
 
         (int open, long openBytes) = queries.Open;
-        if (_waitingReadBytes + openBytes + asked.Body.Length > WaitingReadBytesMax && _waitingReads + open > 0)
+        if (_waitingReadBytes + openBytes + input.Body.Length > WaitingReadBytesMax && _waitingReads + open > 0)
         {
-            asked.Client.Reply(asked.RequestId, ResponseStatus.Busy, OverloadedText);
+            input.Client.Reply(input.RequestId, ResponseStatus.Busy, OverloadedText);
             return;
         }
 
         batch ??= new ReadBatch(++_contexts);
-        batch.Add(new PendingRead(asked.Client, asked.RequestId, asked.Body, prepared));
+        batch.Add(new PendingRead(input.Client, input.RequestId, input.Body, prepared));
         _waitingReads++;
-        _waitingReadBytes += asked.Body.Length;
+        _waitingReadBytes += input.Body.Length;
     }
 
     private void Submit(ReadBatch batch)

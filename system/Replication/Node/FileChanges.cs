@@ -1,17 +1,17 @@
-// Changes files for the event loop, each time on a task of its own: what the loop has begun beside it may read from the disk meanwhile, on
-// the loop's task, and nothing else may happen on a task that changes files (docs/decisions/0022).
+// Changes files for the event loop, each time on a separate task. Operations that the loop has started may read from the disk on the loop's
+// task in the meantime, and a task that changes files must do nothing else (docs/decisions/0022).
 
 using System.Runtime.ExceptionServices;
 using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>Changes files while something runs beside the event loop.</summary>
+/// <summary>Changes files while other operations run concurrently with the event loop.</summary>
 internal sealed class FileChanges(TaskScope scope)
 {
     /// <summary>Makes a change and waits for it.</summary>
     /// <exception cref="ScopeStoppedException">The node has stopped: nothing was changed.</exception>
-    /// <exception cref="Exception">What the change has thrown.</exception>
+    /// <exception cref="Exception">The exception that the change threw.</exception>
     public async Task MakeAsync(string name, Func<CancellationToken, Task> change)
     {
         ExceptionDispatchInfo? failure = null;
@@ -21,7 +21,7 @@ internal sealed class FileChanges(TaskScope scope)
             {
                 await change(cancellationToken);
             }
-#pragma warning disable CA1031 // The event loop throws it.
+#pragma warning disable CA1031 // Rethrown on the event loop.
             catch (Exception exception)
 #pragma warning restore CA1031
             {

@@ -2,12 +2,14 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>How far a follower is behind, as far as its leader knows.</summary>
+/// <summary>How far a follower lags, as far as its leader knows.</summary>
 /// <param name="Follower">The voter or learner.</param>
-/// <param name="Entries">Entries of the leader's log that it is not known to hold durably. Of a leader that was just elected that is all
-/// of them, until the follower has answered.</param>
+/// <param name="Entries">
+/// Entries of the leader's log that the follower is not known to hold durably. Right after an election that is all of them, until the
+/// follower has responded.
+/// </param>
 /// <param name="Time">
-/// How long ago, on the leader's monotonic clock, the leader's log was what the follower is known to hold now; zero when that is all of
-/// it. It counts from when the leader was elected, or added the follower, and says too much by a round trip at most.
+/// How long ago, on the leader's monotonic clock, the leader's log ended where the follower's is now known to end; zero if the follower is
+/// up to date. Measured from no earlier than the leader's election or the follower's addition, and too high by at most a round trip.
 /// </param>
 public readonly record struct FollowerLag(NodeId Follower, ulong Entries, TimeSpan Time);

@@ -10,12 +10,12 @@ internal sealed class FollowerLags
     private ulong _term;
     private ulong _last;
 
-    /// <summary>Looks at what the core knows now.</summary>
+    /// <summary>Updates the lags from the core's current state.</summary>
     public void Observe(ConsensusCore core, TimeSpan now)
     {
         if (core.Role != ConsensusRole.Leader || core.Term != _term)
         {
-            // What a follower of another term's leader held is not known to be in the log of this one.
+            // Follower positions from another term are not known to match this leader's log.
             _marks = [];
             _membership = null;
             _term = core.Term;
@@ -47,7 +47,7 @@ internal sealed class FollowerLags
         var marks = new List<FollowerMark>();
         foreach (Member member in _membership.Voters.Concat(_membership.Learners).OrderBy(static member => member.Id))
         {
-            // This node has no lag behind itself.
+            // Skips this node itself.
             if (core.MatchOf(member.Id) is not null)
             {
                 marks.Add(_marks.Find(known => known.Follower == member.Id) ?? new FollowerMark(member.Id, now));

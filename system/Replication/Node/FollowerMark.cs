@@ -1,12 +1,12 @@
-// The time for which a follower lags, in constant memory: one mark at a time on the end of the leader's log. When the follower is known to
-// hold what the mark stands at, it holds what the leader had when the mark was set, and the next one is set. Nothing here subtracts what
-// may be larger: an index that is ahead and a clock that stands still make a lag of zero.
+// Measures how long a follower has lagged, in constant memory, with one mark at a time at the end of the leader's log. Once the follower is
+// known to hold the marked index, it has everything that the leader had when the mark was set, and the next mark is set. No subtraction can
+// go negative: an index that is ahead, or a clock that stands still, gives a lag of zero.
 
 using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>What is known about one follower's lag. Not thread-safe.</summary>
+/// <summary>Tracks one follower's lag. Not thread-safe.</summary>
 internal sealed class FollowerMark(NodeId follower, TimeSpan now)
 {
     private TimeSpan _heldAt = now;
@@ -40,7 +40,7 @@ internal sealed class FollowerMark(NodeId follower, TimeSpan now)
         }
     }
 
-    /// <summary>The lag behind a leader whose log ends at <paramref name="last"/>.</summary>
+    /// <summary>The lag relative to a leader whose log ends at <paramref name="last"/>.</summary>
     public FollowerLag Read(ulong last, TimeSpan now) => last > _match
         ? new FollowerLag(follower, last - _match, now > _heldAt ? now - _heldAt : TimeSpan.Zero)
         : new FollowerLag(follower, 0, TimeSpan.Zero);

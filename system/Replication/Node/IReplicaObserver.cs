@@ -5,8 +5,8 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Node;
 
 /// <summary>
-/// Sees what a node decides. Its members are called by the node's own tasks, one at a time and in order, never after
-/// <see cref="ReplicaNode.StopAsync"/> returned. Must not block; an exception ends the node.
+/// Observes a node's decisions. Its methods are called by the node's own tasks, one at a time and in order, never after <see
+/// cref="ReplicaNode.StopAsync"/> has returned. Must not block; an exception stops the node.
 /// </summary>
 public interface IReplicaObserver
 {
@@ -14,32 +14,33 @@ public interface IReplicaObserver
     void Started(HardState hard, LogPosition last, ReplicatedStateMachine state);
 
     /// <summary>
-    /// The role, the term or the known leader changed. Every change is told, in order: follower, pre-candidate, candidate and leader, each
-    /// with its term.
+    /// The role, the term or the known leader changed. Every change is reported, in order: follower, pre-candidate, candidate and leader,
+    /// each with its term.
     /// </summary>
     void RoleChanged(ConsensusRole role, ulong term, NodeId? leader);
 
-    /// <summary>Another membership is in force, committed or not; the first one when the node begins to take part.</summary>
-    /// <param name="membership">Who belongs to the cluster.</param>
-    /// <param name="index">Index of the entry that holds it; 0 for the one that the cluster began with.</param>
+    /// <summary>A new membership is in force, committed or not. Also called for the first one, when the node begins to take part.</summary>
+    /// <param name="membership">The new membership.</param>
+    /// <param name="index">Index of the entry that holds it; 0 for the initial membership.</param>
     void MembershipChanged(Membership membership, ulong index)
     {
     }
 
     /// <summary>
-    /// The log is durable here: it holds these entries, which replace what was at the same and at later indexes. Told before this node
-    /// promises anybody that it holds them.
+    /// These entries are durable in this node's log, and replace any at the same or later indexes. Called before this node acknowledges
+    /// them to any other.
     /// </summary>
-    /// <param name="start">Everything up to here is covered by the state, and the log holds nothing else but the entries; null if it goes
-    /// on as it was.</param>
-    /// <param name="entries">Contiguous; not to be kept.</param>
+    /// <param name="start">
+    /// If set, the state covers everything up to this position, and the log holds only these entries. Null if the existing log continues.
+    /// </param>
+    /// <param name="entries">Contiguous; must not be retained.</param>
     void LogPersisted(LogPosition? start, IReadOnlyList<LogEntry> entries)
     {
     }
 
-    /// <summary>A client's write is about to be acknowledged by this node, which leads.</summary>
-    /// <param name="position">Where it stands in the log.</param>
-    /// <param name="acknowledgement">What the client is told: asynchronous, quorum or all.</param>
+    /// <summary>This node, as leader, is about to acknowledge a client's write.</summary>
+    /// <param name="position">The write's position in the log.</param>
+    /// <param name="acknowledgement">The level of the acknowledgement: asynchronous, quorum or all.</param>
     void Acknowledged(LogPosition position, WriteAcknowledgement acknowledgement)
     {
     }
@@ -53,6 +54,6 @@ public interface IReplicaObserver
     /// <summary>The state was made durable up to an entry that was applied before.</summary>
     void StateFlushed(LogPosition position);
 
-    /// <summary>The state was replaced by a leader's, which is durable here.</summary>
+    /// <summary>The state was replaced by a leader's snapshot, which is durable on this node.</summary>
     void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state);
 }

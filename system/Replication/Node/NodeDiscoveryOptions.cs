@@ -7,36 +7,38 @@ using SimGraph.Runtime.Network;
 namespace SimGraph.Replication.Node;
 
 /// <summary>
-/// How a node makes itself known, and finds members that are not at the address that the membership says: one that came back elsewhere, or
-/// a voter that was named without an address. Who belongs to the cluster, and who votes, is never a matter of discovery.
+/// How a node announces itself, and finds members that are not at the address in the membership: a member that restarted elsewhere, or a
+/// voter configured without an address. Discovery never decides membership or voting rights.
 /// </summary>
 public sealed record NodeDiscoveryOptions
 {
-    /// <summary>Where discovery listens, a port of its own; port 0 takes any, which a node that is nobody's seed may do.</summary>
+    /// <summary>
+    /// The address that discovery listens on, with its own port. Port 0 picks a free one, which is fine unless the node is a seed.
+    /// </summary>
     public required NetworkAddress ListenAddress { get; init; }
 
-    /// <summary>Host under which others reach the listener; that of <see cref="ListenAddress"/> when null.</summary>
+    /// <summary>The host name that other nodes use to reach the listener; defaults to that of <see cref="ListenAddress"/>.</summary>
     public string? AdvertisedHost { get; init; }
 
-    /// <summary>Where discovery of other nodes listens. This node may be among them; the first node of all may have none.</summary>
+    /// <summary>The discovery addresses of other nodes. May include this node, and may be empty for the very first node.</summary>
     public ImmutableArray<NetworkAddress> Seeds { get; init; } = [];
 
-    /// <summary>Names, each with the port at which discovery listens on every host behind it.</summary>
+    /// <summary>DNS names of seeds, each with the discovery port of all its hosts.</summary>
     public ImmutableArray<NetworkAddress> SeedNames { get; init; } = [];
 
-    /// <summary>Folder of the boot counter on the platform's disk. Its loss is the loss of the node's identity.</summary>
+    /// <summary>Folder of the boot counter on the platform's disk. Losing it means losing the node's identity.</summary>
     public string Folder { get; init; } = "discovery";
 
-    /// <summary>Failure detection, and how many may be known.</summary>
+    /// <summary>Failure detection and the member limit.</summary>
     public MemberTableOptions Table { get; init; } = new();
 
-    /// <summary>Pause between two announcements to the seeds. 30 s.</summary>
+    /// <summary>Time between two announcements to the seeds. Default 30 s.</summary>
     public TimeSpan AnnounceInterval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>The same as long as no other member is alive. 2 s.</summary>
+    /// <summary>Time between two announcements while no other member is healthy. Default 2 s.</summary>
     public TimeSpan LonelyAnnounceInterval { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Most accepted connections. 128.</summary>
+    /// <summary>Maximum number of accepted connections. Default 128.</summary>
     public int ConnectionsMax { get; init; } = 128;
 
     internal DiscoveryOptions Of(ReplicaOptions node) => new()
@@ -64,7 +66,7 @@ public sealed record NodeDiscoveryOptions
     {
         if (Seeds.IsDefault || SeedNames.IsDefault)
         {
-            throw new ArgumentException("discovery options: Seeds or SeedNames is no list");
+            throw new ArgumentException("discovery options: Seeds or SeedNames is not initialized");
         }
 
         Of(node).Validate();

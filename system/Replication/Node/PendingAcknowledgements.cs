@@ -1,12 +1,12 @@
-// When a client is told of its write: at once when the leader's own disk has it, when it is applied, or when every member has it. What is
-// told differs, what is done does not: every command goes the same way through log and state machine (docs/decisions/0006).
+// Decides when a write is acknowledged: as soon as it is durable on the leader, when it is applied, or when every member has it. Only the
+// response differs; every command takes the same path through the log and the state machine (docs/decisions/0006).
 //
-// An asynchronous write is answered before its session has been looked up by the state machine. If this leader's state does not know the
-// session, or knows the request, the write is answered when it is applied after all: a client whose session was evicted must hear of it,
-// or all its later writes would be accepted and come to nothing. So it is while the state is behind the log.
+// An asynchronous write is acknowledged before the state machine has looked up its session. So if this leader's state does not know the
+// session, or already knows the request, the write is answered only when it is applied. A client whose session was evicted must learn that,
+// or all its later writes would be accepted and then discarded. The same applies while the state lags the log.
 //
-// Concurrency model: owned by the event loop, but for what the work on the state machine calls: ReplyApplied and AwaitAll. Both queues are
-// ordered by position: one leader proposes in order.
+// Concurrency model: owned by the event loop, except for ReplyApplied and AwaitAll, which the state worker calls. Both queues are ordered
+// by position, because one leader proposes in order.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.StateMachine;
@@ -17,10 +17,10 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>Writes that wait for another event than their application.</summary>
+/// <summary>Writes that are acknowledged at some point other than when they are applied.</summary>
 internal sealed class PendingAcknowledgements(ReplicaParts parts)
 {
-    // A member that is away must not make applied writes pile up for as long as AcknowledgeAllLimit.
+    // Bounds the applied writes that an absent member would let pile up until AcknowledgeAllLimit expires.
     private const int AwaitingAllMax = 4096;
     private const long AwaitingAllBytesMax = 64L * 1024 * 1024;
 
@@ -33,7 +33,6 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
 
     private IProbes Probes => parts.Probes;
 
-    /// <summary>Writes that wait here.</summary>
     public int Waiting
     {
         get
@@ -45,7 +44,7 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
         }
     }
 
-    /// <summary>True when no more writes are taken that are to be acknowledged by all.</summary>
+    /// <summary>True if no more writes that require acknowledgement by all members can be accepted.</summary>
     public bool IsFull
     {
         get
@@ -58,7 +57,7 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
     }
 
     /// <summary>
-    /// Takes a write that is to be answered as soon as it is durable here. False: it is to be answered when it is applied.
+    /// Queues a write to be answered as soon as it is durable on this node. False if it must instead be answered when it is applied.
     /// </summary>
     public bool TryAwaitPersisted(in PendingWrite write, ReadOnlyMemory<byte> command)
     {
@@ -72,7 +71,7 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
         return true;
     }
 
-    /// <summary>These entries, and so everything before them, are durable here.</summary>
+    /// <summary>Called when these entries, and so all earlier ones, are durable on this node.</summary>
     public void OnPersisted(IReadOnlyList<LogEntry> entries)
     {
         ulong index = entries.Count == 0 ? 0 : entries[^1].Index;
@@ -85,14 +84,14 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
         }
     }
 
-    /// <summary>A write was applied, and is answered with that. For any task.</summary>
+    /// <summary>Replies to an applied write with its result. Callable from any task.</summary>
     public void ReplyApplied(in PendingWrite write, ReadOnlyMemory<byte> result)
     {
         parts.Observer?.Acknowledged(write.Position, WriteAcknowledgement.Quorum);
         write.Client.Reply(write.RequestId, ResponseStatus.Done, result);
     }
 
-    /// <summary>A write was applied, and is to be answered when every member has it. For any task.</summary>
+    /// <summary>Queues an applied write to be answered when every member has it. Callable from any task.</summary>
     public void AwaitAll(in PendingWrite write, ReadOnlyMemory<byte> result)
     {
         var applied = new AppliedWrite(
@@ -105,7 +104,7 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
     }
 
     /// <summary>
-    /// Answers what every member has, what had to wait for too long, and what was proposed in a term that this node leads no more.
+    /// Answers the writes that every member has, those that timed out, and those proposed in a term that this node no longer leads.
     /// </summary>
     public void Release(byte[] hint)
     {
@@ -133,7 +132,7 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
         }
     }
 
-    /// <summary>The node stops, and nothing is applied any more: answers everything that waits.</summary>
+    /// <summary>Answers all waiting writes when the node stops and nothing more is applied.</summary>
     public void Close(byte[] hint)
     {
         while (_unpersisted.TryDequeue(out PendingWrite write))
@@ -161,7 +160,7 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
         }
     }
 
-    // The term alone: a node leads a term once, and another leader may replace in a later one what it wrote.
+    // The term must match: a node leads a term only once, and a leader of a later term may have replaced its entries.
     private bool Leads(LogPosition position) => Core.Role == ConsensusRole.Leader && Core.Term == position.Term;
 
     private bool IsExpected(ReadOnlyMemory<byte> body)

@@ -3,5 +3,5 @@ using SimGraph.Replication.Peers;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>A client's wish for another leader that is under way.</summary>
+/// <summary>A leadership transfer in progress, and the client that requested it.</summary>
 internal sealed record PendingTransfer(NodeId Target, ClientLink Client, ulong RequestId);

@@ -1,8 +1,8 @@
-// Commands that stand in the log and wait until they are applied. What was proposed is answered with a result or with "outcome unknown",
-// never with a failure that could turn out to be a success.
+// Commands that are in the log and wait to be applied. A proposed command is answered with a result or with "outcome unknown", never with a
+// failure that could turn out to be a success.
 //
-// Concurrency model: the event loop adds writes and releases lost ones; the work on the state machine answers those that are applied. Each
-// takes a write out of the queue under the lock, and answers it outside.
+// Concurrency model: the event loop adds writes and releases lost ones; the state worker answers the applied ones. Each dequeues a write
+// under the lock, and answers it outside the lock.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Wire;
@@ -10,14 +10,13 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>Writes that wait for their application, in the order of the log. Thread-safe.</summary>
+/// <summary>Writes that wait to be applied, in log order. Thread-safe.</summary>
 internal sealed class PendingWrites(PendingAcknowledgements acknowledgements)
 {
     private readonly object _gate = new();
     private readonly Queue<PendingWrite> _writes = new();
     private volatile byte[] _hint = LeaderHint.Encode(null);
 
-    /// <summary>Writes that wait.</summary>
     public int Count
     {
         get
@@ -29,13 +28,12 @@ internal sealed class PendingWrites(PendingAcknowledgements acknowledgements)
         }
     }
 
-    /// <summary>Where clients are to look for the leader.</summary>
+    /// <summary>The leader hint sent to clients.</summary>
     public byte[] Hint
     {
         set => _hint = value;
     }
 
-    /// <summary>A command was put into the log.</summary>
     public void Add(in PendingWrite write)
     {
         lock (_gate)
@@ -44,7 +42,7 @@ internal sealed class PendingWrites(PendingAcknowledgements acknowledgements)
         }
     }
 
-    /// <summary>An entry was applied: answers the command that stood there.</summary>
+    /// <summary>Answers the command at the position of an applied entry.</summary>
     public void OnApplied(LogEntry entry, ReadOnlyMemory<byte> result)
     {
         while (TryTakeUpTo(entry.Index, out PendingWrite write))
@@ -74,7 +72,7 @@ internal sealed class PendingWrites(PendingAcknowledgements acknowledgements)
     }
 
     /// <summary>
-    /// Commands that were proposed in a term that this node leads no more have an unknown outcome: their clients ask the next leader.
+    /// Reports an unknown outcome for commands proposed in a term that this node no longer leads. Their clients retry at the next leader.
     /// </summary>
     /// <param name="ledTerm">The term that this node leads; null if it leads none.</param>
     public void ReleaseLost(ulong? ledTerm)

@@ -3,7 +3,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>The loop writes at the end of each turn, anybody reads. Thread-safe.</summary>
+/// <summary>A node's status, written by the loop at the end of each turn and readable from any thread.</summary>
 internal sealed class PublishedStatus(NodeId self)
 {
     private readonly object _gate = new();
@@ -20,7 +20,6 @@ internal sealed class PublishedStatus(NodeId self)
     private long _logBytes;
     private int _waitingRequests;
 
-    /// <summary>Replaces what is shown.</summary>
     public void Publish(ConsensusCore core, ulong appliedIndex, LogPosition durable, int waitingRequests, TimeSpan now)
     {
         lock (_gate)
@@ -40,7 +39,7 @@ internal sealed class PublishedStatus(NodeId self)
         }
     }
 
-    /// <summary>What was published last, with the present lengths of queues, and lags as of now.</summary>
+    /// <summary>The last published status, with the current queue lengths and lags.</summary>
     public ReplicaStatus Read(int queuedEvents, long queuedBytes, string? refusal, TimeSpan now)
     {
         lock (_gate)

@@ -1,8 +1,8 @@
-// Answers queries, each from one state, beside each other and beside the event loop, which never waits for a query that reads from the
-// disk. What is in memory is answered at once, without a switch of tasks. Only a few run at a time, because each that waits for the disk
-// may keep a thread, and a node needs threads to send heartbeats.
+// Answers queries, each from one consistent state, concurrently with each other and with the event loop, which never waits for a query that
+// reads from the disk. A query that needs only memory is answered at once, without a task switch. Only a few run at a time, because each
+// one that waits for the disk may hold a thread, and a node needs threads to send heartbeats.
 //
-// Concurrency model: the loop adds queries, runs and settles. Each operation takes one query after the other, under the lock.
+// Concurrency model: the loop calls Add, Run and SettleAsync. Each operation dequeues queries one at a time, under the lock.
 
 using System.Runtime.ExceptionServices;
 using SimGraph.Replication.StateMachine;
@@ -10,7 +10,7 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>Runs the queries of a node. Its members are for the event loop.</summary>
+/// <summary>Runs the queries of a node. Called only by the event loop.</summary>
 internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox inbox)
 {
     private const int RunningMax = 4;
@@ -23,7 +23,7 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
     private long _openBytes;
     private Exception? _failure;
 
-    /// <summary>Queries that are not answered yet, and their bytes.</summary>
+    /// <summary>Number and total size of the unanswered queries.</summary>
     public (int Count, long Bytes) Open
     {
         get
@@ -35,7 +35,6 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
         }
     }
 
-    /// <summary>Adds a query.</summary>
     public void Add(in PendingRead read)
     {
         lock (_gate)
@@ -46,8 +45,8 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
         }
     }
 
-    /// <summary>Answers what can be answered at once, and leaves the rest to operations beside the loop.</summary>
-    /// <exception cref="Exception">Why a query could not be answered, now or since the last call: the state cannot be read.</exception>
+    /// <summary>Answers the queries that complete synchronously, and leaves the rest to concurrent operations.</summary>
+    /// <exception cref="Exception">A query failed, now or since the last call, because the state cannot be read.</exception>
     public void Run(CancellationToken cancellationToken)
     {
         while (TryBegin())
@@ -67,7 +66,7 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
     }
 
     /// <summary>Waits until all queries are answered.</summary>
-    /// <exception cref="Exception">As <see cref="Run"/>.</exception>
+    /// <exception cref="Exception">The same failures as in <see cref="Run"/>.</exception>
     public async Task SettleAsync(CancellationToken cancellationToken)
     {
         Run(cancellationToken);
@@ -75,7 +74,7 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
         ThrowIfFailed();
     }
 
-    /// <summary>Begins nothing more, and waits until nothing runs.</summary>
+    /// <summary>Drops the queued queries and waits for the running ones.</summary>
     public async Task EndAsync()
     {
         lock (_gate)
@@ -86,7 +85,7 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
         await WaitAsync();
     }
 
-    // None of them throws, and those that run take what waits.
+    // Operations never throw, and the running ones drain the queue.
     private async Task WaitAsync()
     {
         foreach (Task operation in _operations)
@@ -147,7 +146,7 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
                 ReadOnlyMemory<byte> answer = await machine.AskAsync(read.Query, cancellationToken);
                 read.Client.Reply(read.RequestId, ResponseStatus.Done, answer);
             }
-#pragma warning disable CA1031 // The loop throws it.
+#pragma warning disable CA1031 // Rethrown on the event loop.
             catch (Exception exception)
 #pragma warning restore CA1031
             {

@@ -1,10 +1,10 @@
-// The clock of the event loop. Most ticks of a follower only count: while the loop rests they are counted here, and it is woken for the
-// first in which something may happen, or by something else; then it hands them to the core first. A tick that finds the loop at work
-// wakes it at once.
+// The clock of the event loop. Most ticks of a follower only advance a counter, so while the loop is idle they are counted here. The loop
+// wakes for the first tick that may have an effect, or for another event, and then first passes the counted ticks to the core. A tick that
+// arrives while the loop is busy is posted at once.
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>Counts the ticks through which the event loop may rest. Thread-safe.</summary>
+/// <summary>Counts the ticks that an idle event loop may sleep through. Thread-safe.</summary>
 internal sealed class QuietTicks(ReplicaInbox inbox)
 {
     private readonly object _gate = new();
@@ -26,7 +26,7 @@ internal sealed class QuietTicks(ReplicaInbox inbox)
         inbox.PostTick();
     }
 
-    /// <summary>The loop rests, and need not hear of so many ticks.</summary>
+    /// <summary>Called when the loop goes idle: it need not be woken for this many ticks.</summary>
     public void Rest(int ticksMax)
     {
         lock (_gate)
@@ -35,7 +35,7 @@ internal sealed class QuietTicks(ReplicaInbox inbox)
         }
     }
 
-    /// <summary>The loop works again: takes the ticks that it did not hear of.</summary>
+    /// <summary>Called when the loop resumes: returns the ticks that it slept through.</summary>
     public int Take()
     {
         lock (_gate)

@@ -1,4 +1,4 @@
 namespace SimGraph.Replication.Node;
 
-/// <summary>Log and state on the disk do not belong together: the node refuses to start rather than to guess.</summary>
+/// <summary>The log and the state on disk do not belong together. The node refuses to start rather than guess.</summary>
 public sealed class RecoveryException(string message) : Exception(message);

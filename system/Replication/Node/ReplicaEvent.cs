@@ -8,7 +8,6 @@ namespace SimGraph.Replication.Node;
 /// <summary>One input of the event loop.</summary>
 internal readonly struct ReplicaEvent
 {
-    /// <summary>What happened.</summary>
     public ReplicaEventKind Kind { get; init; }
 
     /// <summary>The message; with <see cref="Snapshot"/> if it is an InstallSnapshot.</summary>
@@ -17,25 +16,24 @@ internal readonly struct ReplicaEvent
     /// <summary>The data folder of the node that sent the message.</summary>
     public ulong Incarnation { get; init; }
 
-    /// <summary>The whole state that an InstallSnapshot message speaks of; the loop installs or abandons it.</summary>
+    /// <summary>The complete state that came with an InstallSnapshot message; the loop installs or abandons it.</summary>
     public StagedState? Snapshot { get; init; }
 
-    /// <summary>Whom to answer.</summary>
+    /// <summary>The client to reply to.</summary>
     public ClientLink? Client { get; init; }
 
     /// <summary>The client's number for the request.</summary>
     public ulong RequestId { get; init; }
 
-    /// <summary>When a command is to be answered; never the cluster's default.</summary>
+    /// <summary>When a command is acknowledged; the cluster's default is already resolved.</summary>
     public WriteAcknowledgement Acknowledgement { get; init; }
 
     /// <summary>The command or query.</summary>
     public ReadOnlyMemory<byte> Body { get; init; }
 
-    /// <summary>Who wants to look.</summary>
     public ReplicaInspection? Inspection { get; init; }
 
-    /// <summary>Bytes of payload that it keeps in memory.</summary>
+    /// <summary>Payload bytes that the event holds in memory.</summary>
     public long Bytes
     {
         get

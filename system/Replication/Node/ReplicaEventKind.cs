@@ -1,9 +1,9 @@
 namespace SimGraph.Replication.Node;
 
-/// <summary>What happened.</summary>
+/// <summary>The kinds of input of the event loop.</summary>
 internal enum ReplicaEventKind : byte
 {
-    /// <summary>A flag outside the queue wants to be looked at: a tick, a peer's report, a state that was flushed.</summary>
+    /// <summary>A flag outside the queue needs checking: a tick, a peer's report, or a completed state flush.</summary>
     Wake = 0,
 
     /// <summary>A consensus message of a peer.</summary>
@@ -15,12 +15,12 @@ internal enum ReplicaEventKind : byte
     /// <summary>A client's query.</summary>
     Query,
 
-    /// <summary>Somebody wants to look at log and state.</summary>
+    /// <summary>A request to inspect the log or the state.</summary>
     Inspection,
 
     /// <summary>A client's query that the leader's lease may answer.</summary>
     LeaseQuery,
 
-    /// <summary>A client's wish about the membership or the leader.</summary>
+    /// <summary>A client's request to change or describe the membership, or to transfer the leadership.</summary>
     Administration,
 }

@@ -4,7 +4,7 @@ using SimGraph.Runtime.Probes;
 namespace SimGraph.Replication.Node;
 
 /// <summary>
-/// The event loop's queue. A full queue makes those who post wait, and with them the connections they read from. Thread-safe, one reader.
+/// The event loop's queue. A full queue blocks its producers, which applies backpressure to their connections. Thread-safe, one reader.
 /// </summary>
 internal sealed class ReplicaInbox
 {
@@ -13,9 +13,9 @@ internal sealed class ReplicaInbox
     private int _wakePosted;
     private int _tickDue;
 
-    /// <param name="capacity">Events that may wait.</param>
-    /// <param name="inputs">Is told what is posted; null if nobody listens.</param>
-    /// <param name="bytesMax">Bytes of events that may wait; one event always may.</param>
+    /// <param name="capacity">Maximum number of queued events.</param>
+    /// <param name="inputs">Records every post; may be null.</param>
+    /// <param name="bytesMax">Maximum size of the queued events; one event always fits.</param>
     public ReplicaInbox(int capacity, IInputLog? inputs = null, long bytesMax = long.MaxValue)
     {
         _events = new Mailbox<ReplicaEvent>(capacity, bytesMax, static occurred => occurred.Bytes);
@@ -23,10 +23,8 @@ internal sealed class ReplicaInbox
         inputs?.Asked("open", null, new InputArgument("capacity", [capacity]));
     }
 
-    /// <summary>Events waiting.</summary>
     public int Count => _events.Count;
 
-    /// <summary>True once closed.</summary>
     public bool IsClosed => _events.IsClosed;
 
     /// <summary>Adds an event if there is room; false when full or closed.</summary>
@@ -46,7 +44,7 @@ internal sealed class ReplicaInbox
         return post;
     }
 
-    /// <summary>Makes the loop look at the flags outside the queue. Any number of calls before it does so count once.</summary>
+    /// <summary>Makes the loop check the flags outside the queue. Calls are coalesced until it does.</summary>
     public void Wake()
     {
         WakeLoop();
@@ -54,8 +52,8 @@ internal sealed class ReplicaInbox
     }
 
     /// <summary>
-    /// A tick of the clock is due. A loop that is late gets one tick, not all it missed: time spent on a slow disk is no silence of the
-    /// leader.
+    /// Posts a clock tick. A delayed loop gets one tick, not all that it missed, because time spent on a slow disk must not count as
+    /// silence from the leader.
     /// </summary>
     public void PostTick()
     {
@@ -65,9 +63,9 @@ internal sealed class ReplicaInbox
     }
 
     /// <summary>
-    /// Takes the due tick, if there is one. Call it when the turn has received what was there, before it looks at other flags: a
-    /// <see cref="Wake"/> from here on starts another turn. Were that so from the beginning of the turn, it might receive the event of
-    /// such a wake, and later wakes would take that event for still waiting.
+    /// Takes the due tick, if any. Call it after the turn has drained the queue and before it checks other flags: any later <see
+    /// cref="Wake"/> starts another turn. If it were called at the start of the turn, the turn could consume the event of such a wake, and
+    /// later wakes would assume that the event is still queued.
     /// </summary>
     public bool TakeTick()
     {
@@ -78,10 +76,9 @@ internal sealed class ReplicaInbox
     /// <summary>Waits for the next turn; false when closed and empty.</summary>
     public Task<bool> WaitAsync(CancellationToken cancellationToken) => _events.WaitToReceiveAsync(cancellationToken);
 
-    /// <summary>Takes an event.</summary>
     public bool TryReceive(out ReplicaEvent occurred) => _events.TryReceive(out occurred);
 
-    /// <summary>Refuses new events; those inside can still be received.</summary>
+    /// <summary>Refuses new events; queued ones can still be received.</summary>
     public void Close()
     {
         _events.Close();
@@ -95,7 +92,7 @@ internal sealed class ReplicaInbox
     {
         if (Interlocked.Exchange(ref _wakePosted, 1) == 0)
         {
-            // A refusal needs no care: a full queue means that the loop has a turn to come, a closed one that it ends.
+            // A failed post is harmless: if the queue is full, the loop has another turn coming, and if it is closed, the loop is ending.
             _events.TryPost(default);
         }
     }

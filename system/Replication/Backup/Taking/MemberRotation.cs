@@ -4,10 +4,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Backup.Taking;
 
-/// <summary>
-/// Which member to ask next, and how long to rest before: in the given order, round and round, with pauses that double as long as nothing
-/// comes of it.
-/// </summary>
+/// <summary>Chooses the next member round-robin, and backs off exponentially between failed attempts.</summary>
 internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
 {
     private const int DoublingsMax = 16;
@@ -15,10 +12,9 @@ internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
     private readonly Random _jitter = platform.Random.Get("backup.backoff");
     private int _next;
 
-    /// <summary>Attempts in a row that failed.</summary>
+    /// <summary>Number of consecutive failed attempts.</summary>
     public int Failed { get; private set; }
 
-    /// <summary>The next one.</summary>
     public NetworkAddress Next()
     {
         NetworkAddress address = options.Addresses[_next];
@@ -26,10 +22,9 @@ internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
         return address;
     }
 
-    /// <summary>Something came of it.</summary>
     public void Succeeded() => Failed = 0;
 
-    /// <summary>Rests after an attempt that failed.</summary>
+    /// <summary>Counts a failed attempt and waits before the next one.</summary>
     public async Task RestAsync(CancellationToken cancellationToken)
     {
         TimeSpan delay = options.RetryDelayMin * (1 << Math.Min(Failed++, DoublingsMax));

@@ -1,15 +1,15 @@
 namespace SimGraph.Replication.Backup.Wire;
 
-/// <summary>What somebody who takes a backup asks a member for. Values are part of the wire format.</summary>
+/// <summary>The action that a backup client requests from a member. Values are part of the wire format.</summary>
 internal enum BackupAction : byte
 {
-    /// <summary>Freeze the state; it belongs to the connection, in the place of one that was frozen before.</summary>
+    /// <summary>Freeze the state for this connection, replacing any state that it froze before.</summary>
     Freeze = 0,
 
-    /// <summary>A chunk of the frozen state: the next one.</summary>
+    /// <summary>Read the next chunk of the frozen state.</summary>
     Chunk = 1,
 
-    /// <summary>Committed entries behind a position.</summary>
+    /// <summary>Read committed entries after a position.</summary>
     Entries = 2,
 
     /// <summary>Release the frozen state, if there is one, and report the UID of the cluster.</summary>

@@ -5,14 +5,14 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Backup.Wire;
 
 /// <summary>
-/// Body of a client request of kind Backup: action u8; for a chunk its number u32; for entries the position behind which they are wanted.
+/// Body of a client request of kind Backup: action u8, then the number u32 for a chunk, or the preceding position for entries.
 /// </summary>
-/// <param name="Action">What is wanted.</param>
-/// <param name="Number">Of a chunk, from 0.</param>
-/// <param name="Previous">The last entry that is known; (0, 0) before the first.</param>
+/// <param name="Action">The requested action.</param>
+/// <param name="Number">The chunk number, starting at 0.</param>
+/// <param name="Previous">The last entry that the client has; (0, 0) before the first.</param>
 internal readonly record struct BackupRequest(BackupAction Action, uint Number = 0, LogPosition Previous = default)
 {
-    /// <exception cref="ProtocolException">Not such a request.</exception>
+    /// <exception cref="ProtocolException">The body is malformed.</exception>
     public static BackupRequest Decode(ReadOnlySpan<byte> body)
     {
         var reader = new WireReader(body, "backup request");

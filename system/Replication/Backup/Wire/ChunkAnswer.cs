@@ -3,17 +3,16 @@ using SimGraph.Replication.Wire;
 namespace SimGraph.Replication.Backup.Wire;
 
 /// <summary>Answer to <see cref="BackupAction.Chunk"/>.</summary>
-/// <param name="Number">From 0.</param>
-/// <param name="IsLast">Whether it ends the state.</param>
-/// <param name="StateLength">Bytes of all chunks, of the last; else 0.</param>
-/// <param name="StateHash">Their hash as in a snapshot, of the last; else 0.</param>
-/// <param name="Data">Pairs as in a snapshot chunk; empty only in the last.</param>
+/// <param name="Number">The chunk number, starting at 0.</param>
+/// <param name="IsLast">Whether this is the last chunk of the state.</param>
+/// <param name="StateLength">In the last chunk, the total size of all chunks; otherwise 0.</param>
+/// <param name="StateHash">In the last chunk, the hash of all chunks, computed as for a snapshot; otherwise 0.</param>
+/// <param name="Data">Key-value pairs as in a snapshot chunk; only the last chunk may be empty.</param>
 internal readonly record struct ChunkAnswer(uint Number, bool IsLast, ulong StateLength, ulong StateHash, ReadOnlyMemory<byte> Data)
 {
-    /// <summary>Bytes in front of the data.</summary>
     public const int HeadBytes = sizeof(uint) + 1 + (2 * sizeof(ulong));
 
-    /// <exception cref="ProtocolException">Not such an answer.</exception>
+    /// <exception cref="ProtocolException">The body is malformed.</exception>
     public static ChunkAnswer Decode(ReadOnlyMemory<byte> body)
     {
         var reader = new WireReader(body.Span, "chunk of a backup");

@@ -4,17 +4,17 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Backup.Wire;
 
 /// <summary>Answer to <see cref="BackupAction.Entries"/>.</summary>
-/// <param name="Outcome">What there is.</param>
-/// <param name="Applied">What the member applied last.</param>
-/// <param name="Digest">Digest of its state there.</param>
-/// <param name="Entries">Committed and applied there, without a gap, the first behind the position that was asked about.</param>
+/// <param name="Outcome">Whether entries were found, and if not, why.</param>
+/// <param name="Applied">The last entry that the member applied.</param>
+/// <param name="Digest">Digest of the member's state at that entry.</param>
+/// <param name="Entries">Contiguous entries that the member has applied, starting right after the requested position.</param>
 internal sealed record EntriesAnswer(EntriesOutcome Outcome, LogPosition Applied, UInt128 Digest, IReadOnlyList<LogEntry> Entries)
 {
     private const int HeadBytes = 1 + (4 * sizeof(ulong));
 
-    /// <param name="body">What was answered.</param>
-    /// <param name="previous">What was asked about.</param>
-    /// <exception cref="ProtocolException">Not such an answer.</exception>
+    /// <param name="body">The response body.</param>
+    /// <param name="previous">The position in the request.</param>
+    /// <exception cref="ProtocolException">The body is malformed.</exception>
     public static EntriesAnswer Decode(ReadOnlyMemory<byte> body, LogPosition previous)
     {
         var reader = new WireReader(body.Span, "entries of a backup");
@@ -33,7 +33,7 @@ internal sealed record EntriesAnswer(EntriesOutcome Outcome, LogPosition Applied
             if (entry.Term < term || entry.Index > applied.Index)
             {
                 throw new ProtocolException(
-                    $"entries of a backup: entry {entry.Index} of term {entry.Term} behind term {term}, of a member that applied "
+                    $"entries of a backup: entry {entry.Index} of term {entry.Term} after term {term}, from a member that applied "
                         + $"{applied}");
             }
 
@@ -54,7 +54,7 @@ internal sealed record EntriesAnswer(EntriesOutcome Outcome, LogPosition Applied
         EntryRun.Write(writer.GetSpan(length), Entries);
         writer.Advance(length);
         byte[] body = writer.Written.ToArray();
-        Runtime.Invariant.Check(body.Length == HeadBytes + length, "entries of a backup are as long as was said before");
+        Runtime.Invariant.Check(body.Length == HeadBytes + length, "the encoded entries of a backup have the computed length");
         return body;
     }
 }

@@ -1,17 +1,17 @@
 namespace SimGraph.Replication.Backup.Wire;
 
-/// <summary>What a member has behind a position. Values are part of the wire format.</summary>
+/// <summary>The result of a request for the entries after a position. Values are part of the wire format.</summary>
 internal enum EntriesOutcome : byte
 {
-    /// <summary>Entries, at least one.</summary>
+    /// <summary>At least one entry was found.</summary>
     Found = 0,
 
-    /// <summary>Nothing that is applied here.</summary>
+    /// <summary>The member has applied no later entries.</summary>
     NothingNewer = 1,
 
-    /// <summary>Its log begins later.</summary>
+    /// <summary>The member's log starts after that position.</summary>
     Cut = 2,
 
-    /// <summary>At that index it applied an entry of another term: this is not the cluster that the position is from.</summary>
+    /// <summary>The member applied an entry of another term at that index, so the position is from another cluster.</summary>
     AnotherHistory = 3,
 }

@@ -3,10 +3,10 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Backup.Wire;
 
-/// <summary>Answer to <see cref="BackupAction.Freeze"/>: position and digest of what is frozen.</summary>
+/// <summary>Answer to <see cref="BackupAction.Freeze"/>: position and digest of the frozen state.</summary>
 internal readonly record struct FrozenAnswer(LogPosition Position, UInt128 Digest)
 {
-    /// <exception cref="ProtocolException">Not such an answer.</exception>
+    /// <exception cref="ProtocolException">The body is malformed.</exception>
     public static FrozenAnswer Decode(ReadOnlySpan<byte> body)
     {
         var reader = new WireReader(body, "frozen state");

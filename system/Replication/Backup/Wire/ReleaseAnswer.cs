@@ -10,7 +10,7 @@ namespace SimGraph.Replication.Backup.Wire;
 /// <param name="Cluster">The cluster that the member's data folder belongs to; the default value if that is not known.</param>
 internal readonly record struct ReleaseAnswer(ClusterUid Cluster)
 {
-    /// <exception cref="ProtocolException">Not such an answer.</exception>
+    /// <exception cref="ProtocolException">The body is malformed.</exception>
     public static ReleaseAnswer Decode(ReadOnlySpan<byte> body)
     {
         var reader = new WireReader(body, "cluster of a backup");

@@ -1,35 +1,35 @@
-// How much an answer may hold follows the link: half after one that was late, twice after one that came quickly. An answer that the link
-// cannot carry in time would be asked for again and again, and each repetition would wait behind the one before.
+// The response size adapts to the link: it halves after a late response and doubles after a fast one. Otherwise a response too large for
+// the link would be requested repeatedly, and each retry would queue up after the previous one.
 
 namespace SimGraph.Replication.Fanout.Following;
 
-/// <summary>The one request for missed entries that is under way, and how the last ones went. Not thread-safe.</summary>
-/// <param name="limit">When an answer is late.</param>
-/// <param name="bytesMax">Most that an answer may hold.</param>
+/// <summary>The single outstanding request for missed entries, and the results of recent ones. Not thread-safe.</summary>
+/// <param name="limit">The time after which a response counts as late.</param>
+/// <param name="bytesMax">Upper bound of the response size.</param>
 internal sealed class CatchUpCall(TimeSpan limit, int bytesMax)
 {
     private const int BytesMin = 1024;
     private int _halvings;
 
-    /// <summary>How much an answer may hold now.</summary>
+    /// <summary>The current limit on the response size.</summary>
     public int BytesMax => Math.Max(bytesMax >> _halvings, Math.Min(BytesMin, bytesMax));
 
     /// <summary>Number of the last request.</summary>
     public ulong Number { get; private set; }
 
-    /// <summary>True while an answer is waited for.</summary>
+    /// <summary>True while a response is outstanding.</summary>
     public bool IsWaiting { get; private set; }
 
-    /// <summary>When it, or the last chunk, was asked for.</summary>
+    /// <summary>When the request, or the last chunk request, was sent.</summary>
     public TimeSpan AskedAt { get; private set; }
 
-    /// <summary>Requests and repetitions in a row that brought nothing.</summary>
+    /// <summary>Consecutive requests and retries that made no progress.</summary>
     public int Failures { get; private set; }
 
-    /// <summary>No request before this time: the last was refused.</summary>
+    /// <summary>Earliest time for the next request after a refusal.</summary>
     public TimeSpan NotBefore { get; private set; }
 
-    /// <summary>A new request.</summary>
+    /// <summary>Starts a request and returns its number.</summary>
     public ulong Begin(TimeSpan now)
     {
         IsWaiting = true;
@@ -37,10 +37,10 @@ internal sealed class CatchUpCall(TimeSpan limit, int bytesMax)
         return ++Number;
     }
 
-    /// <summary>Another chunk is asked for.</summary>
+    /// <summary>Records that another chunk was requested.</summary>
     public void AskAgain(TimeSpan now) => AskedAt = now;
 
-    /// <summary>It brought something.</summary>
+    /// <summary>Records that a response made progress.</summary>
     public void Progressed(TimeSpan now)
     {
         if (Failures == 0 && now - AskedAt < limit / 4)
@@ -51,27 +51,25 @@ internal sealed class CatchUpCall(TimeSpan limit, int bytesMax)
         CameLate(now);
     }
 
-    /// <summary>Something came that was not waited for any more, and was good all the same.</summary>
+    /// <summary>Records a response that was no longer awaited, but was still useful.</summary>
     public void CameLate(TimeSpan now)
     {
         Failures = 0;
         AskedAt = now;
     }
 
-    /// <summary>It is over.</summary>
     public void End() => IsWaiting = false;
 
-    /// <summary>It brought nothing.</summary>
     public void Failed() => Failures++;
 
-    /// <summary>It brought nothing yet.</summary>
+    /// <summary>Records a timeout and halves the response size.</summary>
     public void WasLate()
     {
         Failures++;
         _halvings = BytesMax > BytesMin ? _halvings + 1 : _halvings;
     }
 
-    /// <summary>It is over, refused: the next one after a while.</summary>
+    /// <summary>Ends a refused request and delays the next one.</summary>
     public void Refused(TimeSpan notBefore)
     {
         IsWaiting = false;
@@ -79,7 +77,7 @@ internal sealed class CatchUpCall(TimeSpan limit, int bytesMax)
         NotBefore = notBefore;
     }
 
-    /// <summary>Another member is asked from now on.</summary>
+    /// <summary>Called when the replica switches to another member.</summary>
     public void Reset()
     {
         IsWaiting = false;

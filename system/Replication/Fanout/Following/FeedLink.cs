@@ -1,8 +1,8 @@
 // The sockets with which a replica follows one member: a SUB for entries, a DEALER for reports and requests. Each has one task that
 // receives; the loop alone sends. Closing ends the tasks first, then the sockets.
 //
-// A member publishes under one topic, the name of its cluster. A SUB that connects asks for every topic, and so learns from the first
-// beat whose member it is.
+// A member publishes under one topic, the name of its cluster. A connecting SUB subscribes to every topic, and so learns from the first
+// beat which cluster the member belongs to.
 
 using System.Text;
 using SimGraph.Runtime;
@@ -48,13 +48,11 @@ internal sealed class FeedLink
             MessageSocketKind.Dealer, sockets with { Identity = Encoding.UTF8.GetBytes($"r/{options.Name}") });
     }
 
-    /// <summary>The member.</summary>
     public FanoutSource Source { get; }
 
-    /// <summary>When it was opened.</summary>
     public TimeSpan OpenedAt { get; }
 
-    /// <summary>Opens one. Leaves nothing open when it fails.</summary>
+    /// <summary>Opens a link. Leaves nothing open when it fails.</summary>
     /// <exception cref="NetworkException">The address cannot be bound.</exception>
     public static async Task<FeedLink> OpenAsync(
         IPlatform platform,
@@ -79,11 +77,10 @@ internal sealed class FeedLink
         }
     }
 
-    /// <summary>Sends to the member, if that is possible now.</summary>
+    /// <summary>Sends to the member without blocking; the payload is dropped if it cannot be queued.</summary>
     public async Task SendAsync(byte[] payload, CancellationToken cancellationToken) =>
         await _dealer.TrySendAsync(new Message(payload), cancellationToken);
 
-    /// <summary>Ends the tasks and the sockets.</summary>
     public async Task CloseAsync()
     {
         try
@@ -116,7 +113,9 @@ internal sealed class FeedLink
         _scope.Run("control", ReceiveAnswersAsync);
     }
 
-    /// <summary>The sockets look the name up by themselves, and again; here it is only found out whether that can work.</summary>
+    /// <summary>
+    /// The sockets resolve the name themselves and retry. This lookup only serves to report a name that does not resolve.
+    /// </summary>
     private async Task FindNameAsync(CancellationToken cancellationToken)
     {
         try

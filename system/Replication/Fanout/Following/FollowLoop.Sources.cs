@@ -3,7 +3,7 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Fanout.Following;
 
-/// <content>Which member is followed, and when the next one is.</content>
+/// <content>Chooses the member to follow, and switches to the next one.</content>
 internal sealed partial class FollowLoop
 {
     private static readonly TimeSpan PauseMax = TimeSpan.FromMinutes(1);
@@ -12,7 +12,7 @@ internal sealed partial class FollowLoop
     private int _obstacles;
     private TimeSpan _followAgainAt;
 
-    /// <summary>A member publishes under the name of this cluster.</summary>
+    /// <summary>Called when a member has published under this cluster's name.</summary>
     private async Task TrustAsync(int link, CancellationToken cancellationToken)
     {
         if (_isTrusted || link != _links || _link is null)
@@ -23,12 +23,12 @@ internal sealed partial class FollowLoop
         _isTrusted = true;
         _obstacles = 0;
         published.ShowObstacle(null);
-        _answersHeardAt = Now;
+        _lastAnswerAt = Now;
         await ReportAsync(cancellationToken);
     }
 
     /// <summary>
-    /// The member cannot be followed. The next one is tried at once; when none can be, all of them again after a pause that grows.
+    /// Handles a member that cannot be followed. The next one is tried at once; if all fail, the round repeats after a growing delay.
     /// </summary>
     private async Task TakeObstacleAsync(int number, string obstacle, CancellationToken cancellationToken)
     {
@@ -110,8 +110,8 @@ internal sealed partial class FollowLoop
             return;
         }
 
-        _entriesHeardAt = Now;
-        _answersHeardAt = Now;
+        _lastPublicationAt = Now;
+        _lastAnswerAt = Now;
         published.ShowSource(next.ControlAddress, _links);
         if (_isTrusted)
         {

@@ -1,15 +1,15 @@
-// The one task that owns a read replica's state. Entries are numbered: the next one is applied, one that was applied is skipped, one from
-// further on shows a hole. A hole is filled by asking for it; entries after it wait, within limits. What cannot be applied is never passed
-// over, so the applied index is the truth about what the state holds, and that is what is reported.
+// The single task that owns a read replica's state. Entries are numbered: the next one is applied, a duplicate is skipped, and a later one
+// reveals a gap. The loop requests the missing entries and buffers later ones, within limits. It never skips an entry that it cannot apply,
+// so the reported applied index always describes the state.
 //
-// Both sockets must be heard from. A SUB only receives, so a connection whose other end is gone without a word would stay silent for ever,
-// while the DEALER beside it is well; beats make that visible. When either is silent the next member is followed; its time begins anew
-// with the link, so a silence from before never ends a young link (no flapping). A SUB that binds is left to its publishers, which notice
-// by their own beats and connect again.
+// Both sockets must show traffic. A SUB only receives, so if its peer vanishes it would stay silent forever, even while the DEALER is
+// healthy; beats make that visible. When either socket is silent, the replica follows the next member. The timers restart with each link,
+// so earlier silence never ends a new link (no flapping). A SUB that binds relies on its publishers, which detect failures through their
+// own beats and reconnect.
 //
-// Nothing is asked of a member, told to it or taken from it before it has published under the name of this cluster.
+// The replica exchanges nothing with a member until that member has published under this cluster's name.
 //
-// Fault model: any failure of the tree, and any broken invariant, ends the replica. Anything wrong from outside costs a counter.
+// Fault model: any failure of the tree, or any broken invariant, stops the replica. Invalid input only increments a counter.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Replication.Fanout.Health;
@@ -32,7 +32,7 @@ internal sealed partial class FollowLoop(
     PublishedFollowStatus published,
     ILogger logger)
 {
-    // Repetitions of a chunk before the whole state is asked for again.
+    // Retries of a chunk before the entire state is requested again.
     private const int ChunkRepetitionsMax = 3;
 
     private readonly PendingEntries _pending = new(options.PendingEntriesMax, options.PendingBytesMax);
@@ -45,8 +45,8 @@ internal sealed partial class FollowLoop(
     private ulong _known;
     private ulong _standing;
     private ulong _reports;
-    private TimeSpan _entriesHeardAt;
-    private TimeSpan _answersHeardAt;
+    private TimeSpan _lastPublicationAt;
+    private TimeSpan _lastAnswerAt;
     private TimeSpan _reportedAt;
 
     private ReplicatedStateMachine Machine => store.Machine;
@@ -54,7 +54,7 @@ internal sealed partial class FollowLoop(
     private TimeSpan Now => platform.Clock.Elapsed();
 
     private TimeSpan Silence =>
-        Now - (options.BindAddress is null && _entriesHeardAt < _answersHeardAt ? _entriesHeardAt : _answersHeardAt);
+        Now - (options.BindAddress is null && _lastPublicationAt < _lastAnswerAt ? _lastPublicationAt : _lastAnswerAt);
 
     /// <summary>Follows until the inbox is closed or the token is cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -126,12 +126,12 @@ internal sealed partial class FollowLoop(
         switch (FanoutReader.KindOf(payload.Span))
         {
             case FanoutKind.Entry:
-                _entriesHeardAt = Now;
+                _lastPublicationAt = Now;
                 await AddAsync(EntryMessage.Decode(payload).Entry, cancellationToken);
                 await ApplyPendingAsync(cancellationToken);
                 break;
             case FanoutKind.Beat:
-                _entriesHeardAt = Now;
+                _lastPublicationAt = Now;
                 Learn(BeatMessage.Decode(payload.Span).Last.Index);
                 break;
             default:
@@ -146,7 +146,7 @@ internal sealed partial class FollowLoop(
             return;
         }
 
-        _answersHeardAt = Now;
+        _lastAnswerAt = Now;
         ReadOnlyMemory<byte> payload = input.Payload;
         switch (FanoutReader.KindOf(payload.Span))
         {
@@ -154,7 +154,8 @@ internal sealed partial class FollowLoop(
                 var standing = StandingMessage.Decode(payload.Span);
                 published.ShowHealth(standing.Health);
 
-                // What was published by then may still be under way over the SUB: only what is missing a report later is a hole.
+                // Entries published by then may still be in flight on the SUB, so they count as a gap only if still missing at the next
+                // report.
                 Learn(_standing);
                 _standing = standing.LastIndex;
                 break;
@@ -196,7 +197,7 @@ internal sealed partial class FollowLoop(
     {
         while (_pending.Take(store.Next) is { } entry && await ApplyAsync(entry, cancellationToken))
         {
-            // The next one may be there too.
+            // The next entry may be buffered too.
         }
     }
 
@@ -248,7 +249,7 @@ internal sealed partial class FollowLoop(
 
         if (_receipt is not { } receipt || !receipt.Expects(chunk))
         {
-            // One that was asked for twice, or a state that is not needed any more.
+            // A duplicate chunk, or a state that is no longer needed.
             return;
         }
 

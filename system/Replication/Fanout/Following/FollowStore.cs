@@ -1,5 +1,5 @@
-// The state of a read replica and what may be done to it: entries in order, each once; a whole state in its place; a flush now and then,
-// on a task of its own.
+// The state of a read replica and its operations: applying entries in order, each once; installing a complete state; and flushing
+// periodically on a separate task.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Replication.StateMachine;
@@ -9,7 +9,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Replication.Fanout.Following;
 
-/// <summary>Applies to the state machine. Owned by the loop.</summary>
+/// <summary>Applies entries and received states to the state machine. Owned by the loop.</summary>
 internal sealed class FollowStore(
     ReplicatedStateMachine machine, ReadReplicaOptions options, TaskScope scope, IReadReplicaObserver? observer, ILogger logger)
 {
@@ -20,7 +20,7 @@ internal sealed class FollowStore(
 
     public ulong Next => machine.AppliedIndex + 1;
 
-    /// <summary>Applies the next entry. False when it cannot be one of this history.</summary>
+    /// <summary>Applies the next entry. False if its term shows that it cannot belong to this history.</summary>
     public async Task<bool> TryApplyAsync(LogEntry entry, CancellationToken cancellationToken)
     {
         if (entry.Term < machine.AppliedTerm)
@@ -35,7 +35,7 @@ internal sealed class FollowStore(
     }
 
     /// <summary>
-    /// Puts a received state in the place of this one. False, and thrown away, when this one has become as new meanwhile.
+    /// Replaces the current state with a received one. Discards it and returns false if the current state has caught up meanwhile.
     /// </summary>
     public async Task<bool> InstallAsync(StagedState staged, CancellationToken cancellationToken)
     {

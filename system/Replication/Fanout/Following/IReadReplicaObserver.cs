@@ -4,14 +4,14 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Fanout.Following;
 
 /// <summary>
-/// Sees what a read replica applies. Called on its loop, synchronously, in order; must not block. An exception ends the replica.
+/// Observes the entries that a read replica applies. Called on its loop, synchronously and in order; must not block. An exception stops the
+/// replica.
 /// </summary>
 public interface IReadReplicaObserver
 {
-    /// <summary>The state was recovered; entries behind it follow.</summary>
+    /// <summary>The state was recovered; later entries follow.</summary>
     void Started(ReplicatedStateMachine state);
 
-    /// <summary>An entry was applied.</summary>
     void Applied(LogEntry entry, ReplicatedStateMachine state);
 
     /// <summary>The state was replaced by a member's.</summary>

@@ -2,13 +2,13 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Following;
 
-/// <summary>Entries that came before one that they follow: kept, within limits, until the hole is filled. Not thread-safe.</summary>
+/// <summary>Buffers out-of-order entries, within limits, until the gap before them is filled. Not thread-safe.</summary>
 internal sealed class PendingEntries(int entriesMax, long bytesMax)
 {
     private readonly SortedDictionary<ulong, LogEntry> _entries = [];
     private long _bytes;
 
-    /// <summary>Keeps an entry if there is room; what is not kept is asked for later.</summary>
+    /// <summary>Buffers an entry if there is room; a dropped entry is requested again later.</summary>
     public void Add(LogEntry entry)
     {
         if (_entries.Count < entriesMax && _bytes + entry.Payload.Length <= bytesMax && _entries.TryAdd(entry.Index, entry))
@@ -17,7 +17,7 @@ internal sealed class PendingEntries(int entriesMax, long bytesMax)
         }
     }
 
-    /// <summary>Takes the entry of an index, and forgets those before it.</summary>
+    /// <summary>Removes and returns the entry at an index, and discards earlier ones.</summary>
     public LogEntry? Take(ulong index)
     {
         while (_entries.Count > 0)

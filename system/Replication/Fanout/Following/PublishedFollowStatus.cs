@@ -4,16 +4,14 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Following;
 
-/// <summary>The loop writes, anybody reads. Thread-safe.</summary>
+/// <summary>A read replica's status, written by its loop and readable from any thread.</summary>
 internal sealed class PublishedFollowStatus
 {
     private readonly object _gate = new();
     private ReadReplicaStatus _status = new();
 
-    /// <summary>What was dropped.</summary>
     public FanoutCounters Counters { get; } = new();
 
-    /// <summary>What the replica looks like.</summary>
     public ReadReplicaStatus Read()
     {
         lock (_gate)

@@ -1,8 +1,7 @@
-// A read replica, from opening its state to closing it. It is not a member: it votes for nothing, acknowledges nothing, and only ever
-// holds what is committed. Its state is a tree of its own; after a restart it goes on from what the tree holds, and asks for the rest.
+// The lifecycle of a read replica. It is not a member: it never votes or acknowledges, and holds only committed entries. Its state is its
+// own tree; after a restart it continues from the tree's contents and requests the rest.
 //
-// Lifecycle: Start once; Stop any number of times from anywhere. What ends it from within faults Completion; StopAsync is still to be
-// called then.
+// Lifecycle: Start once; Stop any number of times from anywhere. An internal failure faults Completion; StopAsync must still be called.
 
 using System.Buffers;
 using Microsoft.Extensions.Logging;
@@ -18,7 +17,7 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Replication.Fanout.Following;
 
 /// <summary>Follows the committed entries of a cluster and answers queries from its own copy of the state. Thread-safe.</summary>
-#pragma warning disable CA1001 // StopAsync is the end of it; the token source holds no timer and no handle.
+#pragma warning disable CA1001 // StopAsync ends its lifetime; the token source holds no timer and no handle.
 public sealed class ReadReplica
 #pragma warning restore CA1001
 {
@@ -37,10 +36,10 @@ public sealed class ReadReplica
     private volatile ReplicatedStateMachine? _machine;
     private bool _started;
 
-    /// <param name="platform">Everything outside.</param>
+    /// <param name="platform">Clock, disk, messaging and tasks.</param>
     /// <param name="options">Validated here.</param>
-    /// <param name="observer">Sees what is applied.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <param name="observer">Observes the applied entries.</param>
+    /// <exception cref="ArgumentException">The options are invalid.</exception>
     public ReadReplica(IPlatform platform, ReadReplicaOptions options, IReadReplicaObserver? observer = null)
     {
         ArgumentNullException.ThrowIfNull(platform);
@@ -55,21 +54,22 @@ public sealed class ReadReplica
         _work = _scope.CreateChild("work");
     }
 
-    /// <summary>Ends when the replica has stopped; faults, at once, with the error that ended it from within.</summary>
+    /// <summary>Completes when the replica has stopped; faults at once if an internal error ends it.</summary>
     public Task Completion => _completion.Task;
 
-    /// <summary>What it looks like now.</summary>
     public ReadReplicaStatus Status => _published.Read();
 
     /// <summary>
-    /// The graph as it is applied, to be read from snapshots; null unless the replica runs. Ask anew for each snapshot: a state that a
-    /// member sends takes its place.
+    /// The applied graph, to be read through snapshots; null unless the replica is running. Read this property again for each snapshot,
+    /// because a state received from a member replaces the graph.
     /// </summary>
     public GraphStore? Graph => Completion.IsCompleted ? null : _machine?.Graph;
 
     /// <summary>Opens the state and begins to follow. Leaves nothing open when it fails.</summary>
-    /// <exception cref="InvalidOperationException">Started before.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled, or the replica stopped, before or meanwhile.</exception>
+    /// <exception cref="InvalidOperationException">The replica was already started.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// The token was cancelled, or the replica was stopped before or during the call.
+    /// </exception>
     /// <exception cref="DataFolderException">The data folder is in use, or belongs to a node or to another cluster.</exception>
     /// <exception cref="Storage.Lsm.LsmException">The tree is damaged, or the disk failed.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
@@ -104,7 +104,7 @@ public sealed class ReadReplica
         }
         catch (Exception exception)
         {
-            // To be told to stop is no error: then it ends as any stop does.
+            // Cancellation is not an error, so the replica ends as it does for any stop.
             if (exception is not OperationCanceledException)
             {
                 Fault(exception);
@@ -115,30 +115,31 @@ public sealed class ReadReplica
         }
     }
 
-    /// <summary>Answers a query from the state that is applied now, which may be behind the cluster.</summary>
+    /// <summary>Answers a query from the currently applied state, which may lag the cluster.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
-    /// <exception cref="ObjectDisposedException">The replica does not run.</exception>
+    /// <exception cref="ObjectDisposedException">The replica is not running.</exception>
     public async Task<ReplicaAnswer> AskAsync(GraphQuery query, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(query);
         var encoded = new ArrayBufferWriter<byte>();
         query.Encode(encoded);
-        var asked = new ReplicaQuery(encoded.WrittenMemory);
+        var pending = new ReplicaQuery(encoded.WrittenMemory);
         using TokenSubscription subscription = cancellationToken.Subscribe(
-            static (state, token) => ((ReplicaQuery)state!).Answer.TrySetCanceled(token), asked);
-        if (!await _inbox.PostAsync(new FollowInput(default, IsControl: false, 0, asked), cancellationToken))
+            static (state, token) => ((ReplicaQuery)state!).Answer.TrySetCanceled(token), pending);
+        if (!await _inbox.PostAsync(new FollowInput(default, IsControl: false, 0, pending), cancellationToken))
         {
-            throw new ObjectDisposedException(nameof(ReadReplica), "the read replica does not run");
+            throw new ObjectDisposedException(nameof(ReadReplica), "the read replica is not running");
         }
 
-        return await asked.Answer.Task;
+        return await pending.Answer.Task;
     }
 
     /// <summary>
-    /// Ends every task, answers who waits, and closes every handle. Idempotent, safe from anywhere. All callers wait for the same end.
+    /// Ends every task, fails waiting queries, and closes every handle. Idempotent and thread-safe. All callers wait for the same shutdown.
     /// </summary>
-    /// <exception cref="StopTimeoutException">Something did not end within <see cref="ReadReplicaOptions.StopBound"/>; a later call waits
-    /// again.</exception>
+    /// <exception cref="StopTimeoutException">
+    /// The shutdown did not finish within <see cref="ReadReplicaOptions.StopBound"/>; a later call waits again.
+    /// </exception>
     public async Task StopAsync()
     {
         _stopRequested.Cancel();
@@ -160,7 +161,7 @@ public sealed class ReadReplica
             Fault(exception);
             if (!DeviceFailure.Is(exception))
             {
-                // A device that fails is an event of operation. Anything else is a bug, and whoever hosts the tasks must hear of it.
+                // A device failure is expected in operation. Anything else is a bug, and must reach the task host.
                 throw;
             }
         }
@@ -211,7 +212,7 @@ public sealed class ReadReplica
         }
     }
 
-    // What does not end in time must not keep the rest from being closed.
+    // A part that does not stop in time must not keep the others from being closed.
     private static async Task<StopTimeoutException?> TryStopAsync(Task stopping)
     {
         try
@@ -229,7 +230,7 @@ public sealed class ReadReplica
     {
         if (_completion.TrySetException(exception))
         {
-            // Seen here, so that nobody has to look at it.
+            // Mark the exception as observed, so that callers need not await Completion.
             _ = _completion.Task.Exception;
         }
     }

@@ -4,33 +4,33 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Following;
 
-/// <summary>What a read replica looks like.</summary>
+/// <summary>The status of a read replica.</summary>
 public sealed record ReadReplicaStatus
 {
-    /// <summary>The last entry that it applied.</summary>
+    /// <summary>The last applied entry.</summary>
     public LogPosition Applied { get; init; }
 
-    /// <summary>The highest index that it has heard of.</summary>
+    /// <summary>The highest index that the replica knows to exist.</summary>
     public ulong Known { get; init; }
 
-    /// <summary>The ROUTER of the member that it follows.</summary>
+    /// <summary>The ROUTER address of the member being followed.</summary>
     public NetworkAddress Source { get; init; }
 
-    /// <summary>What that member thinks of it; none before it has answered.</summary>
+    /// <summary>That member's assessment of the replica; None until it has answered.</summary>
     public ReplicaHealth Health { get; init; }
 
-    /// <summary>Why the last member that it tried cannot be followed; null once it follows one.</summary>
+    /// <summary>Why the last member that was tried cannot be followed; null once a member is followed.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>How often it turned from a silent member to the next.</summary>
+    /// <summary>How often the replica switched to another member.</summary>
     public long SourceChanges { get; init; }
 
-    /// <summary>Holes that it found.</summary>
+    /// <summary>Number of gaps detected.</summary>
     public long Gaps { get; init; }
 
-    /// <summary>Entries that it had already and skipped.</summary>
+    /// <summary>Number of duplicate entries skipped.</summary>
     public long Repeated { get; init; }
 
-    /// <summary>Payloads that were not what the wire format says, or entries that it cannot apply.</summary>
+    /// <summary>Number of payloads that violated the wire format, and of entries that could not be applied.</summary>
     public long Malformed { get; init; }
 }

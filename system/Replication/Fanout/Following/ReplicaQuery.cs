@@ -6,6 +6,6 @@ internal sealed class ReplicaQuery(ReadOnlyMemory<byte> query)
     /// <summary>The encoded query.</summary>
     public ReadOnlyMemory<byte> Query => query;
 
-    /// <summary>Completed by the loop, or by whoever asked when it gives up.</summary>
+    /// <summary>Completed by the loop, or cancelled by the caller.</summary>
     public TaskCompletionSource<ReplicaAnswer> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 }

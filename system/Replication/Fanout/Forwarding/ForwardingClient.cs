@@ -1,12 +1,11 @@
-// Writes for those who reach the cluster by message sockets only. A command is pushed to the members in turn and the reply comes from the
-// ROUTER of the one that took it. Messages may be lost in silence, so what is not answered in time is sent again: same ticket, same bytes.
-// The command carries session and request number, so it is applied exactly once, by whichever members it came to. What cannot be decided
-// is said to be unknown.
+// Writes for clients that reach the cluster only through message sockets. A command is pushed to the members round-robin, and the reply
+// comes from the ROUTER of the member that took it. Messages may be lost silently, so a command that is not answered in time is resent with
+// the same ticket and bytes. The command carries its session and request number, so it is applied exactly once, regardless of which members
+// received it. An outcome that cannot be determined is reported as unknown.
 //
-// A DEALER that only receives never learns that the other end of a connection is gone without a word: after some replies were missed, the
-// sockets are opened anew.
+// A DEALER that only receives never notices that its peer has vanished, so the sockets are reopened after a few missed replies.
 //
-// Concurrency model: operations take turns; the one whose turn it is sends and receives. No task of its own.
+// Concurrency model: operations run one at a time, and the running one sends and receives. The client starts no tasks.
 
 using System.Buffers;
 using System.Text;
@@ -24,7 +23,7 @@ namespace SimGraph.Replication.Fanout.Forwarding;
 /// <summary>Forwards writes to a cluster over message sockets. Thread-safe; one operation at a time.</summary>
 public sealed class ForwardingClient
 {
-    // Missed replies in a row after which the connections are not trusted any more.
+    // Consecutive missed replies after which the sockets are reopened.
     private const int MissedMax = 2;
 
     private readonly IPlatform _platform;
@@ -37,9 +36,9 @@ public sealed class ForwardingClient
     private int _missed;
     private ulong _ticket;
 
-    /// <param name="platform">Everything outside.</param>
+    /// <param name="platform">Clock, messaging and randomness.</param>
     /// <param name="options">Validated here.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <exception cref="ArgumentException">The options are invalid.</exception>
     public ForwardingClient(IPlatform platform, ForwardingOptions options)
     {
         ArgumentNullException.ThrowIfNull(platform);
@@ -52,17 +51,18 @@ public sealed class ForwardingClient
         _session = new WriteSession(
             async (_, command, attempts, token) => new CommandAnswer(await ForwardAsync(command, attempts, token)));
 
-        // Replies to an earlier life of the same name must not be taken for this one's.
+        // A random start keeps replies to an earlier run with the same name from being mistaken for this run's.
         _ticket = (ulong)platform.Random.Get("forwarding.ticket").NextInt64(1, long.MaxValue / 2);
     }
 
-    /// <summary>Applies a command exactly once; returns when it is committed, with what the graph made of it.</summary>
-    /// <exception cref="OutcomeUnknownException">It was forwarded, and nobody can tell whether it is applied.</exception>
-    /// <exception cref="RequestRefusedException">It cannot be served, or too many operations of this client wait; it was not
-    /// applied.</exception>
-    /// <exception cref="TimeoutException">No member answered in time; it was not applied.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled; it was not applied.</exception>
-    /// <exception cref="ObjectDisposedException">The client is stopped; it was not applied.</exception>
+    /// <summary>Applies a command exactly once, and returns its outcome when it is committed.</summary>
+    /// <exception cref="OutcomeUnknownException">The command was forwarded, and may or may not be applied.</exception>
+    /// <exception cref="RequestRefusedException">
+    /// The command cannot be served, or too many operations of this client are waiting; it was not applied.
+    /// </exception>
+    /// <exception cref="TimeoutException">No member answered in time; the command was not applied.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled; the command was not applied.</exception>
+    /// <exception cref="ObjectDisposedException">The client is stopped; the command was not applied.</exception>
     public async Task<GraphOutcome> WriteAsync(GraphCommand command, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(command);
@@ -77,7 +77,7 @@ public sealed class ForwardingClient
             cancellationToken);
     }
 
-    /// <summary>Ends the present operation and closes the sockets. Idempotent, safe from anywhere.</summary>
+    /// <summary>Cancels the current operation and closes the sockets. Idempotent and thread-safe.</summary>
     public Task StopAsync() => _turns.StopAsync(CloseAsync);
 
     private async Task<ClientResult> ForwardAsync(ReadOnlyMemory<byte> command, Attempts attempts, CancellationToken token)
@@ -103,12 +103,12 @@ public sealed class ForwardingClient
                 _missed = 0;
                 if (reply.Status == ForwardStatus.Done)
                 {
-                    // An answer decides: what it says holds for every attempt with these bytes.
+                    // A result is final: it holds for every attempt with these bytes.
                     attempts.MayBeApplied = wasSent && attempts.MayBeApplied;
                     return ClientResult.Decode(reply.Body.Span);
                 }
 
-                Judge(reply, attempts, wasSent);
+                HandleFailure(reply, attempts, wasSent);
             }
             catch (OperationCanceledException) when (deadline.Expired)
             {
@@ -123,7 +123,7 @@ public sealed class ForwardingClient
         }
     }
 
-    private static void Judge(ForwardReply reply, Attempts attempts, bool wasSent)
+    private static void HandleFailure(ForwardReply reply, Attempts attempts, bool wasSent)
     {
         attempts.LastFailure = Encoding.UTF8.GetString(reply.Body.Span);
         if (reply.Status == ForwardStatus.Refused)
@@ -149,7 +149,7 @@ public sealed class ForwardingClient
             }
             catch (ProtocolException)
             {
-                // Not for us; the deadline goes on.
+                // Ignore the malformed message and keep waiting until the deadline.
             }
         }
     }

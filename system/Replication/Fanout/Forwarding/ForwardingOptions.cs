@@ -4,26 +4,26 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Fanout.Forwarding;
 
-/// <summary>How a client forwards its writes. <see cref="Validate"/> says what is wrong with it.</summary>
+/// <summary>Options for a client that forwards its writes, checked by <see cref="Validate"/>.</summary>
 public sealed record ForwardingOptions
 {
-    /// <summary>Its name, unique among the forwarding clients of the cluster.</summary>
+    /// <summary>The client's name, unique among the forwarding clients of the cluster.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Members to which commands are pushed, in turn.</summary>
+    /// <summary>The members that commands are pushed to, round-robin.</summary>
     public required ImmutableArray<ForwardingTarget> Targets { get; init; }
 
-    /// <summary>How long a reply may take before the command is forwarded again. 5 s.</summary>
+    /// <summary>Timeout after which a command is forwarded again. Default 5 s.</summary>
     public TimeSpan ReplyLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>No further attempt is begun after this long, and no longer does an operation wait for its turn. 60 s.</summary>
+    /// <summary>Time after which an operation starts no further attempt, or stops waiting for its turn. Default 60 s.</summary>
     public TimeSpan OperationLimit { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Operations of one client at a time, of which one is under way and the others wait; more are refused. 1,024.</summary>
+    /// <summary>Maximum concurrent operations of one client: one runs, the others wait, and more are refused. Default 1,024.</summary>
     public int OperationsMax { get; init; } = 1024;
 
-    /// <summary>Throws if the options make no sense.</summary>
-    /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
+    /// <summary>Throws if the options are invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option.</exception>
     public void Validate()
     {
         Require(!string.IsNullOrEmpty(Name), "Name is empty");

@@ -1,16 +1,15 @@
-// Judges read replicas by what they report and when, on the publisher's monotonic clock alone, so that no other clock matters. Differences
-// of indexes are taken only where they cannot be negative: a replica that follows another member may well be ahead of this one, and is
-// then not behind by 2^64 entries. A replica is known from its first report on, which counts as heard just now: there is no time before it
-// that could make it late.
+// Assesses read replicas by the content and timing of their reports, using only the publisher's monotonic clock. Indexes are subtracted
+// only where the result cannot be negative: a replica that follows another member may be ahead of this one, and must not appear to lag by
+// 2^64 entries. A replica is known from its first report, which counts as current, so earlier time cannot make it late.
 //
-// A pure core: no task, no socket. Concurrency model: one lock; no call-out under it.
+// A pure core: no task, no socket. Concurrency model: one lock, with no callbacks under it.
 
 namespace SimGraph.Replication.Fanout.Health;
 
-/// <summary>The standing of every read replica of a publisher. Thread-safe.</summary>
+/// <summary>Tracks the health of every read replica of a publisher. Thread-safe.</summary>
 public sealed class HealthMonitor
 {
-    // One sample a beat: together they reach further back than any lag that matters.
+    // One sample per beat; together they reach further back than any lag that matters.
     private const int SamplesMax = 64;
 
     private readonly object _gate = new();
@@ -27,7 +26,7 @@ public sealed class HealthMonitor
         _options = options;
     }
 
-    /// <summary>The publisher has applied so much by now.</summary>
+    /// <summary>Records the publisher's last applied index at this time.</summary>
     public void Published(ulong lastIndex, TimeSpan now)
     {
         lock (_gate)
@@ -47,8 +46,8 @@ public sealed class HealthMonitor
         }
     }
 
-    /// <summary>A replica has reported.</summary>
-    /// <returns>Its standing before and after.</returns>
+    /// <summary>Records a replica's report.</summary>
+    /// <returns>The replica's health before the report, and its standing after it.</returns>
     public (ReplicaHealth Before, ReplicaStanding After) Heard(string name, ulong appliedIndex, TimeSpan now)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
@@ -57,19 +56,19 @@ public sealed class HealthMonitor
             if (!_replicas.TryGetValue(name, out Replica? replica))
             {
                 MakeRoom();
-                replica = new Replica { HeardAt = now };
+                replica = new Replica { ReportedAt = now };
                 _replicas.Add(name, replica);
             }
 
-            ReplicaHealth before = replica.IsNew ? ReplicaHealth.None : Judge(name, replica, now).Health;
+            ReplicaHealth before = replica.IsNew ? ReplicaHealth.None : StandingOf(name, replica, now).Health;
             replica.IsNew = false;
-            replica.HeardAt = now;
+            replica.ReportedAt = now;
             replica.Applied = appliedIndex;
-            return (before, Judge(name, replica, now));
+            return (before, StandingOf(name, replica, now));
         }
     }
 
-    /// <summary>The standing of every replica now, by name.</summary>
+    /// <summary>The current standing of every replica, sorted by name.</summary>
     public IReadOnlyList<ReplicaStanding> Assess(TimeSpan now)
     {
         lock (_gate)
@@ -77,22 +76,22 @@ public sealed class HealthMonitor
             var standings = new List<ReplicaStanding>(_replicas.Count);
             foreach (KeyValuePair<string, Replica> replica in _replicas)
             {
-                standings.Add(Judge(replica.Key, replica.Value, now));
+                standings.Add(StandingOf(replica.Key, replica.Value, now));
             }
 
             return standings;
         }
     }
 
-    private ReplicaStanding Judge(string name, Replica replica, TimeSpan now)
+    private ReplicaStanding StandingOf(string name, Replica replica, TimeSpan now)
     {
-        ulong behind = _last > replica.Applied ? _last - replica.Applied : 0;
-        TimeSpan lag = behind > 0 ? now - FirstMissedAt(replica.Applied, now) : TimeSpan.Zero;
-        TimeSpan silence = now - replica.HeardAt;
+        ulong missing = _last > replica.Applied ? _last - replica.Applied : 0;
+        TimeSpan lag = missing > 0 ? now - FirstMissedAt(replica.Applied, now) : TimeSpan.Zero;
+        TimeSpan silence = now - replica.ReportedAt;
         ReplicaHealth health = silence >= _options.SilenceLimit ? ReplicaHealth.Unhealthy
-            : silence > _options.ReportLimit || behind > _options.IndexesBehindMax || lag > _options.LagMax ? ReplicaHealth.Degraded
+            : silence > _options.ReportLimit || missing > _options.IndexesBehindMax || lag > _options.LagMax ? ReplicaHealth.Degraded
             : ReplicaHealth.Healthy;
-        return new ReplicaStanding(name, health, replica.Applied, behind, lag, silence);
+        return new ReplicaStanding(name, health, replica.Applied, missing, lag, silence);
     }
 
     private TimeSpan FirstMissedAt(ulong applied, TimeSpan now)
@@ -118,7 +117,7 @@ public sealed class HealthMonitor
         string? oldest = null;
         foreach (KeyValuePair<string, Replica> replica in _replicas)
         {
-            if (oldest is null || replica.Value.HeardAt < _replicas[oldest].HeardAt)
+            if (oldest is null || replica.Value.ReportedAt < _replicas[oldest].ReportedAt)
             {
                 oldest = replica.Key;
             }
@@ -131,7 +130,7 @@ public sealed class HealthMonitor
     {
         public bool IsNew { get; set; } = true;
 
-        public TimeSpan HeardAt { get; set; }
+        public TimeSpan ReportedAt { get; set; }
 
         public ulong Applied { get; set; }
     }

@@ -1,17 +1,17 @@
 namespace SimGraph.Replication.Fanout.Health;
 
-/// <summary>What a publisher thinks of a read replica. Values are part of the wire format.</summary>
+/// <summary>A publisher's assessment of a read replica. Values are part of the wire format.</summary>
 public enum ReplicaHealth : byte
 {
-    /// <summary>Nothing; never valid.</summary>
+    /// <summary>No assessment; never valid on the wire.</summary>
     None = 0,
 
-    /// <summary>It reports, and keeps up.</summary>
+    /// <summary>The replica reports on time and keeps up.</summary>
     Healthy = 1,
 
-    /// <summary>It reports late, or is behind.</summary>
+    /// <summary>The replica reports late, or lags.</summary>
     Degraded = 2,
 
-    /// <summary>It has been silent for long.</summary>
+    /// <summary>The replica has been silent for a long time.</summary>
     Unhealthy = 3,
 }

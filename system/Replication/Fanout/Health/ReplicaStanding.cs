@@ -1,11 +1,11 @@
 namespace SimGraph.Replication.Fanout.Health;
 
-/// <summary>What a publisher knows of a read replica.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Health">The verdict.</param>
-/// <param name="AppliedIndex">The last entry that it said to have applied.</param>
-/// <param name="IndexesBehind">Entries that the publisher has and it has not; 0 also when it is ahead of the publisher.</param>
-/// <param name="Lag">For how long the first of them has been there; 0 when there is none.</param>
-/// <param name="Silence">Age of its last report.</param>
+/// <summary>A publisher's view of a read replica.</summary>
+/// <param name="Name">The replica's name.</param>
+/// <param name="Health">The publisher's assessment.</param>
+/// <param name="AppliedIndex">The last entry that the replica reported as applied.</param>
+/// <param name="IndexesBehind">Number of the publisher's entries that the replica lacks; 0 if it is ahead of the publisher.</param>
+/// <param name="Lag">Age of the first missing entry; 0 if none is missing.</param>
+/// <param name="Silence">Age of the replica's last report.</param>
 public sealed record ReplicaStanding(
     string Name, ReplicaHealth Health, ulong AppliedIndex, ulong IndexesBehind, TimeSpan Lag, TimeSpan Silence);

@@ -5,7 +5,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
-/// <summary>Sees what a node applies, for the publisher.</summary>
+/// <summary>Passes the entries that a node applies to the publisher.</summary>
 internal sealed class AppliedTap(PublishFeed feed, IReplicaObserver? inner) : ReplicaTap(inner)
 {
     public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)

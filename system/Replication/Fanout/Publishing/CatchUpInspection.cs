@@ -6,7 +6,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
-/// <summary>Takes what a replica misses out of a node: entries if its log holds them, else its whole state.</summary>
+/// <summary>Fetches the data that a replica lacks from a node: entries if the log still holds them, otherwise the entire state.</summary>
 internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze) : AnsweredInspection<CatchUpResult>
 {
     protected override CatchUpResult Nothing => default;

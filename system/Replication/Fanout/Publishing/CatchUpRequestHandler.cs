@@ -1,6 +1,6 @@
-// Answers replicas that miss something: from the log, or with a whole state where the log is cut. One task, so that one request is served
-// at a time and nothing about transfers is shared. A transfer moves on only when its next chunk is asked for: a chunk that is dropped on
-// the way is asked for again, never skipped.
+// Serves replicas that lack entries: from the log, or with the entire state if the log is compacted. One task serves one request at a time,
+// so transfers need no synchronization. A transfer advances only when its next chunk is requested, so a dropped chunk is requested again
+// and never skipped.
 
 using SimGraph.Replication.Fanout.Wire;
 using SimGraph.Replication.Node;
@@ -20,10 +20,10 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
     /// <summary>Adds a request. False when there are too many.</summary>
     public bool TryAdd(CatchUpJob job) => _jobs.TryPost(job);
 
-    /// <summary>Lets transfers that nobody asks for end.</summary>
+    /// <summary>Schedules the cleanup of idle transfers.</summary>
     public void Watch() => _jobs.TryPost(default);
 
-    /// <summary>Serves until it is cancelled, then lets every state go.</summary>
+    /// <summary>Serves requests until cancelled, then releases every frozen state.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         try
@@ -106,7 +106,7 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
         }
         catch (Exception exception) when (DeviceFailure.Is(exception))
         {
-            // The read replica asks again. If the disk stays broken, the node's own loop fails on it.
+            // The read replica retries. If the disk stays broken, the node's own loop fails on it.
             chunk = null;
             await EndAsync(transfer);
         }

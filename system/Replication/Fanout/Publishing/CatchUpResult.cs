@@ -4,5 +4,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
-/// <summary>What a <see cref="CatchUpInspection"/> found: entries, a state, or why there is none; all empty when the node stops.</summary>
+/// <summary>
+/// The result of a <see cref="CatchUpInspection"/>: entries, a state, or a refusal reason. All are empty if the node is stopping.
+/// </summary>
 internal readonly record struct CatchUpResult(RefusalReason Reason, IReadOnlyList<LogEntry>? Entries, FrozenState? State);

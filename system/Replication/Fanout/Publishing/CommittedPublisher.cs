@@ -1,8 +1,9 @@
-// The member's side of the fan-out: publishes what its node applies, judges and helps the replicas that follow, and takes forwarded
-// writes. Any member may publish: only committed entries are, so replicas that follow different members follow the same history.
+// The member's side of the fan-out: publishes the entries that its node applies, tracks the health of read replicas, serves their
+// catch-ups, and accepts forwarded writes. Any member may publish: only committed entries are sent, so replicas that follow different
+// members see the same history.
 //
-// Concurrency model: each socket has one task that receives and one that sends; between the tasks are bounded mailboxes. Start once; Stop
-// any number of times from anywhere. Fault model: nothing here can harm the node: what cannot be sent is dropped and asked for again.
+// Concurrency model: each socket has one task that receives and one that sends, connected by bounded mailboxes. Start once; Stop any number
+// of times from anywhere. Fault model: nothing here can harm the node; a message that cannot be sent is dropped and requested again.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Replication.Fanout.Health;
@@ -16,7 +17,7 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Replication.Fanout.Publishing;
 
 /// <summary>Publishes the committed entries of a node to read replicas. Thread-safe.</summary>
-#pragma warning disable CA1001 // StopAsync is the end of it; the token source holds no timer and no handle.
+#pragma warning disable CA1001 // StopAsync ends its lifetime; the token source holds no timer and no handle.
 public sealed class CommittedPublisher
 #pragma warning restore CA1001
 {
@@ -35,9 +36,9 @@ public sealed class CommittedPublisher
     private readonly List<IMessageSocket> _sockets = [];
     private bool _started;
 
-    /// <param name="platform">Everything outside.</param>
+    /// <param name="platform">Clock, network, messaging and tasks.</param>
     /// <param name="options">Validated here.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <exception cref="ArgumentException">The options are invalid.</exception>
     public CommittedPublisher(IPlatform platform, PublisherOptions options)
     {
         ArgumentNullException.ThrowIfNull(platform);
@@ -51,7 +52,6 @@ public sealed class CommittedPublisher
         _scope = new TaskScope(platform.Tasks, "publisher");
     }
 
-    /// <summary>What it looks like now.</summary>
     public PublisherStatus Status => new()
     {
         Last = _feed.Last,
@@ -61,15 +61,17 @@ public sealed class CommittedPublisher
         RepliesDropped = _counters.RepliesDroppedCount,
     };
 
-    /// <summary>The observer to give to the node: it is how the publisher learns what is applied.</summary>
-    /// <param name="inner">Another observer, which sees everything too.</param>
+    /// <summary>Creates the observer to pass to the node, through which the publisher receives the applied entries.</summary>
+    /// <param name="inner">Another observer, which also receives every call.</param>
     public IReplicaObserver Tap(IReplicaObserver? inner = null) => new AppliedTap(_feed, inner);
 
     /// <summary>Opens the sockets and begins to publish. Leaves nothing open when it fails.</summary>
     /// <param name="node">The started node that has the observer of <see cref="Tap"/>.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="InvalidOperationException">Started before.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled, or the publisher stopped, before or meanwhile.</exception>
+    /// <param name="cancellationToken">Cancels the start.</param>
+    /// <exception cref="InvalidOperationException">The publisher was already started.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// The token was cancelled, or the publisher was stopped before or during the call.
+    /// </exception>
     /// <exception cref="Runtime.Network.NetworkException">An address cannot be bound.</exception>
     public async Task StartAsync(ReplicaNode node, CancellationToken cancellationToken)
     {
@@ -99,11 +101,10 @@ public sealed class CommittedPublisher
         }
     }
 
-    /// <summary>
-    /// Ends every task and closes the sockets. Idempotent, safe from anywhere at any time. All callers wait for the same end.
-    /// </summary>
-    /// <exception cref="StopTimeoutException">Something did not end within twice <see cref="PublisherOptions.StopLimit"/>; a later call
-    /// waits again.</exception>
+    /// <summary>Ends every task and closes the sockets. Idempotent and thread-safe. All callers wait for the same shutdown.</summary>
+    /// <exception cref="StopTimeoutException">
+    /// The shutdown did not finish within twice <see cref="PublisherOptions.StopLimit"/>; a later call waits again.
+    /// </exception>
     public async Task StopAsync()
     {
         _stopRequested.Cancel();

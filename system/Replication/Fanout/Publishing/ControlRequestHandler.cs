@@ -1,6 +1,6 @@
-// The ROUTER of a publisher: what replicas say comes in by one task, every answer goes out by another. Reports are answered at once, from
-// memory; what takes longer is for the catch-up request handler, so that a replica that needs a whole state never delays the health of the
-// others.
+// The ROUTER of a publisher: one task receives the replicas' messages, and another sends all responses. Reports are answered at once, from
+// memory. Slower work goes to the catch-up request handler, so that a replica that needs the entire state never delays the health reports
+// of the others.
 
 using System.Text;
 using SimGraph.Replication.Fanout.Health;
@@ -21,7 +21,6 @@ internal sealed class ControlRequestHandler(
 {
     private static readonly byte[] ReplicaPrefix = "r/"u8.ToArray();
 
-    /// <summary>Takes what replicas say.</summary>
     public async Task ReceiveAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -47,7 +46,7 @@ internal sealed class ControlRequestHandler(
             {
                 if (await router.SendAsync(reply, cancellationToken) != SendOutcome.Queued)
                 {
-                    // Whoever waits for it asks again.
+                    // The requester will retry.
                     platform.Probes.Reachable("fanout.reply-dropped");
                     counters.ReplyDropped();
                 }
@@ -59,7 +58,7 @@ internal sealed class ControlRequestHandler(
     {
         if (message.Count != 2 || !message[0].Span.StartsWith(ReplicaPrefix))
         {
-            throw new ProtocolException("not of a read replica");
+            throw new ProtocolException("not from a read replica");
         }
 
         ReadOnlyMemory<byte> payload = message[1];

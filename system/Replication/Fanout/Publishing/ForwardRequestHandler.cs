@@ -1,6 +1,6 @@
-// Proposes commands on behalf of those who cannot reach the leader themselves. Each worker asks the cluster as any client would, with the
-// caller's own session and request number inside the command: so a command that is forwarded again, here or at another member, is applied
-// once. A ticket that is being worked on is not taken a second time.
+// Proposes commands on behalf of clients that cannot reach the leader themselves. Each worker calls the cluster like any client, with the
+// sender's own session and request number inside the command. So a command that is forwarded again, here or at another member, is applied
+// once. A duplicate of a ticket in progress is ignored.
 
 using System.Text;
 using SimGraph.Replication.Client;
@@ -14,16 +14,16 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
-/// <summary>Takes forwarded commands from a PULL socket and brings them to the leader.</summary>
+/// <summary>Receives forwarded commands from a PULL socket and submits them to the leader.</summary>
 internal sealed class ForwardRequestHandler(
     IPlatform platform, PublisherOptions options, IMessageSocket pull, Mailbox<Message> replies, FanoutCounters counters)
 {
     private readonly object _gate = new();
     private readonly AsyncLock _turn = new();
-    private readonly HashSet<(string ReplyTo, ulong Ticket)> _underWay = [];
+    private readonly HashSet<(string ReplyTo, ulong Ticket)> _inProgress = [];
     private readonly Mailbox<ForwardRequest> _waiting = new(options.ForwardsMax);
 
-    /// <summary>Takes commands from the socket; waits when too many wait for the leader, and so lets the senders feel it.</summary>
+    /// <summary>Receives commands from the socket. Blocks when too many are queued, which applies backpressure to the senders.</summary>
     public async Task ReceiveAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -36,7 +36,7 @@ internal sealed class ForwardRequestHandler(
         }
     }
 
-    /// <summary>Brings commands to the leader, one at a time. Several may run.</summary>
+    /// <summary>Submits commands to the leader, one at a time. Several workers may run concurrently.</summary>
     public async Task WorkAsync(CancellationToken cancellationToken)
     {
         var caller = new ClusterCaller(platform, options.Cluster);
@@ -45,10 +45,10 @@ internal sealed class ForwardRequestHandler(
             while (true)
             {
                 ForwardRequest request = await TakeAsync(cancellationToken);
-                ForwardReply reply = await AskAsync(caller, request, cancellationToken);
+                ForwardReply reply = await SubmitAsync(caller, request, cancellationToken);
                 lock (_gate)
                 {
-                    _underWay.Remove((request.ReplyTo, request.Ticket));
+                    _inProgress.Remove((request.ReplyTo, request.Ticket));
                 }
 
                 await replies.PostAsync(new Message(Encoding.UTF8.GetBytes(request.ReplyTo), reply.Encode()), cancellationToken);
@@ -95,7 +95,7 @@ internal sealed class ForwardRequestHandler(
         bool isNew;
         lock (_gate)
         {
-            isNew = _underWay.Add((request.ReplyTo, request.Ticket));
+            isNew = _inProgress.Add((request.ReplyTo, request.Ticket));
         }
 
         if (!isNew)
@@ -109,9 +109,9 @@ internal sealed class ForwardRequestHandler(
     private static bool IsSessionGone(ReadOnlySpan<byte> result) =>
         result is [(byte)ClientResultStatus.SessionExpired or (byte)ClientResultStatus.StaleRequest, ..];
 
-    private async Task<ForwardReply> AskAsync(ClusterCaller caller, ForwardRequest request, CancellationToken cancellationToken)
+    private async Task<ForwardReply> SubmitAsync(ClusterCaller caller, ForwardRequest request, CancellationToken cancellationToken)
     {
-        // The sender does not see the attempts that are made here. After an unanswered one, it must not hear that nothing was applied.
+        // The sender does not see the attempts made here. After an unanswered one, the reply must not claim that nothing was applied.
         var attempts = new Attempts(platform.Clock.Elapsed());
         try
         {

@@ -1,5 +1,5 @@
-// From a node's state to the task that publishes. Applying never waits: what does not fit is not published, and every subscriber
-// finds the hole by its number. A beat goes the same way as the entries, so that it never overtakes them.
+// Carries applied entries from a node to the publishing task. Applying never waits: an entry that does not fit is not published, and
+// subscribers detect the gap by its index. Beats use the same queue, so that they never overtake entries.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Probes;
@@ -10,7 +10,7 @@ namespace SimGraph.Replication.Fanout.Publishing;
 /// <summary>Applied entries that wait to be published, in order. Thread-safe, one reader.</summary>
 internal sealed class PublishFeed(int entriesMax, IProbes probes)
 {
-    /// <summary>Entries may be large: a publisher that is late must not keep as many of them as there may be small ones.</summary>
+    /// <summary>Entries may be large, so the queue is bounded by bytes as well as by count.</summary>
     private const long BytesMax = 64L * 1024 * 1024;
 
     private readonly object _gate = new();
@@ -30,10 +30,9 @@ internal sealed class PublishFeed(int entriesMax, IProbes probes)
         }
     }
 
-    /// <summary>Entries that did not fit.</summary>
+    /// <summary>Number of entries dropped because the queue was full.</summary>
     public long Overruns => Interlocked.Read(ref _overruns);
 
-    /// <summary>An entry was applied.</summary>
     public void Add(LogEntry entry)
     {
         var position = new LogPosition(entry.Index, entry.Term);
@@ -43,11 +42,11 @@ internal sealed class PublishFeed(int entriesMax, IProbes probes)
             probes.Reachable("fanout.publisher-overrun");
         }
 
-        // Behind the entry, so that no beat speaks of an entry that is still to come behind it.
+        // Update the position after queueing the entry, so that no beat announces an entry that is queued after the beat.
         JumpTo(position);
     }
 
-    /// <summary>The state is at a position without the entries before it having been applied here.</summary>
+    /// <summary>Sets the last applied position without publishing the entries before it.</summary>
     public void JumpTo(LogPosition position)
     {
         lock (_gate)
@@ -56,15 +55,13 @@ internal sealed class PublishFeed(int entriesMax, IProbes probes)
         }
     }
 
-    /// <summary>A beat is due. One that does not fit is not missed: entries are under way.</summary>
+    /// <summary>Queues a beat. If the queue is full, the beat is not needed, because entries are being sent.</summary>
     public void AddBeat() => _items.TryPost(new FeedItem(null, Last));
 
     /// <summary>Waits for the next item; false when closed and empty.</summary>
     public Task<bool> WaitAsync(CancellationToken cancellationToken) => _items.WaitToReceiveAsync(cancellationToken);
 
-    /// <summary>Takes an entry or a beat.</summary>
     public bool TryTake(out FeedItem item) => _items.TryReceive(out item);
 
-    /// <summary>Takes nothing more.</summary>
     public void Close() => _items.Close();
 }

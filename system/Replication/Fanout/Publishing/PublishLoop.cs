@@ -3,7 +3,7 @@ using SimGraph.Runtime.Messaging;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
-/// <summary>Sends what the feed brings over every PUB: the one that binds, and those that connect out to further data centres.</summary>
+/// <summary>Sends the feed's items over every PUB: the one that binds, and those that connect to other data centres.</summary>
 internal sealed class PublishLoop(PublishFeed feed, IReadOnlyList<IMessageSocket> publishers, int self, ReadOnlyMemory<byte> topic)
 {
     public async Task RunAsync(CancellationToken cancellationToken)

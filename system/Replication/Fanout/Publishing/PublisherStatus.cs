@@ -3,7 +3,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
-/// <summary>What a publisher looks like now.</summary>
+/// <summary>The status of a publisher.</summary>
 public sealed record PublisherStatus
 {
     /// <summary>The last entry that its member has applied.</summary>
@@ -12,12 +12,12 @@ public sealed record PublisherStatus
     /// <summary>The read replicas that have reported, by name.</summary>
     public IReadOnlyList<ReplicaStanding> Replicas { get; init; } = [];
 
-    /// <summary>Applied entries that were left to the catch-up because too many waited.</summary>
+    /// <summary>Applied entries that were not published because the queue was full; replicas get them by catch-up.</summary>
     public long Overruns { get; init; }
 
-    /// <summary>Payloads that were not what the wire format says.</summary>
+    /// <summary>Payloads that violated the wire format.</summary>
     public long Malformed { get; init; }
 
-    /// <summary>Answers that no peer, or none with room, was there for.</summary>
+    /// <summary>Replies dropped because the peer was gone or its queue was full.</summary>
     public long RepliesDropped { get; init; }
 }

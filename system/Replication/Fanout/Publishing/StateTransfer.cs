@@ -6,7 +6,7 @@ using SimGraph.Storage.Lsm;
 namespace SimGraph.Replication.Fanout.Publishing;
 
 /// <summary>
-/// A whole state on its way to one replica, chunk by chunk as they are asked for. Dispose it, or the tree keeps what it pins.
+/// Sends an entire state to one replica, one requested chunk at a time. Dispose it, or the tree keeps the data that it pins.
 /// </summary>
 internal sealed class StateTransfer(ReadOnlyMemory<byte> replica, ulong request, FrozenState state, int chunkBytes) : IAsyncDisposable
 {
@@ -17,16 +17,15 @@ internal sealed class StateTransfer(ReadOnlyMemory<byte> replica, ulong request,
     private uint _next;
     private byte[] _lastPayload = [];
 
-    /// <summary>The catch-up that it answers.</summary>
+    /// <summary>The number of the catch-up request that this transfer answers.</summary>
     public ulong Request => request;
 
-    /// <summary>When a chunk was asked for last.</summary>
+    /// <summary>When a chunk was last requested.</summary>
     public TimeSpan AskedAt { get; set; }
 
-    /// <summary>Whether it is for that replica.</summary>
     public bool IsFor(ReadOnlySpan<byte> identity) => replica.Span.SequenceEqual(identity);
 
-    /// <summary>The payload with a chunk: the next one, or the one before it once more. Null for any other.</summary>
+    /// <summary>The payload of the next chunk, or of the previous one for a retry. Null for any other number.</summary>
     public async Task<byte[]?> ReadAsync(uint number, CancellationToken cancellationToken)
     {
         if (_next > 0 && number == _next - 1)

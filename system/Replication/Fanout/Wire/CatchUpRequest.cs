@@ -2,10 +2,10 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>A read replica asks for what follows.</summary>
+/// <summary>A read replica's request for missing entries.</summary>
 /// <param name="Request">Number of the request.</param>
-/// <param name="FromIndex">The first entry that it wants.</param>
-/// <param name="BytesMax">How much it can take in time; 0: as much as the member gives at most.</param>
+/// <param name="FromIndex">The first requested entry.</param>
+/// <param name="BytesMax">The largest response that the replica can receive in time; 0 for the member's own limit.</param>
 internal readonly record struct CatchUpRequest(ulong Request, ulong FromIndex, uint BytesMax)
 {
     public byte[] Encode()
@@ -21,7 +21,7 @@ internal readonly record struct CatchUpRequest(ulong Request, ulong FromIndex, u
         return writer.Finish();
     }
 
-    /// <exception cref="ProtocolException">Not such a request.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed.</exception>
     public static CatchUpRequest Decode(ReadOnlySpan<byte> payload)
     {
         WireReader reader = FanoutReader.Body(payload, "catch-up");
@@ -38,6 +38,6 @@ internal readonly record struct CatchUpRequest(ulong Request, ulong FromIndex, u
 
         request = request with { BytesMax = reader.ReadUInt32() };
         reader.End();
-        return request.BytesMax > 0 ? request : throw new ProtocolException("catch-up: nothing is asked for");
+        return request.BytesMax > 0 ? request : throw new ProtocolException("catch-up: the size limit is 0");
     }
 }

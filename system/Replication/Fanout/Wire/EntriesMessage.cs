@@ -3,10 +3,9 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>Entries that were asked for: without a gap, at least one.</summary>
+/// <summary>The response to a catch-up request: one or more contiguous entries.</summary>
 internal readonly record struct EntriesMessage(ulong Request, IReadOnlyList<LogEntry> Entries)
 {
-    /// <summary>Most entries of a message.</summary>
     public const int EntriesMax = EntryRun.EntriesMax;
 
     private const int HeadBytes = 2 * sizeof(ulong);
@@ -21,7 +20,7 @@ internal readonly record struct EntriesMessage(ulong Request, IReadOnlyList<LogE
         return writer.Finish();
     }
 
-    /// <exception cref="ProtocolException">Not entries, or one that cannot be applied.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed, or holds an entry that cannot be applied.</exception>
     public static EntriesMessage Decode(ReadOnlyMemory<byte> payload)
     {
         WireReader reader = FanoutReader.Body(payload.Span, "entries");

@@ -19,7 +19,7 @@ internal readonly record struct EntryMessage(int Publisher, LogEntry Entry)
         return writer.Finish();
     }
 
-    /// <exception cref="ProtocolException">Not an entry, or one that cannot be applied.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed, or holds an entry that cannot be applied.</exception>
     public static EntryMessage Decode(ReadOnlyMemory<byte> payload)
     {
         WireReader reader = FanoutReader.Body(payload.Span, "entry");

@@ -3,7 +3,7 @@ namespace SimGraph.Replication.Fanout.Wire;
 /// <summary>Kinds of fan-out payloads. Values are part of the wire format.</summary>
 internal enum FanoutKind : byte
 {
-    /// <summary>Nothing; never valid.</summary>
+    /// <summary>Never valid on the wire.</summary>
     None = 0,
     Entry = 1,
     Beat = 2,

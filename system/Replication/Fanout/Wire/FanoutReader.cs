@@ -2,11 +2,11 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>Looks at the head of a payload.</summary>
+/// <summary>Reads the header of a payload.</summary>
 internal static class FanoutReader
 {
     /// <summary>The kind of a payload.</summary>
-    /// <exception cref="ProtocolException">Too short, or of another version.</exception>
+    /// <exception cref="ProtocolException">The payload is too short, or has another version.</exception>
     public static FanoutKind KindOf(ReadOnlySpan<byte> payload)
     {
         var reader = new WireReader(payload, "fan-out payload");
@@ -16,6 +16,6 @@ internal static class FanoutReader
             : throw new ProtocolException($"fan-out payload: version {version}; this program speaks {FanoutWriter.Version}");
     }
 
-    /// <summary>Begins to read behind the head.</summary>
+    /// <summary>Returns a reader positioned after the header.</summary>
     public static WireReader Body(ReadOnlySpan<byte> payload, string what) => new(payload[FanoutWriter.HeadBytes..], what);
 }

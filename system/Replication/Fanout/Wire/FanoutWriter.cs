@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>Fills one payload whose length is known before.</summary>
+/// <summary>Writes one payload whose length is known in advance.</summary>
 internal ref struct FanoutWriter
 {
     /// <summary>Version and kind.</summary>
@@ -39,7 +39,7 @@ internal ref struct FanoutWriter
     /// <summary>The payload, which must be full.</summary>
     public readonly byte[] Finish()
     {
-        Runtime.Invariant.Check(_at == _payload.Length, "a payload is as long as was said before");
+        Runtime.Invariant.Check(_at == _payload.Length, "a payload has its declared length");
         return _payload;
     }
 

@@ -2,7 +2,7 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>What became of a forwarded command.</summary>
+/// <summary>The outcome of a forwarded command.</summary>
 internal readonly record struct ForwardReply(ulong Ticket, ForwardStatus Status, ReadOnlyMemory<byte> Body)
 {
     public byte[] Encode()
@@ -14,7 +14,7 @@ internal readonly record struct ForwardReply(ulong Ticket, ForwardStatus Status,
         return writer.Finish();
     }
 
-    /// <exception cref="ProtocolException">Not such a reply.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed.</exception>
     public static ForwardReply Decode(ReadOnlyMemory<byte> payload)
     {
         WireReader reader = FanoutReader.Body(payload.Span, "forward reply");
@@ -22,6 +22,6 @@ internal readonly record struct ForwardReply(ulong Ticket, ForwardStatus Status,
         var status = (ForwardStatus)reader.ReadByte();
         return status is ForwardStatus.Done or ForwardStatus.Refused or ForwardStatus.Unknown
             ? new ForwardReply(ticket, status, payload[^reader.Remaining..])
-            : throw new ProtocolException($"forward reply: {(byte)status} is no status");
+            : throw new ProtocolException($"forward reply: unknown status {(byte)status}");
     }
 }

@@ -3,7 +3,7 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>A command to be proposed on behalf of somebody else.</summary>
+/// <summary>A command that a member proposes on behalf of a client.</summary>
 internal readonly record struct ForwardRequest(string ReplyTo, ulong Ticket, ReadOnlyMemory<byte> Command)
 {
     /// <summary>Longest identity, as in ZeroMQ.</summary>
@@ -20,7 +20,7 @@ internal readonly record struct ForwardRequest(string ReplyTo, ulong Ticket, Rea
         return writer.Finish();
     }
 
-    /// <exception cref="ProtocolException">Not a forward.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed.</exception>
     public static ForwardRequest Decode(ReadOnlyMemory<byte> payload)
     {
         WireReader reader = FanoutReader.Body(payload.Span, "forward");
@@ -28,6 +28,6 @@ internal readonly record struct ForwardRequest(string ReplyTo, ulong Ticket, Rea
         ulong ticket = reader.ReadUInt64();
         return replyTo.Length > 0 && reader.Remaining > 0
             ? new ForwardRequest(replyTo, ticket, payload[^reader.Remaining..])
-            : throw new ProtocolException("forward: nobody to answer to, or nothing to do");
+            : throw new ProtocolException("forward: the reply address or the command is empty");
     }
 }

@@ -2,7 +2,7 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>A read replica asks for a chunk of the state that is being sent to it.</summary>
+/// <summary>A read replica's request for a chunk of the state that it is receiving.</summary>
 internal readonly record struct NextChunkRequest(ulong Request, uint Number)
 {
     public byte[] Encode()
@@ -13,7 +13,7 @@ internal readonly record struct NextChunkRequest(ulong Request, uint Number)
         return writer.Finish();
     }
 
-    /// <exception cref="ProtocolException">Not such a request.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed.</exception>
     public static NextChunkRequest Decode(ReadOnlySpan<byte> payload)
     {
         WireReader reader = FanoutReader.Body(payload, "next chunk");

@@ -2,7 +2,7 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>A request that is not served.</summary>
+/// <summary>A publisher's refusal of a request.</summary>
 internal readonly record struct RefusalMessage(ulong Request, RefusalReason Reason)
 {
     public byte[] Encode()

@@ -3,15 +3,15 @@ namespace SimGraph.Replication.Fanout.Wire;
 /// <summary>Why a request is not served. Values are part of the wire format.</summary>
 internal enum RefusalReason : byte
 {
-    /// <summary>Nothing; never valid.</summary>
+    /// <summary>Never valid on the wire.</summary>
     None = 0,
 
-    /// <summary>Too much to do: ask again later.</summary>
+    /// <summary>The member is overloaded; retry later.</summary>
     Busy = 1,
 
-    /// <summary>The member has not applied what is asked for.</summary>
+    /// <summary>The member has not applied the requested entry.</summary>
     NothingNewer = 2,
 
-    /// <summary>The member sends no such state, or no longer.</summary>
+    /// <summary>The member has no such state transfer in progress.</summary>
     NoTransfer = 3,
 }

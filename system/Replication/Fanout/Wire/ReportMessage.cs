@@ -3,7 +3,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>A read replica says how far it is.</summary>
+/// <summary>A read replica's progress report.</summary>
 internal readonly record struct ReportMessage(ulong Number, LogPosition Applied, ulong DurableIndex)
 {
     public byte[] Encode()

@@ -3,7 +3,7 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>A publisher says what it thinks of a replica that has reported.</summary>
+/// <summary>A publisher's response to a replica's report, with its assessment of the replica.</summary>
 internal readonly record struct StandingMessage(ulong Number, ulong LastIndex, ReplicaHealth Health)
 {
     public byte[] Encode()
@@ -15,7 +15,7 @@ internal readonly record struct StandingMessage(ulong Number, ulong LastIndex, R
         return writer.Finish();
     }
 
-    /// <exception cref="ProtocolException">Not a standing.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed.</exception>
     public static StandingMessage Decode(ReadOnlySpan<byte> payload)
     {
         WireReader reader = FanoutReader.Body(payload, "standing");
@@ -23,6 +23,6 @@ internal readonly record struct StandingMessage(ulong Number, ulong LastIndex, R
         reader.End();
         return standing.Health is ReplicaHealth.Healthy or ReplicaHealth.Degraded or ReplicaHealth.Unhealthy
             ? standing
-            : throw new ProtocolException($"standing: {(byte)standing.Health} is no health");
+            : throw new ProtocolException($"standing: unknown health {(byte)standing.Health}");
     }
 }

@@ -3,14 +3,14 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>A part of the whole state.</summary>
-/// <param name="Request">The catch-up that it answers.</param>
+/// <summary>One chunk of a state transfer.</summary>
+/// <param name="Request">The number of the catch-up request that the chunk answers.</param>
 /// <param name="Position">The last entry that is in the state.</param>
-/// <param name="Number">From 0.</param>
-/// <param name="IsLast">Whether length and hash are those of all chunks, and this one ends them.</param>
-/// <param name="StateLength">Bytes of all chunks.</param>
-/// <param name="StateHash">XxHash3 of them.</param>
-/// <param name="Data">Pairs; empty only in the last.</param>
+/// <param name="Number">The chunk number, starting at 0.</param>
+/// <param name="IsLast">Whether this is the last chunk; only then are the length and hash valid.</param>
+/// <param name="StateLength">Total size of all chunks.</param>
+/// <param name="StateHash">XxHash3 of all chunks.</param>
+/// <param name="Data">Key-value pairs; only the last chunk may be empty.</param>
 internal readonly record struct StateChunkMessage(
     ulong Request, LogPosition Position, uint Number, bool IsLast, ulong StateLength, ulong StateHash, ReadOnlyMemory<byte> Data)
 {
@@ -30,7 +30,7 @@ internal readonly record struct StateChunkMessage(
         return writer.Finish();
     }
 
-    /// <exception cref="ProtocolException">Not such a chunk.</exception>
+    /// <exception cref="ProtocolException">The payload is malformed.</exception>
     public static StateChunkMessage Decode(ReadOnlyMemory<byte> payload)
     {
         WireReader reader = FanoutReader.Body(payload.Span, "state chunk");
