@@ -191,7 +191,7 @@ public sealed class ReplicaScenarios
             ImmutableSortedDictionary<NodeId, NetworkAddress> addresses = Enumerable.Range(1, members)
                 .ToImmutableSortedDictionary(id => new NodeId(id), id => new NetworkAddress($"node{id}", 1));
             _nodes = [.. Enumerable.Range(1, members + joiners).Select(
-                id => new ReplicaNode(_site.AddMachine($"node{id}"), Options(new NodeId(id), id <= members ? addresses : NoMembers), this))];
+                id => new ReplicaNode(_site.AddMachine($"node{id}"), Options(new NodeId(id), id <= members ? addresses : NoPeers), this))];
             _administrator = new ClusterAdministrator(_site.AddMachine("operator"), new ClientOptions
             {
                 Addresses = [new NetworkAddress("node1", 1)],
@@ -208,7 +208,7 @@ public sealed class ReplicaScenarios
 
         internal int Memberships => Volatile.Read(ref _memberships);
 
-        private static ImmutableSortedDictionary<NodeId, NetworkAddress> NoMembers => ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty;
+        private static ImmutableSortedDictionary<NodeId, NetworkAddress> NoPeers => ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty;
 
         /// <summary>Sends a request that may or may not complete before the stop.</summary>
         internal async Task AdministerAsync(Func<ClusterAdministrator, Task> request)

@@ -51,23 +51,23 @@ internal sealed class LockTrial(World world, Machine machine, IPlatform platform
 
     private async Task<AsyncLock.Holder?> EnterOrCancelAsync()
     {
-        using var cancellation = new CancellationTokenSource();
+        using var source = new CancellationTokenSource();
         bool before = Percent(10);
         if (before)
         {
-            cancellation.Cancel();
+            source.Cancel();
         }
 
         Expectation turn = Ask(cancelled: before);
         AsyncLock.Holder? holder = null;
-        Task entering = JudgeAsync("EnterAsync", turn, async token => (holder = await _lock.EnterAsync(token)) is not null, cancellation.Token);
+        Task entering = JudgeAsync("EnterAsync", turn, async token => (holder = await _lock.EnterAsync(token)) is not null, source.Token);
         await PauseAsync();
         if (_waiting.Remove(turn))
         {
             turn.Decide(CallEnd.Cancelled, Now);
         }
 
-        cancellation.Cancel();
+        source.Cancel();
         await entering;
         return holder;
     }

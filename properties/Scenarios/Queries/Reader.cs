@@ -67,7 +67,7 @@ internal sealed class Reader(QueryMachine machine, string name)
             {
                 case 0:
                     IReadOnlyList<string> all = await query.Stream.CollectAsync(CollectMax, cancellation);
-                    Compare(all, query.Expected, isComplete: true);
+                    Compare(all, query.Expected, atEnd: true);
                     break;
                 case 1:
                     long count = await query.Stream.CountAsync(cancellation);
@@ -118,7 +118,7 @@ internal sealed class Reader(QueryMachine machine, string name)
             await machine.PauseAsync(_random, cancellation);
             if (!await query.Stream.WaitToReadAsync(cancellation))
             {
-                Compare(read, query.Expected, isComplete: true);
+                Compare(read, query.Expected, atEnd: true);
                 machine.Reached("query.read-to-the-end");
                 return;
             }
@@ -129,7 +129,7 @@ internal sealed class Reader(QueryMachine machine, string name)
             }
         }
 
-        Compare(read, query.Expected, isComplete: false);
+        Compare(read, query.Expected, atEnd: false);
     }
 
     private async Task AbandonAsync(ReaderCase query, CancellationToken cancellation)
@@ -208,7 +208,7 @@ internal sealed class Reader(QueryMachine machine, string name)
         }
     }
 
-    private void Compare(IReadOnlyList<string> read, List<string> expected, bool isComplete)
+    private void Compare(IReadOnlyList<string> read, List<string> expected, bool atEnd)
     {
         machine.World.Count("query.results", read.Count);
         for (int i = 0; i < read.Count; i++)
@@ -222,7 +222,7 @@ internal sealed class Reader(QueryMachine machine, string name)
         }
 
         machine.Check(
-            !isComplete || read.Count == expected.Count, "part-as-whole", $"the stream ended after {read.Count} of {expected.Count} results");
+            !atEnd || read.Count == expected.Count, "part-as-whole", $"the stream ended after {read.Count} of {expected.Count} results");
     }
 
     private void Explain(Exception exception, ReaderCase query, bool isEnded)
