@@ -66,12 +66,12 @@ internal sealed class CurveHandshake
     }
 
     /// <summary>
-    /// Lets NetMQ complete the handshake. A NetMQ socket has one key for all clients, so HELLO and WELCOME, the two commands that depend
-    /// on that key, are encrypted again on their way. The session keys are known only to NetMQ and the client.
+    /// Lets NetMQ complete the handshake. A NetMQ socket has one key for all clients, so HELLO and WELCOME, the two commands that depend on
+    /// that key, are re-encrypted in transit. The session keys are known only to NetMQ and the client.
     /// </summary>
     /// <param name="socket">The connection to the NetMQ socket.</param>
     /// <param name="innerKey">The secret key of that socket.</param>
-    /// <param name="cancellationToken">Ends the handshake.</param>
+    /// <param name="cancellationToken">Cancels the handshake.</param>
     public async Task CompleteAsync(IConnection socket, byte[] innerKey, CancellationToken cancellationToken)
     {
         await GreetAsync(socket, asServer: false, cancellationToken);
@@ -88,7 +88,7 @@ internal sealed class CurveHandshake
         byte[] initiate = [.. header, .. await ReadAsync(_client, (int)length, cancellationToken)];
         await socket.WriteAsync(initiate, cancellationToken);
 
-        // The first byte of READY. A recorded HELLO that is sent again never gets this far.
+        // The first byte of READY. A replayed HELLO never gets this far.
         await _client.WriteAsync(await ReadAsync(socket, 1, cancellationToken), cancellationToken);
     }
 

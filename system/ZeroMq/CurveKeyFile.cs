@@ -4,8 +4,8 @@ using System.Text;
 namespace SimGraph.ZeroMq;
 
 /// <summary>
-/// Text files with CURVE keys. A line has the type of its key, the key in Base64 and an optional comment. The type lets a reader refuse a
-/// secret key in the place of a public one. No error message quotes a file.
+/// Text files with CURVE keys. Each line has the key type, the key in Base64 and an optional comment. The type lets a reader refuse a
+/// secret key where a public one is expected. Error messages never quote a file's content.
 /// </summary>
 public static class CurveKeyFile
 {

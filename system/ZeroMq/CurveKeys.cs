@@ -38,8 +38,8 @@ public sealed class CurveKeys
     }
 
     /// <summary>
-    /// For each allowed client, the secret key that this process uses as its CURVE server. Only the two of them can derive the key pair,
-    /// so a client that addresses its HELLO to that pair proves that it is the allowed client.
+    /// For each allowed client, the secret key that this process uses as its CURVE server. Only this process and that client can derive the
+    /// key pair, so a client that addresses its HELLO to the pair proves its identity.
     /// </summary>
     internal ImmutableArray<byte[]> AsServer { get; }
 

@@ -1,7 +1,7 @@
-// NetMQ's CURVE encrypts, but it does not decide who may connect. It has no authentication handler (ZAP), so it accepts every client key,
-// and it skips CURVE altogether when a peer greets with ZMTP 1 or 2. A socket with keys therefore has no port of its own, not even on
-// loopback. It only connects to private loopback ports of this relay, which owns the real connections, checks the start of each handshake,
-// and then copies the encrypted bytes.
+// NetMQ's CURVE encrypts, but does not control which clients may connect. It has no authentication handler (ZAP), so it accepts every
+// client key, and it skips CURVE altogether when a peer greets with ZMTP 1 or 2. A socket with keys therefore has no port of its own, not
+// even on loopback. It only connects to private loopback ports of this relay, which owns the real connections, checks the start of each
+// handshake, and then copies the encrypted bytes.
 
 using System.Security.Cryptography;
 using NetMQ;
@@ -16,7 +16,7 @@ namespace SimGraph.ZeroMq;
 /// <param name="network">The real connections.</param>
 /// <param name="scope">Owns the tasks.</param>
 /// <param name="peersMax">Accepted connections above this number are closed at once.</param>
-/// <param name="handshakeLimit">The time that a peer has for its handshake.</param>
+/// <param name="handshakeLimit">The handshake timeout.</param>
 /// <param name="onSocket">Runs an action on the socket's owner thread, at a time when no message is partly read.</param>
 internal sealed class CurveRelay(
     CurveKeys keys, INetwork network, TaskScope scope, int peersMax, TimeSpan handshakeLimit, Func<Action<NetMQSocket>, Task> onSocket)
@@ -30,7 +30,7 @@ internal sealed class CurveRelay(
     private readonly byte[] _innerKey = RandomNumberGenerator.GetBytes(CurveKeys.KeyBytes);
     private int _peers;
 
-    // Owner thread.
+    // Owner thread only.
     private bool? _isServer;
 
     /// <summary>Accepts the allowed clients at the address, and returns it with the port in use.</summary>
@@ -49,7 +49,7 @@ internal sealed class CurveRelay(
         PrivatePort port = await OpenPrivatePortAsync(cancellationToken);
         await RunAsync("connect", port, async token =>
         {
-            // NetMQ connects again whenever its connection ends, so it also sets the pace of the attempts.
+            // NetMQ reconnects whenever its connection ends, so it also paces the attempts.
             while (true)
             {
                 await using IConnection socket = await AcceptAsync(port.Listener, token);
@@ -184,7 +184,7 @@ internal sealed class CurveRelay(
             }
             catch (NetworkException)
             {
-                // The process may have run out of files.
+                // The process may have run out of file descriptors.
                 await TimeProvider.System.DelayAsync(RetryInterval, cancellationToken);
             }
         }
@@ -212,7 +212,10 @@ internal sealed class CurveRelay(
         }
     }
 
-    /// <summary>A loopback port that the socket connects to. The socket leaves it first, so it never reaches a later owner.</summary>
+    /// <summary>
+    /// A loopback port that the socket connects to. The socket disconnects before the port closes, so it never reaches a later owner of the
+    /// port.
+    /// </summary>
     private sealed record PrivatePort(IListener Listener, Func<Task> Disconnect) : IAsyncDisposable
     {
         public async ValueTask DisposeAsync()

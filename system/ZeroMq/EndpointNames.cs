@@ -1,6 +1,6 @@
-// NetMQ would resolve a name itself: on the thread that all sockets of a platform share, for as long as the name service takes, once, and
-// with the first address for good. So it is given IP addresses only, and the names are kept here: looked up again now and then, and of
-// several hosts one is taken that answers.
+// NetMQ would resolve a name on the thread that all sockets of a platform share, block it for as long as the lookup takes, and keep the
+// first address permanently. It is therefore given only IP addresses. Names are kept here and resolved again periodically; if a name has
+// several hosts, a responsive one is chosen.
 
 using System.Net;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -11,10 +11,10 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.ZeroMq;
 
-/// <summary>Finds the IP addresses of the names that the sockets of a platform bind to and connect to. Thread-safe.</summary>
+/// <summary>Resolves the names that the sockets of a platform bind and connect to. Thread-safe.</summary>
 internal sealed class EndpointNames(INameResolver names, TimeProvider clock)
 {
-    /// <summary>How long the hosts of a name may take to answer, and how often a name that is connected to is looked up again.</summary>
+    /// <summary>How long the hosts of a name may take to accept a connection.</summary>
     private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LookUpInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
@@ -25,19 +25,19 @@ internal sealed class EndpointNames(INameResolver names, TimeProvider clock)
     /// <summary>TCP connections that use the same names.</summary>
     public INetwork Network => _network;
 
-    /// <summary>False for what NetMQ needs not to look up.</summary>
+    /// <summary>False for an IP address or the wildcard, which need no lookup.</summary>
     public static bool IsName(NetworkAddress address) => address.Host != "*" && !IPAddress.TryParse(address.Host, out _);
 
-    /// <summary>An address as NetMQ writes it.</summary>
+    /// <summary>Formats an address as a NetMQ endpoint.</summary>
     public static string EndpointOf(NetworkAddress address) =>
         address.Host.Contains(':', StringComparison.Ordinal) && address.Host[0] != '['
         ? $"tcp://[{address.Host}]:{address.Port}"
         : $"tcp://{address}";
 
-    /// <summary>A scope for the names of one socket.</summary>
+    /// <summary>Creates the scope for the name resolution tasks of one socket.</summary>
     public TaskScope OpenScope() => new(_tasks, "names");
 
-    /// <summary>The addresses that a name stands for; IPv4 first, as NetMQ prefers it.</summary>
+    /// <summary>Resolves a name to its addresses, IPv4 first because NetMQ prefers it.</summary>
     /// <exception cref="NetworkException">The name does not resolve.</exception>
     public async Task<IReadOnlyList<NetworkAddress>> ResolveAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
@@ -46,10 +46,10 @@ internal sealed class EndpointNames(INameResolver names, TimeProvider clock)
             .. hosts.OrderBy(static host => host.Contains(':', StringComparison.Ordinal)).Select(host => address with { Host = host })];
     }
 
-    /// <summary>Keeps a socket connected to a host of a name until it is cancelled.</summary>
-    /// <param name="address">The name.</param>
-    /// <param name="move">Connects to the second address, after it has left the first.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>Keeps a socket connected to one host of a name until cancelled.</summary>
+    /// <param name="address">The name and port.</param>
+    /// <param name="move">Disconnects from the first address, if any, and connects to the second.</param>
+    /// <param name="cancellationToken">Stops following the name.</param>
     public async Task FollowAsync(
         NetworkAddress address, Func<NetworkAddress?, NetworkAddress, Task> move, CancellationToken cancellationToken)
     {
@@ -62,7 +62,7 @@ internal sealed class EndpointNames(INameResolver names, TimeProvider clock)
                 IReadOnlyList<NetworkAddress> hosts = await ResolveAsync(address, cancellationToken);
                 if (current is not { } used || !hosts.Contains(used) || (hosts.Count > 1 && !await AnswersAsync(used, cancellationToken)))
                 {
-                    // Nobody needs to be there yet when there is no choice.
+                    // With only one host there is no choice to make, so it need not be listening yet.
                     NetworkAddress next = hosts.Count == 1 ? hosts[0] : await FindAsync(address, cancellationToken);
                     await move(current, next);
                     current = next;
@@ -90,7 +90,7 @@ internal sealed class EndpointNames(INameResolver names, TimeProvider clock)
         }
     }
 
-    /// <summary>The first host of a name that takes a connection.</summary>
+    /// <summary>Returns the first host of a name that accepts a connection.</summary>
     private async Task<NetworkAddress> FindAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
         using var limit = Deadline.After(clock, AnswerLimit, cancellationToken);

@@ -1,6 +1,6 @@
-// NetMQ has no time limit for the handshake of a peer. Its monitor hands out each accepted connection, but does not report whether the
-// handshake is complete, so the bytes that the kernel has received tell it: a complete handshake has at least those of a greeting and of
-// the shortest READY command. Only Linux is asked for them; elsewhere only PeerLimit bounds such peers.
+// NetMQ has no handshake timeout. Its monitor reports each accepted connection, but not whether the handshake completed, so this is
+// inferred from the number of bytes that the kernel has received: a complete handshake needs at least a greeting and the shortest READY
+// command. That count is read only on Linux; elsewhere, only PeerLimit bounds such peers.
 
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
@@ -24,7 +24,7 @@ internal sealed class HandshakeTimeout
     private List<Socket> _accepted = [];
     private List<Socket> _due = [];
 
-    /// <param name="limit">A peer has at least this time, and at most twice as much.</param>
+    /// <param name="limit">The timeout. A peer gets at least this long, and at most twice as long.</param>
     public HandshakeTimeout(TimeSpan limit)
     {
         Timer = new NetMQTimer(limit) { Enable = false };
@@ -34,7 +34,7 @@ internal sealed class HandshakeTimeout
     /// <summary>Must be polled by the owner thread.</summary>
     public NetMQTimer Timer { get; }
 
-    /// <summary>The time of a peer begins.</summary>
+    /// <summary>Starts the timeout for a new connection.</summary>
     public void Accepted(AsyncSocket connection)
     {
         if (OperatingSystem.IsLinux())
@@ -61,7 +61,7 @@ internal sealed class HandshakeTimeout
             }
             catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
             {
-                // It has ended already.
+                // The connection is already closed.
             }
         }
 

@@ -1,9 +1,9 @@
-// NetMQ keeps its I/O threads in one context of the process, which it makes with the first socket and ends by NetMQConfig.Cleanup. Ending
-// it while anybody still has a socket breaks that socket; not ending it leaks the threads. So whoever opens sockets takes part here, and
-// the last to leave cleans up.
+// NetMQ keeps its I/O threads in one process-wide context, which it creates with the first socket and ends in NetMQConfig.Cleanup. Ending
+// the context while a socket is open breaks that socket, and not ending it leaks the threads. Every user of sockets therefore registers
+// here, and the last one to leave cleans up.
 //
-// This is the one place of the system with static state that changes: the context is the library's own static state, and needs an owner of
-// the same extent.
+// This is the only mutable static state in the system. The context is the library's own static state, so its owner must be process-wide
+// too.
 
 using NetMQ;
 
@@ -14,7 +14,7 @@ internal static class NetMqContext
 {
     private static readonly Users Shared = new();
 
-    /// <summary>From now on the context must live.</summary>
+    /// <summary>Registers a user, which keeps the context alive.</summary>
     public static void Enter()
     {
         lock (Shared)
@@ -23,7 +23,9 @@ internal static class NetMqContext
         }
     }
 
-    /// <summary>The caller has closed all its sockets. Blocks for some milliseconds while the library's threads end.</summary>
+    /// <summary>
+    /// Unregisters a user that has closed all its sockets. May block for a few milliseconds while the library's threads end.
+    /// </summary>
     public static void Leave()
     {
         lock (Shared)

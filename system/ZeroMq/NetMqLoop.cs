@@ -1,12 +1,11 @@
-// The thread that owns every socket of a platform: NetMQ's sockets may be touched by one thread only. Everybody else posts what is to be
-// done with them.
+// One thread owns every socket of a platform, because a NetMQ socket may be used by only one thread. Other threads post work to it.
 
 using NetMQ;
 using NetMQ.Monitoring;
 
 namespace SimGraph.ZeroMq;
 
-/// <summary>NetMQ's poller on a thread of its own, and the queue of what it is to do. Thread-safe.</summary>
+/// <summary>NetMQ's poller on a dedicated thread, with a work queue. Thread-safe.</summary>
 internal sealed class NetMqLoop : IDisposable
 {
     private readonly object _gate = new();
@@ -21,7 +20,7 @@ internal sealed class NetMqLoop : IDisposable
         _poller.RunAsync(name, true);
     }
 
-    /// <summary>Lets the owner thread do something. False when it has ended.</summary>
+    /// <summary>Queues work for the owner thread. Returns false if the thread has ended.</summary>
     public bool Post(Action work)
     {
         lock (_gate)
@@ -36,7 +35,7 @@ internal sealed class NetMqLoop : IDisposable
         }
     }
 
-    /// <summary>The same, and waits for the result.</summary>
+    /// <summary>Runs work on the owner thread and returns its result.</summary>
     /// <exception cref="ObjectDisposedException">The owner thread has ended.</exception>
     public Task<T> InvokeAsync<T>(Func<T> work)
     {
@@ -47,7 +46,7 @@ internal sealed class NetMqLoop : IDisposable
             {
                 done.TrySetResult(work());
             }
-#pragma warning disable CA1031 // The caller gets it; the owner thread must go on.
+#pragma warning disable CA1031 // Passed to the caller; the owner thread must keep running.
             catch (Exception exception)
 #pragma warning restore CA1031
             {
@@ -58,10 +57,10 @@ internal sealed class NetMqLoop : IDisposable
         return done.Task;
     }
 
-    /// <summary>Begins to poll a socket. On the owner thread only.</summary>
+    /// <summary>Starts polling a socket. On the owner thread only.</summary>
     public void Add(NetMQSocket socket) => _poller.Add(socket);
 
-    /// <summary>Begins to poll the monitor of a socket, and timers. On the owner thread only.</summary>
+    /// <summary>Starts polling a socket's monitor and the timers. On the owner thread only.</summary>
     public void Add(NetMQMonitor monitor, params ReadOnlySpan<NetMQTimer> timers)
     {
         monitor.AttachToPoller(_poller);
@@ -71,7 +70,7 @@ internal sealed class NetMqLoop : IDisposable
         }
     }
 
-    /// <summary>Ends all of them. On the owner thread only, and before their socket.</summary>
+    /// <summary>Removes the timers and disposes the monitor. On the owner thread only, and before the socket is removed.</summary>
     public void Remove(NetMQMonitor monitor, params ReadOnlySpan<NetMQTimer> timers)
     {
         foreach (NetMQTimer timer in timers)
@@ -83,14 +82,16 @@ internal sealed class NetMqLoop : IDisposable
         monitor.Dispose();
     }
 
-    /// <summary>Ends a socket. On the owner thread only.</summary>
+    /// <summary>Removes and disposes a socket. On the owner thread only.</summary>
     public void Remove(NetMQSocket socket)
     {
         _poller.Remove(socket);
         socket.Dispose();
     }
 
-    /// <summary>Ends the thread; blocks until it has ended. Once, from another thread, after every socket was removed.</summary>
+    /// <summary>
+    /// Stops the thread and blocks until it has ended. Call it once, from another thread, after every socket has been removed.
+    /// </summary>
     public void Dispose()
     {
         lock (_gate)

@@ -8,7 +8,7 @@ internal sealed partial class NetMqSocket
 {
     private CurveRelay? _relay;
 
-    /// <summary>Routes all connections through a relay. Called once, before the socket is handed out.</summary>
+    /// <summary>Routes all connections through a relay. Called once, before the socket is returned to its user.</summary>
     public void Protect(CurveKeys keys) =>
         _relay = new CurveRelay(keys, _names.Network, _naming, _peersMax, _handshakeLimit, BetweenMessagesAsync);
 
@@ -17,8 +17,8 @@ internal sealed partial class NetMqSocket
     {
         ObjectDisposedException.ThrowIf(_isGone, this);
 
-        // When they are polled, these two kinds read the first frame of a message ahead. A disconnect would drop the other frames, and
-        // the owner thread would wait for them for ever.
+        // When polled, these two kinds prefetch the first frame of a message. A disconnect would drop the remaining frames, and the owner
+        // thread would wait for them forever.
         if (Kind is MessageSocketKind.Router or MessageSocketKind.Subscriber)
         {
             TryReceive();

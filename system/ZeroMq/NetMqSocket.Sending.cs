@@ -3,7 +3,7 @@ using SimGraph.Runtime.Messaging;
 
 namespace SimGraph.ZeroMq;
 
-/// <content>What waits to be sent, and for room.</content>
+/// <content>Sending, and the queue of sends that wait for room.</content>
 internal sealed partial class NetMqSocket
 {
     public async ValueTask<SendOutcome> SendAsync(Message message, CancellationToken cancellationToken) =>
@@ -65,7 +65,7 @@ internal sealed partial class NetMqSocket
         }
     }
 
-    /// <summary>False when it is to wait for room.</summary>
+    /// <summary>Returns false if the send must wait for room.</summary>
     private bool TrySend(PendingSend sending)
     {
         if (!sending.Claim())
@@ -99,7 +99,7 @@ internal sealed partial class NetMqSocket
             return true;
         }
 
-        // Cancelled meanwhile: it leaves the queue.
+        // If the send was cancelled concurrently, it leaves the queue.
         return !sending.Release();
     }
 }

@@ -1,9 +1,9 @@
-// One NetMQ socket behind the seam. Everything that touches it runs on the owner thread; callers post work and wait. Few received messages
-// are kept on this side of the socket, so that a receiver finds the next one without asking the owner thread; when they are too many the
-// socket is not polled, and the peers feel its high-water mark.
+// Implements IMessageSocket on one NetMQ socket. All access to the socket runs on the owner thread; callers post work and wait. A small
+// inbox of received messages lets a receiver get the next one without a round trip to the owner thread. When the inbox is full the socket
+// is not polled, so its high-water mark applies backpressure to the peers.
 //
-// Concurrency model: _gate guards what both sides see (inbox, receiver, closed). Fields below "owner thread" are that thread's alone. No
-// call-out under the lock.
+// Concurrency model: _gate guards the state shared by both sides (inbox, receiver, closed). The fields marked "owner thread" are used only
+// by that thread. No external code runs under the lock.
 
 using NetMQ;
 using NetMQ.Sockets;
@@ -18,7 +18,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
 {
     private const int InboxMessagesMax = 64;
 
-    // Messages handed over before other sockets get their turn.
+    // The maximum number of messages to read before other sockets get a turn.
     private const int ReadsPerTurn = 256;
 
     private static readonly TimeSpan NamesStopLimit = TimeSpan.FromSeconds(5);
@@ -37,7 +37,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
     private Task? _closing;
     private bool _isPaused;
 
-    // Owner thread.
+    // Owner thread only.
     private readonly Queue<PendingSend> _waiting = new();
     private PeerLimit? _peers;
     private bool _isWaitingToSend;
@@ -201,7 +201,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
         return socket;
     }
 
-    /// <summary>Binds to the first host that is of this machine, and returns the port.</summary>
+    /// <summary>Binds to the first host that is local, and returns the port.</summary>
     private int Bind(NetworkAddress address, IReadOnlyList<NetworkAddress> hosts)
     {
         _peers ??= new PeerLimit(_loop, _socket, _peersMax, _handshakeLimit);
@@ -228,7 +228,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
             }
             catch (NetMQException)
             {
-                // The next one may be of this machine.
+                // The next host may be local.
             }
         }
     }
@@ -258,7 +258,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
         });
     }
 
-    // Under the lock.
+    // Called under the lock.
     private void ResumeReading()
     {
         if (_isPaused && _inbox.Count <= _inboxMax / 2)
@@ -342,7 +342,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
 
     private async Task CloseAsync()
     {
-        // Not under the caller's lock.
+        // Yield so that the rest runs outside the caller's lock.
         await Task.Yield();
         try
         {

@@ -1,5 +1,5 @@
-// The production side of the message seam. One owner thread for all sockets of a platform, started with the first socket, ended by
-// DisposeAsync, which also ends NetMQ's own threads when nobody else in the process uses them.
+// The production implementation of IMessageSockets. One owner thread serves all sockets of a platform. It starts with the first socket and
+// is stopped by DisposeAsync, which also stops NetMQ's own threads if they have no other user in the process.
 
 using SimGraph.Runtime.Messaging;
 using SimGraph.Runtime.Network;
@@ -7,7 +7,9 @@ using SimGraph.Runtime.Production;
 
 namespace SimGraph.ZeroMq;
 
-/// <summary>Message sockets over ZeroMQ, by NetMQ. Thread-safe; dispose it after every component that uses it has stopped.</summary>
+/// <summary>
+/// ZeroMQ message sockets, implemented with NetMQ. Thread-safe; dispose it after every component that uses it has stopped.
+/// </summary>
 public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
 {
     private static readonly TimeSpan CloseLimit = TimeSpan.FromSeconds(10);
@@ -30,10 +32,13 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
 
     /// <param name="name">Names the owner thread.</param>
     /// <param name="names">Resolves the names that sockets bind to and connect to.</param>
-    /// <param name="peersMax">Connections that a socket accepts before it closes all of them, so that the process does not run out of
-    /// files.</param>
-    /// <param name="handshakeLimit">How long a peer may take for the handshake; it is disconnected before twice this time has passed.
-    /// Default 5 s. Only Linux has this limit.</param>
+    /// <param name="peersMax">
+    /// The number of connections that a socket accepts before it closes all of them, so that the process does not run out of file
+    /// descriptors.
+    /// </param>
+    /// <param name="handshakeLimit">
+    /// The handshake timeout; a stalled peer is disconnected within twice this time. Default 5 s. Enforced only on Linux.
+    /// </param>
     public NetMqSockets(string name, INameResolver names, int peersMax = 1000, TimeSpan? handshakeLimit = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(peersMax, 1);
@@ -48,7 +53,7 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
 
     /// <summary>
     /// With keys, every socket encrypts its connections with CURVE and accepts only the trusted peers. Such a socket can bind or connect,
-    /// but not both, and at its limit of connections it refuses further ones. Null for connections in clear text with any peer.
+    /// but not both, and refuses further connections at its limit. Null allows unencrypted connections with any peer.
     /// </summary>
     public CurveKeys? Keys { get; init; }
 
@@ -77,7 +82,7 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
     }
 
     /// <summary>
-    /// Ends the sockets that are still open, the owner thread, and NetMQ's threads if this was their last user. Idempotent.
+    /// Closes the remaining sockets and stops the owner thread, and also NetMQ's threads if this was their last user. Idempotent.
     /// </summary>
     /// <exception cref="TimeoutException">The threads did not end within 10 s.</exception>
     public async ValueTask DisposeAsync()
@@ -101,7 +106,7 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
 
         if (loop is not null)
         {
-            // Both block for a moment: the pool may bear that, a caller's thread need not.
+            // Both calls block briefly, so they run on the pool instead of the caller's thread.
             await Task.Run(() =>
             {
                 loop.Dispose();

@@ -1,6 +1,6 @@
-// When the process has no file left for one more peer, the exception of NetMQ's accepting thread ends the process, and NetMQ has no option
-// against it. So the peers of a socket are counted here, and at the limit its ports are closed and opened again: that closes every
-// connection, and real peers connect again by themselves.
+// If the process runs out of file descriptors, an exception on NetMQ's accepting thread terminates the process, and NetMQ has no option to
+// prevent that. So the peers of a socket are counted here, and at the limit its ports are closed and reopened. That drops every connection,
+// and legitimate peers reconnect by themselves.
 
 using AsyncIO;
 using NetMQ;
@@ -11,7 +11,7 @@ namespace SimGraph.ZeroMq;
 /// <summary>Limits the connections that a socket has accepted. On the owner thread only.</summary>
 internal sealed class PeerLimit : IDisposable
 {
-    /// <summary>NetMQ closes a port on a thread of its own, some milliseconds after it was told to.</summary>
+    /// <summary>NetMQ closes a port on its own thread, a few milliseconds after the request.</summary>
     private static readonly TimeSpan ReopenInterval = TimeSpan.FromMilliseconds(10);
 
     private readonly NetMQSocket _socket;
@@ -37,7 +37,7 @@ internal sealed class PeerLimit : IDisposable
         loop.Add(_monitor, _reopening, _handshakes.Timer);
     }
 
-    /// <summary>The socket accepts connections there from now on.</summary>
+    /// <summary>Records an endpoint on which the socket now accepts connections.</summary>
     public void Bound(string endpoint) => _bound.Add(endpoint);
 
     public void Dispose()
@@ -82,7 +82,7 @@ internal sealed class PeerLimit : IDisposable
         }
         catch (AddressAlreadyInUseException)
         {
-            // Not closed yet: the timer goes on.
+            // The port is not closed yet; the timer retries.
         }
     }
 }

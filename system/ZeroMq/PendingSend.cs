@@ -3,8 +3,8 @@ using SimGraph.Runtime.Messaging;
 namespace SimGraph.ZeroMq;
 
 /// <summary>
-/// A message on its way to the owner thread. The thread claims it before it sends: what is cancelled before that is not sent, and what is
-/// cancelled after it has the outcome of the sending.
+/// A message queued for the owner thread, which claims it before sending. If it is cancelled before the claim, it is not sent; if it is
+/// cancelled afterwards, it reports the outcome of the send.
 /// </summary>
 internal sealed class PendingSend(Message message, bool mayWait)
 {
@@ -19,7 +19,7 @@ internal sealed class PendingSend(Message message, bool mayWait)
 
     public Task<SendOutcome> Outcome => _outcome.Task;
 
-    /// <summary>Takes it for sending. False when it was cancelled.</summary>
+    /// <summary>Claims the message for sending. Returns false if it was cancelled.</summary>
     public bool Claim()
     {
         lock (_gate)
@@ -29,7 +29,7 @@ internal sealed class PendingSend(Message message, bool mayWait)
         }
     }
 
-    /// <summary>It could not be sent now. False when it was cancelled meanwhile.</summary>
+    /// <summary>Releases the claim because the message cannot be sent yet. Returns false if it was cancelled in the meantime.</summary>
     public bool Release()
     {
         lock (_gate)

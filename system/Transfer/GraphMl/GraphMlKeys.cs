@@ -3,16 +3,16 @@ using SimGraph.Transfer.Cells;
 
 namespace SimGraph.Transfer.GraphMl;
 
-/// <summary>The keys of a file, as nodes or as edges see them. One id can have a declaration for each kind of element.</summary>
+/// <summary>The keys of a file that apply to nodes or to edges. One id can have a declaration for each kind of element.</summary>
 /// <param name="kind">The kind of elements that is being read.</param>
 /// <param name="isExport">Whether SimGraph wrote the file.</param>
 /// <param name="ignore">Counts a part of the file that is not imported.</param>
 internal sealed class GraphMlKeys(ElementKind kind, bool isExport, Action<string> ignore)
 {
-    /// <summary>Keys of one file.</summary>
+    /// <summary>The maximum number of keys in one file.</summary>
     public const int CountMax = 100_000;
 
-    /// <summary>Characters of the ids, names and defaults of all keys.</summary>
+    /// <summary>The maximum total length of the ids, names and defaults of all keys.</summary>
     public const int LengthMax = 16 * 1024 * 1024;
 
     /// <summary>Bytes that defaults may add to the elements of any file. Without a limit, a small file could describe gigabytes.</summary>
@@ -30,7 +30,6 @@ internal sealed class GraphMlKeys(ElementKind kind, bool isExport, Action<string
     private long _defaultBytes;
     private bool _hasElements;
 
-    /// <summary>The kind of elements that is being read.</summary>
     public ElementKind Kind => kind;
 
     /// <summary>The key whose default holds the labels or the type of elements that have none.</summary>
@@ -65,7 +64,7 @@ internal sealed class GraphMlKeys(ElementKind kind, bool isExport, Action<string
         }
     }
 
-    /// <summary>Returns the key with an id. An undeclared key, as in older exports of APOC, holds texts and is named by its id.</summary>
+    /// <summary>Returns the key with an id. An undeclared key, as in older APOC exports, holds strings and is named after its id.</summary>
     public GraphMlKey Find(string id)
     {
         if (_declared.TryGetValue((_target, id), out GraphMlKey? key) || _declared.TryGetValue(("all", id), out key)
@@ -134,7 +133,7 @@ internal sealed class GraphMlKeys(ElementKind kind, bool isExport, Action<string
 
     private void Count(GraphMlKey key)
     {
-        // Each value of the key repeats the work on its name.
+        // Bounded because the name is processed again for every value of the key.
         if (key.Name.Length > GraphLimits.NameBytesMax)
         {
             throw new FormatException($"the name of a key exceeds the limit of {GraphLimits.NameBytesMax} bytes");

@@ -1,5 +1,5 @@
-// GraphML has neither labels of nodes nor types of edges. APOC writes them as the attributes "labels" (":Person:Poet") and "label", and as
-// data of these names. TinkerPop writes them as the data "labelV" ("Person::Poet") and "labelE".
+// GraphML has no node labels or edge types. APOC writes them as the attributes "labels" (":Person:Poet") and "label", and as data with the
+// same names. TinkerPop writes them as the data "labelV" ("Person::Poet") and "labelE".
 
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Cells;
@@ -17,7 +17,7 @@ internal static class GraphMlLabels
     /// <summary>TinkerPop's name for the labels of a node or the type of an edge.</summary>
     public static string TinkerPopName(ElementKind kind) => kind == ElementKind.Node ? "labelV" : "labelE";
 
-    /// <summary>Parses labels in the convention that has a name.</summary>
+    /// <summary>Parses labels according to the named convention.</summary>
     public static string[] Read(string name, string text) => name == ApocName(ElementKind.Node)
         ? LabelCell.Read(text, ':')
         : text.Split(TinkerPopSeparator, StringSplitOptions.RemoveEmptyEntries);

@@ -5,7 +5,7 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Transfer.GraphMl;
 
-/// <summary>One pass through a GraphML file, for its nodes or for its edges. Wrong content causes a FormatException.</summary>
+/// <summary>One pass through a GraphML file, for its nodes or for its edges. Invalid content causes a FormatException.</summary>
 internal sealed class GraphMlReader
 {
     private const string Nested = "nested graphs and hyperedges cannot be imported";
@@ -20,7 +20,7 @@ internal sealed class GraphMlReader
     private bool _isInGraph;
     private bool _isDirected = true;
 
-    /// <param name="xml">Is at the root element.</param>
+    /// <param name="xml">A cursor positioned at the root element.</param>
     /// <param name="kind">The kind of elements to read.</param>
     /// <param name="ignore">Counts a part that is not imported. The pass for nodes counts the parts outside of nodes and edges.</param>
     public GraphMlReader(XmlCursor xml, ElementKind kind, Action<string> ignore)
@@ -41,7 +41,9 @@ internal sealed class GraphMlReader
         ? _xml.Node.LocalName
         : null;
 
-    /// <summary>Handles the current XML node, unless it starts an element of the wanted kind. Returns true in that case.</summary>
+    /// <summary>
+    /// Returns true if the current XML node starts an element of the wanted kind; otherwise handles it and returns false.
+    /// </summary>
     public bool Visit()
     {
         if (_xml.Node.NodeType != XmlNodeType.Element)

@@ -161,7 +161,7 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
 
     private void StartLine(string element)
     {
-        // Lines are what error messages name.
+        // One element per line, so that line numbers in error messages are useful.
         _writer.WriteWhitespace("\n");
         _writer.WriteStartElement(element, Space);
     }

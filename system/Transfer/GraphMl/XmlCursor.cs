@@ -7,16 +7,16 @@ namespace SimGraph.Transfer.GraphMl;
 /// <summary>Moves forward through an XML file in linear time and bounded memory. Malformed XML causes an ImportException.</summary>
 internal sealed class XmlCursor : IDisposable
 {
-    /// <summary>Levels of nested elements.</summary>
+    /// <summary>The maximum nesting depth of elements.</summary>
     public const int DepthMax = 128;
 
-    /// <summary>Attributes of one element.</summary>
+    /// <summary>The maximum number of attributes per element.</summary>
     public const int AttributesMax = 256;
 
-    /// <summary>Characters of all distinct names of elements, attributes and namespaces. The parser keeps each name.</summary>
+    /// <summary>The maximum total length of distinct element, attribute and namespace names, all of which the parser retains.</summary>
     public const int NamesLengthMax = 256 * 1024;
 
-    /// <summary>Characters of one value. The largest property value fits, even as JSON with an escape for each byte.</summary>
+    /// <summary>The maximum length of a value. The largest property value fits, even as JSON with every byte escaped.</summary>
     public const int ValueLengthMax = 1024 * 1024;
 
     private readonly string _name;
@@ -29,7 +29,7 @@ internal sealed class XmlCursor : IDisposable
         _name = name;
         _text = new XmlTextDecoder(name, stream);
 
-        // Entities could make a small file a huge one, or name other files.
+        // Entities could expand a small file into a huge one, or refer to other files.
         XmlReaderSettings settings = new()
         {
             DtdProcessing = DtdProcessing.Ignore, XmlResolver = null, NameTable = new BoundedNames(this),
@@ -37,7 +37,7 @@ internal sealed class XmlCursor : IDisposable
         _reader = XmlReader.Create(_text, settings);
     }
 
-    /// <summary>The current line, from 1.</summary>
+    /// <summary>The current line number, one-based.</summary>
     public long Line => Math.Max(1, ((IXmlLineInfo)_reader).LineNumber);
 
     /// <summary>The number of characters that the parser has read.</summary>
@@ -97,7 +97,7 @@ internal sealed class XmlCursor : IDisposable
         }
     }
 
-    /// <summary>Consumes the current node if it is text, and returns whether that had more than white space.</summary>
+    /// <summary>Consumes the current node if it is text, and returns whether it contained more than white space.</summary>
     public bool SkipText()
     {
         bool hasText = false;

@@ -1,4 +1,4 @@
-// XmlReader knows code pages such as windows-1252 only after a registration for the whole process, so the bytes are decoded here.
+// XmlReader supports code pages such as windows-1252 only after a process-wide registration, so the bytes are decoded here.
 
 using System.Globalization;
 using System.Text;
@@ -10,7 +10,7 @@ namespace SimGraph.Transfer.GraphMl;
 /// <summary>Decodes an XML file in the encoding of its byte order mark or declaration, or else as UTF-8.</summary>
 internal sealed partial class XmlTextDecoder : TextReader
 {
-    /// <summary>Characters of one tag, comment or CDATA section. The parser holds each of them in memory as a whole.</summary>
+    /// <summary>The maximum length of one tag, comment or CDATA section, each of which the parser holds entirely in memory.</summary>
     public const int TokenLengthMax = 2 * 1024 * 1024;
 
     private const int BlockBytes = 4096;

@@ -3,7 +3,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>A client of a cluster.</summary>
+/// <summary>Adapts a cluster client to <see cref="IGraphConnection"/>.</summary>
 internal sealed class ClusterConnection(GraphClient client) : IGraphConnection
 {
     public Task<GraphOutcome> WriteAsync(GraphCommand command, CancellationToken cancellationToken) =>

@@ -6,7 +6,7 @@ internal static class FileSignature
     private const int Bytes = 16;
 
     /// <summary>Checks the first bytes of a file.</summary>
-    /// <exception cref="ImportException">They belong to another format.</exception>
+    /// <exception cref="ImportException">The file is in a different format.</exception>
     public static void Check(ImportFile file)
     {
         using Stream stream = file.Open();

@@ -1,8 +1,8 @@
-// Imports files into a cluster, exactly once: an import has a name, by default a hash of its files, and the graph keeps a record of what is
-// applied under it (ImportRecord, ImportLane). An import that is started again reads its files again, and skips what the record has.
+// Imports files into a cluster exactly once. An import has a name, by default a hash of its files, and the graph records what has been
+// applied under that name (ImportRecord, ImportLane). A restarted import reads its files again and skips the recorded batches.
 //
-// Concurrency model: the caller's task, and one request under way for each lane. Memory: an id and a few numbers for each node, and a batch
-// for each lane.
+// Concurrency model: the caller's task, plus one request in flight per lane. Memory: an id and a few numbers per node, and one batch per
+// lane.
 
 using System.IO.Hashing;
 using System.Text;
@@ -13,13 +13,13 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Transfer.Importing;
 
 /// <summary>Imports files. Used once.</summary>
-/// <param name="connections">Some clients of the cluster; eight are as many as it can use.</param>
-/// <param name="progress">Told how far it is; null for nobody.</param>
-/// <param name="batchOperations">Nodes or edges that are created together.</param>
+/// <param name="connections">Clients of the cluster; at most eight are used.</param>
+/// <param name="progress">Receives progress reports; may be null.</param>
+/// <param name="batchOperations">The number of nodes or edges per batch.</param>
 internal sealed class GraphImporter(
     IReadOnlyList<IGraphConnection> connections, IProgress<ImportProgress>? progress = null, int batchOperations = 1024)
 {
-    /// <summary>How files are cut into batches. An import that another version began is not continued.</summary>
+    /// <summary>The version of the batching rules. An import started by another version is not resumed.</summary>
     private const int Version = 1;
 
     private const int Lanes = 8;
@@ -30,11 +30,11 @@ internal sealed class GraphImporter(
     /// <summary>Memory for the ids of all nodes. Files that need more are refused.</summary>
     public long IdBytesMax { get; init; } = long.MaxValue;
 
-    /// <summary>Imports the files, or what is missing of them.</summary>
-    /// <param name="files">In this order.</param>
-    /// <param name="name">Another name makes another import of the same files; null for the usual one.</param>
-    /// <param name="cancellationToken">Interrupts it.</param>
-    /// <exception cref="ImportException">A file is faulty, and nothing was applied; or the cluster refused a line.</exception>
+    /// <summary>Imports the files, or the part that is still missing.</summary>
+    /// <param name="files">The files, in import order.</param>
+    /// <param name="name">A different name imports the same files again; null for the default.</param>
+    /// <param name="cancellationToken">Cancels the import.</param>
+    /// <exception cref="ImportException">A file is invalid and nothing was applied, or the cluster refused a line.</exception>
     public async Task<ImportSummary> ImportAsync(
         IReadOnlyList<ImportFile> files, string? name, CancellationToken cancellationToken)
     {
@@ -76,7 +76,7 @@ internal sealed class GraphImporter(
         }
         catch (RequestRefusedException)
         {
-            // Somebody else may have run the same import to its end, and removed what this one looked for.
+            // Another client may have completed the same import and removed the markers that this one needs.
             if (!await record.IsDoneNowAsync(cancellationToken))
             {
                 throw;
@@ -91,7 +91,7 @@ internal sealed class GraphImporter(
             new(plan.Nodes, plan.Edges, before, commands, wasDone, await record.CompleteAsync(cancellationToken), plan.Ignored);
     }
 
-    /// <summary>The name in the record: files with the same content have the same, wherever they are.</summary>
+    /// <summary>Computes the name for the record. It depends on the content of the files, not on their location.</summary>
     private async Task<string> NameAsync(IReadOnlyList<ImportFile> files, string? name, CancellationToken cancellationToken)
     {
         byte[] block = new byte[HashBlockBytes];
@@ -137,7 +137,7 @@ internal sealed class GraphImporter(
         }
         catch
         {
-            // No request may outlive the import. What else failed says less than the first failure.
+            // No request may outlive the import. Only the first failure is reported.
             await EndAsync(lanes);
             throw;
         }
@@ -156,7 +156,7 @@ internal sealed class GraphImporter(
             return writer.AddAsync(source.File, node, cancellationToken);
         }
 
-        // Ends are numbered in the order of their first occurrence.
+        // Edge endpoints are numbered in the order of their first occurrence.
         await (plan.EdgeLists.Contains(source)
             ? source.ReadEndsAsync(
                 end => plan.NumberOf(source.File, end.Id!, end.Line) < _nodes ? default : WriteNodeAsync(end), cancellationToken)
@@ -185,7 +185,7 @@ internal sealed class GraphImporter(
         {
             await Join.AllAsync([.. lanes.Select(static lane => lane.FinishAsync())]);
         }
-#pragma warning disable CA1031 // The caller throws the failure that came first.
+#pragma warning disable CA1031 // The caller rethrows the first failure.
         catch (Exception)
 #pragma warning restore CA1031
         {

@@ -8,6 +8,6 @@ internal interface IGraphConnection
     /// <summary>Applies a command exactly once, or throws.</summary>
     Task<GraphOutcome> WriteAsync(GraphCommand command, CancellationToken cancellationToken);
 
-    /// <summary>Answers a query with a state that has every write which was acknowledged before.</summary>
+    /// <summary>Runs a query against a state that includes every previously acknowledged write.</summary>
     Task<GraphAnswer> ReadAsync(GraphQuery query, CancellationToken cancellationToken);
 }

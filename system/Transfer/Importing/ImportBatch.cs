@@ -2,30 +2,28 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>Operations that are applied together, or not at all.</summary>
-/// <param name="file">Where they come from.</param>
-/// <param name="firstNode">Number of the first node that they create; the others follow it.</param>
+/// <summary>Operations that are applied atomically.</summary>
+/// <param name="file">The file that the operations come from.</param>
+/// <param name="firstNode">The number of the first node in the batch; the others are consecutive.</param>
 internal sealed class ImportBatch(ImportFile file, int firstNode)
 {
-    /// <summary>Operations of a command before those of the batch, see <see cref="ImportLane"/>.</summary>
+    /// <summary>The number of operations that precede the batch in its command; see <see cref="ImportLane"/>.</summary>
     public const int OperationsBefore = 2;
 
     private readonly List<GraphOperation> _operations = [];
     private readonly List<long> _lines = [];
 
-    /// <summary>How many operations it has.</summary>
     public int Count => _operations.Count;
 
-    /// <summary>Bytes of the operations, about.</summary>
+    /// <summary>The approximate size of the operations in bytes.</summary>
     public long Bytes { get; private set; }
 
-    /// <summary>Index of the log entry that applied it; 0 before.</summary>
+    /// <summary>The index of the log entry that applied the batch; 0 until then.</summary>
     public ulong LogIndex { get; private set; }
 
-    /// <summary>What its last operation created.</summary>
+    /// <summary>The id of the element that the last operation created.</summary>
     public ElementId Last => ElementId.Of(LogIndex, OperationsBefore + Count - 1);
 
-    /// <summary>Adds an operation.</summary>
     public void Add(GraphOperation operation, long bytes, long line)
     {
         _operations.Add(operation);
@@ -33,10 +31,9 @@ internal sealed class ImportBatch(ImportFile file, int firstNode)
         Bytes += bytes;
     }
 
-    /// <summary>The command: the operations, behind those that guard it.</summary>
     public GraphCommand Command(GraphOperation guard, GraphOperation mark) => new([guard, mark, .. _operations]);
 
-    /// <summary>It is applied: the ids of its nodes follow from the log entry.</summary>
+    /// <summary>Marks the batch as applied, and derives the ids of its nodes from the log index.</summary>
     public void Complete(ulong logIndex, ElementId[] nodes)
     {
         LogIndex = logIndex;
@@ -46,7 +43,7 @@ internal sealed class ImportBatch(ImportFile file, int firstNode)
         }
     }
 
-    /// <summary>Says which line the cluster refused.</summary>
+    /// <summary>Creates the exception that names the line that the cluster refused.</summary>
     public ImportException Refused(GraphOutcome outcome)
     {
         string reason = outcome.Error switch

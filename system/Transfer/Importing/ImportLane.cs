@@ -1,20 +1,19 @@
-// An import writes its batches in several lanes: batch N goes to lane N mod 8, and a lane has one request under way. Which batch has which
-// content follows from the files alone, so a lane only needs to know how many of its batches are applied.
+// An import writes its batches in several lanes: batch N goes to lane N mod 8, and each lane has one request in flight. The content of a
+// batch depends only on the files, so a lane only needs to know how many of its batches have been applied.
 //
-// Each command begins with two operations on the import's record, a node. The first one changes the lane's counter from the number that the
-// importer knows to the next one, and refuses the whole command if the counter has another value: so a batch is applied once, even if
-// an interrupted import still has a request on its way. The second one creates an edge whose id tells the log entry, and with it the ids of
-// all nodes of the batch.
+// Each command starts with two operations on the import's record node. The first advances the lane's counter by compare-and-set, and fails
+// the entire command if the counter has an unexpected value. A batch is therefore applied once, even if an interrupted import still has a
+// request in flight. The second creates a marker edge whose id reveals the log index, and thereby the ids of all nodes in the batch.
 
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>Applies every eighth batch, one after the other.</summary>
-/// <param name="number">From 0.</param>
+/// <summary>Applies every eighth batch, sequentially.</summary>
+/// <param name="number">The zero-based lane number.</param>
 /// <param name="record">The import's record.</param>
-/// <param name="connection">Of this lane alone while a batch is under way.</param>
-/// <param name="nodes">Gets the ids of created nodes.</param>
+/// <param name="connection">Used only by this lane while a batch is in flight.</param>
+/// <param name="nodes">Receives the ids of the created nodes.</param>
 internal sealed class ImportLane(int number, ElementId record, IGraphConnection connection, ElementId[] nodes)
 {
     private readonly string _name = $"{ImportRecord.LanePrefix}{number}";
@@ -22,7 +21,7 @@ internal sealed class ImportLane(int number, ElementId record, IGraphConnection 
     private Task _pending = Task.CompletedTask;
     private int _given;
 
-    /// <summary>Batches of this lane that are applied.</summary>
+    /// <summary>The number of this lane's batches that have been applied.</summary>
     public int Applied => _marks.Count;
 
     /// <summary>Reads which batches are applied.</summary>
@@ -44,7 +43,7 @@ internal sealed class ImportLane(int number, ElementId record, IGraphConnection 
         }
     }
 
-    /// <summary>Takes the next batch, once the one before is applied.</summary>
+    /// <summary>Starts the next batch once the previous one has been applied.</summary>
     public async ValueTask ApplyAsync(ImportBatch batch, CancellationToken cancellationToken)
     {
         await _pending;
@@ -58,7 +57,7 @@ internal sealed class ImportLane(int number, ElementId record, IGraphConnection 
         _pending = WriteAsync(batch, position, cancellationToken);
     }
 
-    /// <summary>Ends when nothing is under way; throws what went wrong.</summary>
+    /// <summary>Completes when no request is in flight, and rethrows any failure.</summary>
     public Task FinishAsync() => _pending;
 
     private async Task WriteAsync(ImportBatch batch, int position, CancellationToken cancellationToken)
@@ -75,7 +74,7 @@ internal sealed class ImportLane(int number, ElementId record, IGraphConnection 
         }
         else if (outcome.Error == GraphError.Conflict)
         {
-            // A request of an interrupted import arrived late, or somebody runs the same import.
+            // A request from an interrupted import arrived late, or another client is running the same import.
             await LoadAsync(cancellationToken);
         }
         else if (outcome.FailedOperation < ImportBatch.OperationsBefore)

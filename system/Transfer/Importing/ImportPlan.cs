@@ -1,16 +1,16 @@
-// Reads all files once before anything is applied: a faulty line anywhere leaves the graph as it is. What it keeps is a number for each id:
-// nodes are numbered in the order in which they come, and the second reading gives them the same numbers.
+// Reads all files once before anything is applied, so an invalid line anywhere leaves the graph unchanged. It keeps only a number for each
+// id: nodes are numbered in file order, and the second pass assigns the same numbers.
 
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>What the files hold.</summary>
+/// <summary>The validated contents of the files to import.</summary>
 internal sealed class ImportPlan
 {
     private const int ReportInterval = 4096;
 
-    /// <summary>Memory for a node besides the characters of its id: a string, a dictionary entry and the new id.</summary>
+    /// <summary>Memory per node in addition to the characters of its id: a string, a dictionary entry and the new id.</summary>
     private const int NodeBytes = 80;
 
     private readonly Dictionary<string, int> _numbers = [];
@@ -24,13 +24,12 @@ internal sealed class ImportPlan
         _progress = progress;
     }
 
-    /// <summary>The indexes to define.</summary>
     public IReadOnlyList<IndexDefinition> Indexes => _indexes;
 
-    /// <summary>Nodes in all files.</summary>
+    /// <summary>The number of nodes in all files.</summary>
     public int Nodes { get; private set; }
 
-    /// <summary>Edges in all files.</summary>
+    /// <summary>The number of edges in all files.</summary>
     public long Edges { get; private set; }
 
     /// <summary>The files whose edges define the nodes, because no file lists any.</summary>
@@ -40,7 +39,7 @@ internal sealed class ImportPlan
     public IReadOnlyList<IgnoredCount> Ignored { get; private set; } = [];
 
     /// <summary>Reads and checks all files.</summary>
-    /// <exception cref="ImportException">What is wrong, and where.</exception>
+    /// <exception cref="ImportException">A file is invalid; the message gives the reason and the line.</exception>
     public static async Task<ImportPlan> ReadAsync(
         IReadOnlyList<ImportSource> sources, long idBytesMax, IProgress<ImportProgress>? progress, CancellationToken cancellation)
     {
@@ -67,14 +66,14 @@ internal sealed class ImportPlan
         return plan;
     }
 
-    /// <summary>The number of the node with an id.</summary>
-    /// <exception cref="ImportException">There is none.</exception>
+    /// <summary>Returns the number of the node with an id.</summary>
+    /// <exception cref="ImportException">No node has this id.</exception>
     public int NumberOf(ImportFile file, string id, long line) => _numbers.TryGetValue(id, out int number)
         ? number
         : throw new ImportException(
             file.Name, line, $"there is no node {Shown(id)}: an edge can only refer to nodes in the files of the same import");
 
-    /// <summary>How messages show an id: an id space comes before it.</summary>
+    /// <summary>Formats an id for messages, prefixed by its id space.</summary>
     public static string Shown(string id) => $"'{id.Replace(SourceIds.Separator, '/')}'";
 
     private ValueTask AddAsync(ImportFile file, SourceNode node)

@@ -1,6 +1,6 @@
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>How far an import is. What an earlier attempt imported counts too.</summary>
+/// <summary>The progress of an import, including what earlier attempts imported.</summary>
 /// <param name="IsChecking">True while the files are only checked; the totals are not known yet.</param>
 /// <param name="Nodes">Nodes so far.</param>
 /// <param name="Edges">Edges so far.</param>

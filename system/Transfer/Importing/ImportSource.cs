@@ -1,5 +1,5 @@
-// Each method reads the file from its start: an import checks the whole file before it changes anything, and then reads it again. Reading
-// blocks, while the requests to the cluster continue. An upload is read ahead between two elements instead (SpoolReader).
+// Each method reads the file from its start, because an import validates the entire file before it changes anything, and then reads it
+// again. Reading blocks while the requests to the cluster continue. An upload is instead read ahead between elements (SpoolReader).
 
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Csv;
@@ -9,29 +9,27 @@ using SimGraph.Transfer.Json;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>Reads one file. What it returns is in the order of the file, and the same each time.</summary>
+/// <summary>Reads one file. Elements are returned in file order, identically on every pass.</summary>
 internal abstract class ImportSource(ImportFile file)
 {
-    /// <summary>Type of an edge for which nothing says another one.</summary>
+    /// <summary>The type of an edge for which none is given.</summary>
     public const string DefaultType = "edge";
 
     private readonly IgnoredParts[] _ignoredByPass = [new(), new()];
     private IgnoredParts _ignored = new();
 
-    /// <summary>The file.</summary>
     public ImportFile File => file;
 
-    /// <summary>What the latest reading of the nodes and the latest reading of the edges have skipped.</summary>
+    /// <summary>The parts skipped by the latest node pass and the latest edge pass.</summary>
     public IEnumerable<IgnoredCount> Ignored => _ignoredByPass.SelectMany(static parts => parts.Counts)
         .GroupBy(static part => part.Key, (what, parts) => new IgnoredCount(file.Name, what, parts.Sum(static part => part.Value)));
 
-    /// <summary>Whether the ends of its edges become nodes if no file has any. It is known after the nodes have been read.</summary>
+    /// <summary>Whether its edge endpoints become nodes if no file lists any. Known after the nodes have been read.</summary>
     public bool ImpliesNodes { get; protected set; }
 
-    /// <summary>Whether the first version of the readers found other content in the file, and so made other batches.</summary>
+    /// <summary>Whether the first version of the readers parsed the file differently, and so produced different batches.</summary>
     public virtual bool DiffersFromFirstReader => false;
 
-    /// <summary>Makes the reader for a file.</summary>
     public static ImportSource Of(ImportFile file) => file.Format switch
     {
         FileFormat.JsonLines => new JsonLinesSource(file),
@@ -56,11 +54,9 @@ internal abstract class ImportSource(ImportFile file)
         return [.. ReadIndexes()];
     }
 
-    /// <summary>Hands over each node.</summary>
     public Task ReadNodesAsync(Func<SourceNode, ValueTask> take, CancellationToken cancellation) =>
         ReadAsync(ReadNodes(), pass: 0, take, cancellation);
 
-    /// <summary>Hands over each edge.</summary>
     public Task ReadEdgesAsync(Func<SourceEdge, ValueTask> take, CancellationToken cancellation) =>
         ReadAsync(ReadEdges(), pass: 1, take, cancellation);
 
@@ -74,15 +70,15 @@ internal abstract class ImportSource(ImportFile file)
         cancellation);
 
     /// <summary>The indexes that the file defines.</summary>
-    /// <exception cref="ImportException">The file is faulty.</exception>
+    /// <exception cref="ImportException">The file is invalid.</exception>
     protected virtual IEnumerable<IndexDefinition> ReadIndexes() => [];
 
-    /// <summary>The nodes, and null for each element that is skipped.</summary>
-    /// <exception cref="ImportException">The file is faulty.</exception>
+    /// <summary>Yields the nodes, and null for each skipped element.</summary>
+    /// <exception cref="ImportException">The file is invalid.</exception>
     protected abstract IEnumerable<SourceNode?> ReadNodes();
 
-    /// <summary>The edges, and null for each element that is skipped.</summary>
-    /// <exception cref="ImportException">The file is faulty.</exception>
+    /// <summary>Yields the edges, and null for each skipped element.</summary>
+    /// <exception cref="ImportException">The file is invalid.</exception>
     protected abstract IEnumerable<SourceEdge?> ReadEdges();
 
     /// <summary>Reports parts that are not imported. Either <see cref="ReadNodes"/> or <see cref="ReadEdges"/> reports each part.</summary>
@@ -90,7 +86,7 @@ internal abstract class ImportSource(ImportFile file)
     /// <param name="count">How many there are.</param>
     protected void Ignore(string what, long count = 1) => _ignored.Add(what, count);
 
-    /// <summary>Calls a parser; what a wrong value can make it throw becomes one exception that names the line.</summary>
+    /// <summary>Runs a parser, and converts the exceptions that invalid input can cause into one that names the line.</summary>
     protected T Checked<T>(long line, Func<T> parse)
     {
         try

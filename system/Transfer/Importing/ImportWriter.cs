@@ -1,14 +1,14 @@
-// Packs elements into batches. Where a batch ends follows from the elements alone, because an import that is started again must make the
-// same batches: a change of that rule changes GraphImporter.Version.
+// Packs elements into batches. Batch boundaries depend only on the elements, because a restarted import must produce the same batches.
+// Changing that rule requires a new GraphImporter.Version.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>Writes nodes and edges in batches. One user at a time.</summary>
-/// <param name="lanes">They apply the batches.</param>
-/// <param name="operationsMax">Operations of a batch.</param>
+/// <summary>Writes nodes and edges in batches. Not thread-safe.</summary>
+/// <param name="lanes">The lanes that apply the batches.</param>
+/// <param name="operationsMax">The maximum number of operations per batch.</param>
 /// <param name="applied">Called after each batch.</param>
 internal sealed class ImportWriter(ImportLane[] lanes, int operationsMax, Action applied)
 {
@@ -18,7 +18,6 @@ internal sealed class ImportWriter(ImportLane[] lanes, int operationsMax, Action
     private long _batches;
     private int _nodes;
 
-    /// <summary>Batches so far.</summary>
     public long Batches => _batches;
 
     /// <summary>Creates the next node.</summary>
@@ -51,7 +50,7 @@ internal sealed class ImportWriter(ImportLane[] lanes, int operationsMax, Action
         }
     }
 
-    /// <summary>Ends the batch; the next element begins another.</summary>
+    /// <summary>Ends the current batch; the next element starts a new one.</summary>
     public async ValueTask EndBatchAsync(CancellationToken cancellationToken)
     {
         if (_batch is { } batch)
@@ -69,7 +68,7 @@ internal sealed class ImportWriter(ImportLane[] lanes, int operationsMax, Action
         await Join.AllAsync([.. lanes.Select(static lane => lane.FinishAsync())]);
     }
 
-    /// <summary>An element may have as many bytes as a command, and then needs several.</summary>
+    /// <summary>Sets the properties of a large element separately, since an element may be as large as a command.</summary>
     private async ValueTask AddPropertiesAsync(
         ImportFile file, PropertyMap properties, long line, Func<ElementId, string, PropertyValue, GraphOperation> set,
         CancellationToken cancellationToken)

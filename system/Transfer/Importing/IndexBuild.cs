@@ -3,7 +3,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>Defines an index, however many elements there are. To do it again changes nothing.</summary>
+/// <summary>Defines an index on a graph of any size. Idempotent.</summary>
 internal static class IndexBuild
 {
     /// <summary>Returns when the index is complete.</summary>
@@ -25,7 +25,7 @@ internal static class IndexBuild
 
         if (outcome.Error == GraphError.TooLarge)
         {
-            // It can never be finished, and would take the place of another index.
+            // The index can never be finished, and would occupy one of the limited index slots.
             await connection.WriteAsync(new GraphCommand(new DropIndex(index.Target, index.Key)), cancellationToken);
         }
 

@@ -2,10 +2,10 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>An edge as a file has it.</summary>
-/// <param name="From">Id of the node where it begins.</param>
-/// <param name="To">Id of the node where it ends.</param>
-/// <param name="Type">Its type.</param>
-/// <param name="Properties">Its properties.</param>
-/// <param name="Line">Where it begins, from 1.</param>
+/// <summary>An edge as read from a file.</summary>
+/// <param name="From">The id of the source node.</param>
+/// <param name="To">The id of the target node.</param>
+/// <param name="Type">The edge type.</param>
+/// <param name="Properties">The edge's properties.</param>
+/// <param name="Line">The one-based line on which the edge starts.</param>
 internal readonly record struct SourceEdge(string From, string To, string Type, PropertyMap Properties, long Line);

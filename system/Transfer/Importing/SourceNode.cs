@@ -2,9 +2,9 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
-/// <summary>A node as a file has it.</summary>
-/// <param name="Id">How edges refer to it; null if they cannot.</param>
-/// <param name="Labels">Its labels.</param>
-/// <param name="Properties">Its properties.</param>
-/// <param name="Line">Where it begins, from 1.</param>
+/// <summary>A node as read from a file.</summary>
+/// <param name="Id">The id by which edges refer to the node; null if it has none.</param>
+/// <param name="Labels">The node's labels.</param>
+/// <param name="Properties">The node's properties.</param>
+/// <param name="Line">The one-based line on which the node starts.</param>
 internal readonly record struct SourceNode(string? Id, LabelSet Labels, PropertyMap Properties, long Line);

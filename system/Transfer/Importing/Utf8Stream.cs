@@ -17,7 +17,6 @@ internal sealed class Utf8Stream : ForwardStream
     private byte _last = LineFeed;
     private long _line = 1;
 
-    /// <summary>Opens the file.</summary>
     public Utf8Stream(ImportFile file)
     {
         _name = file.Name;

@@ -1,5 +1,5 @@
-// The parsers of CSV and XML read synchronously (their asynchronous methods continue on the thread pool), and a disk is asynchronous. So
-// the caller reads ahead between two elements, by more than the longest element, and the parser never has to wait.
+// The CSV and XML parsers read synchronously (their asynchronous methods continue on the thread pool), but the disk is asynchronous. The
+// caller therefore reads ahead between elements, by more than the longest element, so the parser never has to wait.
 
 using SimGraph.Runtime.Disk;
 using SimGraph.Storage.Graph;
@@ -10,7 +10,7 @@ namespace SimGraph.Transfer.Spooling;
 /// <summary>A range of a temporary file as a stream that never blocks. Disposal frees its buffers; it can be rewound after that.</summary>
 internal sealed class SpoolReader(string name, IFile file, long start, long end) : ForwardStream
 {
-    /// <summary>Bytes of one read from the disk.</summary>
+    /// <summary>The size of one disk read.</summary>
     public const int BlockBytes = 64 * 1024;
 
     private const int BlocksMax = (JsonLineReader.LineBytesMax / BlockBytes) + 2;
@@ -22,10 +22,10 @@ internal sealed class SpoolReader(string name, IFile file, long start, long end)
 
     public override long Length => end - start;
 
-    /// <summary>True once somebody asked for more than there is.</summary>
+    /// <summary>True once a read has hit the end of the range.</summary>
     public bool WasReadPastEnd { get; private set; }
 
-    /// <summary>Goes to the beginning, and reads ahead.</summary>
+    /// <summary>Rewinds to the start and reads ahead.</summary>
     public ValueTask RewindAsync(CancellationToken cancellation)
     {
         _blocks.Clear();
@@ -33,7 +33,7 @@ internal sealed class SpoolReader(string name, IFile file, long start, long end)
         return ReadAheadAsync(cancellation);
     }
 
-    /// <summary>Replaces the blocks that were consumed.</summary>
+    /// <summary>Refills the buffer to replace the consumed blocks.</summary>
     public async ValueTask ReadAheadAsync(CancellationToken cancellation)
     {
         while (_blocks.Count < BlocksMax && _loaded < Length)
