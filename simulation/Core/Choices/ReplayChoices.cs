@@ -28,14 +28,14 @@ public sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
             return _omitted is not null && _asked++ < recording.Omitted
                 ? _omitted.Next(site, machine, ordinal, bound)
                 : throw new ReplayDivergedException(
-                    $"the run asks for one choice more ({site.Name}) than the {recording.Count + recording.Omitted} of the recorded one");
+                    $"the run requests a choice ({site.Name}) after all {recording.Count + recording.Omitted} recorded ones");
         }
 
         ushort question = ChoiceRecording.Fingerprint(site, machine, ordinal, bound);
         if (question != recording.QuestionAt(_position))
         {
             throw new ReplayDivergedException(
-                $"choice {_position} was another question when it was recorded; now it is {site.Name} for machine {machine}, ordinal "
+                $"choice {_position} differs from the recording; now it is {site.Name} for machine {machine}, ordinal "
                     + $"{ordinal}, below {bound}");
         }
 

@@ -196,7 +196,7 @@ internal sealed partial class DiskImage
         if (offset > SparseBytes.LengthMax - bytes.Length)
         {
             throw new DiskException(
-                DiskError.InputOutput, path, $"{bytes.Length} bytes at {offset} end behind the largest length of a file");
+                DiskError.InputOutput, path, $"{bytes.Length} bytes at {offset} exceed the maximum file length");
         }
 
         int fitting = inode.Visible.Fitting(offset, bytes.Length, PagesFree);
@@ -213,7 +213,7 @@ internal sealed partial class DiskImage
     {
         if (length > SparseBytes.LengthMax)
         {
-            throw new DiskException(DiskError.InputOutput, path, $"{length} is behind the largest length of a file");
+            throw new DiskException(DiskError.InputOutput, path, $"{length} exceeds the maximum file length");
         }
 
         int pagesBefore = inode.Visible.PagesHeld;

@@ -237,7 +237,7 @@ public sealed class SimulatedDisk : MachineDevice
         if (_machine.ChangesAreAwaited && !operation.OnlyReads && operation.Owner is { } owner
             && owner.ContinuationCount != operation.OwnerContinuations)
         {
-            _world.ReportChangeNotAwaited(_machine, operation.Path, $"something else wakes {owner.Path}, which began it");
+            _world.ReportChangeNotAwaited(_machine, operation.Path, $"another event resumes {owner.Path}, which began it");
         }
 
         _inFlight.Remove(operation);
@@ -334,7 +334,7 @@ public sealed class SimulatedDisk : MachineDevice
     {
         if (_machine.ChangesAreAwaited && _inFlight.FindUnfinishedBefore(operation) is { } earlier)
         {
-            _world.ReportChangeNotAwaited(_machine, earlier.Path, $"a call for {operation.Path} begins that must come after it");
+            _world.ReportChangeNotAwaited(_machine, earlier.Path, $"a dependent call for {operation.Path} begins");
         }
     }
 

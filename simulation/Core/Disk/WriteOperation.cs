@@ -28,7 +28,7 @@ internal sealed class WriteOperation(SimulatedDisk disk, DiskInode inode, string
                 int written = (int)Disk.Choose("disk.write-error.written", (uint)buffer.Length + 1);
                 Disk.Image.Write(inode, Path, offset, buffer.Span[..written]);
                 throw new DiskException(
-                    DiskError.InputOutput, Path, $"{buffer.Length} bytes at {offset} could not be written whole (simulated)");
+                    DiskError.InputOutput, Path, $"{buffer.Length} bytes at {offset} could not be written completely (simulated)");
             }
 
             Disk.FillIfStruck(Path);

@@ -90,7 +90,7 @@ internal static class ArtifactCodec
             };
         }
 
-        return reader.AtEnd ? artifact : throw new FormatException("damaged: there is more behind its end");
+        return reader.AtEnd ? artifact : throw new FormatException("damaged: there are bytes after its end");
     }
 
     private static uint VersionOf(RunArtifact artifact) => artifact switch
@@ -176,7 +176,7 @@ internal static class ArtifactCodec
     {
         (ulong)FixedAnswer.Least => FixedAnswer.Least,
         (ulong)FixedAnswer.Largest => FixedAnswer.Largest,
-        ulong other => throw new FormatException($"damaged: a site of choices cannot be fixed in way {other}"),
+        ulong other => throw new FormatException($"damaged: {other} is not a valid answer for a fixed choice site"),
     };
 
     private static Violation ReadViolation(ArtifactReader reader)
@@ -232,7 +232,7 @@ internal static class ArtifactCodec
         }
 
         return values.ReadByte() < 0 && questions.ReadByte() < 0 ? choices
-            : throw new FormatException("damaged: there are more choices than it says");
+            : throw new FormatException("damaged: there are more choices than declared");
     }
 
     private static BufferedStream Unpack(ReadOnlyMemory<byte> packed) =>
@@ -257,6 +257,6 @@ internal static class ArtifactCodec
     private static int ReadByte(Stream stream)
     {
         int next = stream.ReadByte();
-        return next >= 0 ? next : throw new FormatException("damaged: there are fewer choices than it says");
+        return next >= 0 ? next : throw new FormatException("damaged: there are fewer choices than declared");
     }
 }

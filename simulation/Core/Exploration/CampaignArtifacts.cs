@@ -79,7 +79,7 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
         var found = new Violation(
             ViolationClass.Nondeterminism,
             "nondeterminism.re-run",
-            $"seed {group.FirstSeed} was run again to record it and took another way: {group.First.Name} with hash {group.Hash:x16} at "
+            $"seed {group.FirstSeed} was run again to record it and diverged: {group.First.Name} with hash {group.Hash:x16} at "
                 + $"first, then {then} with {artifact.Hash:x16}",
             artifact.Steps,
             TimeSpan.Zero);

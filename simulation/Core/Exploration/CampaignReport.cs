@@ -82,7 +82,7 @@ public sealed record CampaignReport
     {
         { Runs: 0 } => "no run was completed: this proves nothing",
         { Profile: Profiles.Swarm, RequiredProbesMissed.Count: > 0 } when Runs >= RunsForProbes =>
-            $"required, and never hit: {string.Join(", ", RequiredProbesMissed)}. What they stand for was not tested",
+            $"required, and never hit: {string.Join(", ", RequiredProbesMissed)}. These situations were not tested",
         _ => null,
     };
 

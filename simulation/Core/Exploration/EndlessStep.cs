@@ -13,7 +13,7 @@ internal static class EndlessStep
     public static Violation Violation { get; } = new(
         ViolationClass.Liveness,
         "liveness.endless-step",
-        $"the run did not stop within {Grace.TotalSeconds:0} s of real time after it was told to: a step loops without an await, or the "
+        $"the run did not stop within {Grace.TotalSeconds:0} s of real time after it was aborted: a step loops without an await, or the "
             + "machine is starved",
         0,
         TimeSpan.Zero);

@@ -207,7 +207,7 @@ public sealed class Explorer
     {
         Seed = seed,
         Violation = new Violation(
-            ViolationClass.Harness, "harness.run-too-long", $"the run took more than {_options.RunTimeMax} of real time and was given up",
+            ViolationClass.Harness, "harness.run-too-long", $"the run took more than {_options.RunTimeMax} of real time and was aborted",
             0, TimeSpan.Zero),
     };
 

@@ -63,7 +63,7 @@ public static class RunComparison
             }
         }
 
-        return "no event differs when both are traced: the order of steps does";
+        return "the traced events are identical, so only the order of steps differs";
     }
 
     private static string Describe(

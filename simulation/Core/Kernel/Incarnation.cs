@@ -59,7 +59,7 @@ public sealed class Incarnation
 
     internal void Unregister(SimulatedTimer timer)
     {
-        Invariant.Check(_timers[timer.OwnerIndex] == timer, "a timer knows its place");
+        Invariant.Check(_timers[timer.OwnerIndex] == timer, "a timer's index is current");
         SimulatedTimer last = _timers[^1];
         _timers[timer.OwnerIndex] = last;
         last.OwnerIndex = timer.OwnerIndex;

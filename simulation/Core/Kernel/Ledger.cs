@@ -63,7 +63,7 @@ public sealed class Ledger
     public void Remove(LedgerEntry entry)
     {
         ArgumentNullException.ThrowIfNull(entry);
-        Invariant.Check(entry.Previous is not null, "a ledger entry is struck out once");
+        Invariant.Check(entry.Previous is not null, "a ledger entry is removed once");
         entry.Previous!.Next = entry.Next;
         entry.Next!.Previous = entry.Previous;
         entry.Previous = null;

@@ -247,8 +247,8 @@ public sealed class World
     internal void ReportOrphan(SimulatedTask task) => Fail(
         ViolationClass.Leak,
         "leak.orphan",
-        $"a continuation of task {task.Path} on {task.Incarnation.Machine.Name} is queued after the task has ended: an await that nobody "
-            + "awaits outlived it");
+        $"a continuation of task {task.Path} on {task.Incarnation.Machine.Name} is queued after the task has ended: an async call that was "
+            + "never awaited outlived it");
 
     internal void ReportUnheard(SimulatedTask task, string call) => Fail(
         ViolationClass.Liveness,
@@ -257,10 +257,10 @@ public sealed class World
             + $"{(task.Stopping.IsCancellationRequested ? "does not say that it was told to stop" : "will never tell it to stop")}");
 
     internal void ReportChangeNotAwaited(Machine machine, string changed, string what) => Fail(
-        ViolationClass.Safety, "disk.change-not-awaited", $"a change of {changed} on {machine.Name} is under way when {what}");
+        ViolationClass.Safety, "disk.change-not-awaited", $"a change of {changed} on {machine.Name} is in progress when {what}");
 
     internal void ReportNotAwaited(SimulatedTask task, string call) => Fail(
-        ViolationClass.Leak, "leak.not-awaited", $"task {task.Path} on {task.Incarnation.Machine.Name} {call} and does not await that");
+        ViolationClass.Leak, "leak.not-awaited", $"task {task.Path} on {task.Incarnation.Machine.Name} {call} and does not await the call");
 
     internal void ReportUnowned(string what) =>
         Fail(ViolationClass.Leak, "leak.unowned", $"{what} has no task that owns it");
@@ -343,7 +343,7 @@ public sealed class World
         if (change.CurrentValue == this && !Scheduler.IsOwnerThread)
         {
             // The code that started the work is not on this thread's stack. The run's thread is still in that code, or has just left it.
-            ReportEscape($"work of the run started on another thread, about when this ran: {DescribeRunner()}");
+            ReportEscape($"work of the run started on another thread, at about the time of {DescribeRunner()}");
         }
     }
 

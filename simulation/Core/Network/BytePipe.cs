@@ -203,7 +203,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         if (flight.Kind == FlightKind.Reset)
         {
             _receiver.ContinueRead();
-            _receiver.WasReset("the peer, or something between, reset the connection");
+            _receiver.WasReset("the peer or a middlebox reset the connection");
             return;
         }
 

@@ -1,5 +1,5 @@
-// Draws the faults of the network. A rate of zero draws nothing, so that switching a kind off leaves the choices of the others as they
-// were. In every draw the small values mean that nothing happens: shrinking makes choices smaller, and so removes faults.
+// A rate of zero makes no draw, so turning one kind of fault off leaves the other choices unchanged. In every draw the small values mean no
+// fault: shrinking makes choices smaller, and so removes faults.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -7,7 +7,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Network;
 
-/// <summary>Decides by choice which fault happens, and counts it.</summary>
+/// <summary>Draws and counts network faults.</summary>
 internal sealed class NetworkFaults
 {
     private const uint Million = 1_000_000;
@@ -72,7 +72,7 @@ internal sealed class NetworkFaults
             : NetworkFault.SlowLink;
     }
 
-    /// <summary>How many of the bytes that have arrived a read hands out.</summary>
+    /// <summary>Returns how many of the available bytes a read delivers.</summary>
     public int OfRead(Machine reader, int available)
     {
         if (available <= 1
@@ -86,13 +86,13 @@ internal sealed class NetworkFaults
         return 1 + Amount(reader, available - 1);
     }
 
-    /// <summary>A number in [0, bound).</summary>
+    /// <summary>Draws a number in [0, bound).</summary>
     public int Amount(Machine machine, int bound) => bound <= 1 ? 0 : (int)_world.Choose(_amountSite, machine, (uint)bound);
 
-    /// <summary>A time between two limits, in ticks.</summary>
+    /// <summary>Draws a duration between two limits, in ticks.</summary>
     public long Duration(Machine machine, TimeSpan min, TimeSpan max)
     {
-        // In tenths of a millisecond: fine enough, and a day fits into a choice.
+        // Units of 0.1 ms are precise enough, and let a day fit in one choice.
         long steps = (max - min).Ticks / 1000;
         return min.Ticks + (steps == 0 ? 0 : _world.Choose(_durationSite, machine, (uint)steps + 1) * 1000L);
     }
@@ -127,7 +127,7 @@ internal sealed class NetworkFaults
         _ => throw new ArgumentOutOfRangeException(nameof(fault), fault, null),
     };
 
-    /// <summary>Null when nothing happens; otherwise where in [0, rates) the draw fell.</summary>
+    /// <summary>Returns the draw's position in [0, rates), or null for no fault.</summary>
     private int? Draw(ChoiceSite site, Machine machine, int rates)
     {
         int draw = (int)(_world.Choose(site, machine, Million) - (Million - (uint)rates));

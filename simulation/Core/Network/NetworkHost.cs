@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Network;
 
-/// <summary>A machine's kernel, as far as the network goes: its ports, its ends of connections, and whether it is there at all.</summary>
+/// <summary>A machine's network stack: its ports, its connection ends, and whether it is up.</summary>
 internal sealed class NetworkHost(Machine machine)
 {
     private const int EphemeralPortFirst = 32768;
@@ -18,16 +18,15 @@ internal sealed class NetworkHost(Machine machine)
 
     public Machine Machine => machine;
 
-    /// <summary>False from a power loss, or from the world's beginning, to the next boot: nothing answers.</summary>
+    /// <summary>False before the first boot, and from a power loss until the next boot. A host that is down does not respond.</summary>
     public bool IsUp { get; private set; }
 
-    /// <summary>How often it lost power: a kernel of before retransmits nothing.</summary>
+    /// <summary>The number of power losses. Data sent before the latest one is not retransmitted.</summary>
     public int PowerLosses { get; private set; }
 
     /// <summary>True while every link to other machines is cut.</summary>
     public bool IsIsolated { get; set; }
 
-    /// <summary>The link to another host.</summary>
     public NetworkLink LinkTo(NetworkHost other, SimulatedNetwork network)
     {
         int index = other.Machine.Index;
@@ -50,7 +49,7 @@ internal sealed class NetworkHost(Machine machine)
 
     public void Close(SimulatedListener listener) => _listeners.Remove(listener.LocalAddress.Port);
 
-    /// <summary>A port that nobody listens on.</summary>
+    /// <summary>Returns an ephemeral port that has no listener.</summary>
     public int TakePort()
     {
         while (true)
@@ -72,7 +71,7 @@ internal sealed class NetworkHost(Machine machine)
 
     public void Remove(SimulatedConnection end)
     {
-        Invariant.Check(_ends[end.HostIndex] == end, "an end knows its place");
+        Invariant.Check(_ends[end.HostIndex] == end, "a connection end's index is current");
         SimulatedConnection last = _ends[^1];
         _ends[end.HostIndex] = last;
         last.HostIndex = end.HostIndex;
@@ -83,7 +82,6 @@ internal sealed class NetworkHost(Machine machine)
 
     public void Remove(ConnectAttempt attempt) => _attempts.Remove(attempt);
 
-    /// <summary>The ends of connections on this machine.</summary>
     public SimulatedConnection[] SnapshotEnds() => [.. _ends];
 
     /// <summary>Remembers a pipe that cannot deliver because this machine is off.</summary>
@@ -100,7 +98,7 @@ internal sealed class NetworkHost(Machine machine)
     }
 
     /// <summary>
-    /// Ends everything of the process. After a power loss nobody is told; otherwise the kernel closes what the process had open.
+    /// Closes all network resources of the process. After a power loss peers are not notified; otherwise the kernel closes the connections.
     /// </summary>
     public void End(bool powerLost)
     {

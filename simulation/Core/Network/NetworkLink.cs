@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Network;
 
 /// <summary>
-/// One direction between two machines: how long it takes, how much it carries, whether it is cut; and the pipes that wait for its heal.
+/// One direction between two machines: its latency, its bandwidth, whether it is cut, and the pipes that wait for it to heal.
 /// </summary>
 internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, NetworkHost to)
 {
@@ -25,7 +25,6 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
 
     public NetworkHost To => to;
 
-    /// <summary>True while nothing passes.</summary>
     public bool IsCut => _isCut || ((from.IsIsolated || to.IsIsolated) && from != to);
 
     public void SetCut(bool cut)
@@ -34,21 +33,21 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
         ResumeIfOpen();
     }
 
-    /// <summary>Adds latency until a time.</summary>
+    /// <summary>Adds latency until the given time.</summary>
     public void Clog(long extraTicks, long until)
     {
         _clogTicks = extraTicks;
         _clogUntil = until;
     }
 
-    /// <summary>Limits the bandwidth until a time.</summary>
+    /// <summary>Limits the bandwidth until the given time.</summary>
     public void Slow(long bytesPerSecond, long until)
     {
         _slowBytesPerSecond = bytesPerSecond;
         _slowUntil = until;
     }
 
-    /// <summary>When something that is sent now arrives.</summary>
+    /// <summary>Returns the arrival time of bytes that are sent now.</summary>
     public long ArrivalOf(int bytes)
     {
         long now = network.World.Scheduler.NowTicks;
@@ -57,7 +56,7 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
         long departure = now;
         if (bandwidth > 0)
         {
-            // The link sends one thing after the other: what was given to it earlier goes first.
+            // The link transmits sequentially, so earlier data goes first.
             departure = Math.Max(now, _freeAt) + (bytes * TimeSpan.TicksPerSecond / bandwidth);
             _freeAt = departure;
         }
@@ -74,10 +73,10 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
     /// <summary>Remembers a pipe that cannot deliver because the link is cut.</summary>
     public void Hold(BytePipe pipe) => _held.Add(pipe);
 
-    /// <summary>Remembers a pipe of the other direction, whose sender does not learn what arrived because this link is cut.</summary>
+    /// <summary>Remembers a pipe in the opposite direction whose acknowledgements are blocked because this link is cut.</summary>
     public void HoldAcknowledgements(BytePipe pipe) => _unacknowledged.Add(pipe);
 
-    /// <summary>Lets what waited go on, if the link is no longer cut.</summary>
+    /// <summary>Resumes the waiting pipes if the link is no longer cut.</summary>
     public void ResumeIfOpen()
     {
         if (IsCut || _held.Count + _unacknowledged.Count == 0)
@@ -108,7 +107,7 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
             return options.LatencyBase.Ticks;
         }
 
-        // One draw for both: its highest values are the tail.
+        // One draw covers both jitter and tail: its highest values select the tail.
         uint draw = network.World.Choose(_latencySite, from.Machine, DrawBound);
         uint body = DrawBound - tailBound;
         return draw < body

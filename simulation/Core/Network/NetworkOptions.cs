@@ -2,29 +2,29 @@ using SimGraph.Simulation.Messaging;
 
 namespace SimGraph.Simulation.Network;
 
-/// <summary>How the simulated network behaves when nothing is wrong, and what goes wrong by chance.</summary>
+/// <summary>The normal behaviour of the simulated network, and its random faults.</summary>
 public sealed record NetworkOptions
 {
-    /// <summary>Least time from one machine to another. Default 200 µs.</summary>
+    /// <summary>The minimum latency between two machines. Default 200 µs.</summary>
     public TimeSpan LatencyBase { get; init; } = TimeSpan.FromMicroseconds(200);
 
-    /// <summary>Added to the base, uniformly from zero up to this. Default 300 µs.</summary>
+    /// <summary>The maximum of the uniform jitter that is added to the base latency. Default 300 µs.</summary>
     public TimeSpan LatencyJitter { get; init; } = TimeSpan.FromMicroseconds(300);
 
-    /// <summary>How often a message takes the tail as well, in parts per million. Default 10,000: one in a hundred.</summary>
+    /// <summary>The probability that a message also has tail latency, in parts per million. Default 10,000: one in a hundred.</summary>
     public int LatencyTailPartsPerMillion { get; init; } = 10_000;
 
-    /// <summary>Added to base and jitter for those, uniformly from zero up to this. Default 10 ms.</summary>
+    /// <summary>The maximum of the uniform tail latency that is added to base and jitter. Default 10 ms.</summary>
     public TimeSpan LatencyTail { get; init; } = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Time from a machine to itself. Default 20 µs.</summary>
+    /// <summary>The latency from a machine to itself. Default 20 µs.</summary>
     public TimeSpan LatencyLoopback { get; init; } = TimeSpan.FromMicroseconds(20);
 
-    /// <summary>What a link carries in each direction; 0 for no limit, the default.</summary>
+    /// <summary>The bandwidth of a link in each direction. Default 0, for no limit.</summary>
     public long BandwidthBytesPerSecond { get; init; }
 
     /// <summary>
-    /// Bytes of one direction of a connection that are on the way or not yet read, before its writer waits. Default 64 KiB.
+    /// How many bytes may be in transit or unread in one direction of a connection before the writer blocks. Default 64 KiB.
     /// </summary>
     public int WindowBytes { get; init; } = 64 * 1024;
 
@@ -32,23 +32,21 @@ public sealed record NetworkOptions
     public int BacklogConnections { get; init; } = 128;
 
     /// <summary>
-    /// Whether connecting and listening ask <see cref="SimulatedNetwork.Names"/> for the hosts of a name, and so meet what is wrong with
-    /// it. Default false: a name
-    /// is that of a machine, and known at once.
+    /// Whether connect and listen resolve names through <see cref="SimulatedNetwork.Names"/>, and so are exposed to its faults. Default
+    /// false: a name is a machine's name and resolves immediately.
     /// </summary>
     public bool ResolvesNames { get; init; }
 
     /// <summary>
-    /// Whether disposing a connection while a read waits resets it, as .NET does on Linux: bytes that are still on the way to the peer
-    /// may be lost. Default false: the
-    /// stream ends in order.
+    /// Whether disposing a connection with a pending read resets it, as .NET does on Linux, so that bytes in transit to the peer may be
+    /// lost. Default false: the stream is closed gracefully.
     /// </summary>
     public bool PendingReadResets { get; init; }
 
     /// <summary>How message sockets behave.</summary>
     public MessagingOptions Messaging { get; init; } = new();
 
-    /// <summary>What goes wrong by chance. Default nothing.</summary>
+    /// <summary>The random faults. Default none.</summary>
     public NetworkFaultOptions Faults { get; init; } = NetworkFaultOptions.None;
 
     /// <summary>Checks the ranges.</summary>

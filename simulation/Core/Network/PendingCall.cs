@@ -1,6 +1,6 @@
-// One call that waits: of a read, a write, an accept. Reused by its owner, so that waiting allocates nothing. Its continuation always goes
-// through the SynchronizationContext of the task that waits, and never runs on the stack that completes it; also when it is waited for by
-// way of AsTask, where the framework's own source would resume on the thread pool.
+// One pending read, write or accept. Its owner reuses it, so waiting allocates nothing. The continuation is always posted to the waiting
+// task's SynchronizationContext and never runs on the completing stack. This also holds with AsTask, where the framework's own source would
+// resume on the thread pool.
 
 using System.Threading.Tasks.Sources;
 using SimGraph.Runtime;
@@ -24,7 +24,7 @@ internal sealed class PendingCall<T> : IValueTaskSource<T>, IValueTaskSource
     /// <summary>True while the call has neither a result nor an error.</summary>
     public bool IsWaiting { get; private set; }
 
-    /// <summary>Begins to wait. The callback gets the state when the token is cancelled.</summary>
+    /// <summary>Starts a wait. The callback receives the state when the token is cancelled.</summary>
     public void Begin(Action<object?, CancellationToken> cancelled, object state, CancellationToken cancellationToken)
     {
         Invariant.Check(!IsWaiting, "one call of a kind waits at a time on a connection or listener");
@@ -36,10 +36,10 @@ internal sealed class PendingCall<T> : IValueTaskSource<T>, IValueTaskSource
         _cancellation = cancellationToken.UnsafeRegister(cancelled, state);
     }
 
-    /// <summary>The task of the call that has begun.</summary>
+    /// <summary>Returns the task of the current call.</summary>
     public ValueTask<T> ResultAsync() => new(this, _version);
 
-    /// <summary>The same without a result.</summary>
+    /// <summary>Returns the task of the current call, without its result.</summary>
     public ValueTask EndAsync() => new(this, _version);
 
     public void Complete(T result)

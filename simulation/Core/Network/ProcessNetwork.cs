@@ -47,7 +47,7 @@ internal sealed class ProcessNetwork(SimulatedNetwork network, Incarnation proce
 
     private ValueTask<IConnection> ConnectAsync(NetworkAddress remote, NetworkAddress asked, CancellationToken cancellationToken)
     {
-        // The token can be cancelled between the answer of the name service and this call, as after a pause of the machine.
+        // The token can be cancelled between name resolution and this call, for example after the machine was paused.
         if (cancellationToken.IsCancellationRequested)
         {
             return ValueTask.FromCanceled<IConnection>(cancellationToken);

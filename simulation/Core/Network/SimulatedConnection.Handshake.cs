@@ -7,7 +7,7 @@ namespace SimGraph.Simulation.Network;
 
 internal sealed partial class SimulatedConnection
 {
-    /// <summary>If a handshake was under way it has failed: its place in the backlog is free.</summary>
+    /// <summary>Abandons any handshake in progress, which frees its slot in the backlog.</summary>
     private void ForgetHandshake()
     {
         SimulatedListener? listener = _listener;
@@ -27,7 +27,7 @@ internal sealed partial class SimulatedConnection
 
     private sealed class HandshakeTimer(SimulatedConnection end) : ScheduledEvent
     {
-        /// <summary>The peer is not heard of any more: the kernel forgets it without a word.</summary>
+        /// <summary>The handshake has timed out: the kernel silently drops the connection.</summary>
         protected internal override void Fire() => end.Close(State.Vanished);
     }
 }

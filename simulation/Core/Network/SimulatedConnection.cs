@@ -1,4 +1,4 @@
-// One end of a connection, as a process sees it, and as its kernel does after the process has let go of it.
+// Models the connection both as the process sees it and as the kernel keeps it after the process has closed it.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -10,9 +10,7 @@ namespace SimGraph.Simulation.Network;
 /// <summary>One end of a simulated connection.</summary>
 internal sealed partial class SimulatedConnection : IConnection
 {
-    /// <summary>
-    /// How long an accepting kernel waits for the last step of a handshake: five retransmissions of its answer, as on Linux.
-    /// </summary>
+    /// <summary>How long the accepting kernel waits for the last step of a handshake: five SYN-ACK retransmissions, as on Linux.</summary>
     private static readonly TimeSpan HandshakeLimit = TimeSpan.FromSeconds(63);
 
     private readonly SimulatedNetwork _network;
@@ -64,32 +62,30 @@ internal sealed partial class SimulatedConnection : IConnection
 
     public NetworkAddress RemoteAddress { get; }
 
-    /// <summary>Where it is.</summary>
     public NetworkHost Host { get; }
 
-    /// <summary>Number of the connection in the run; the same for both ends.</summary>
+    /// <summary>The connection's number within the run; the same for both ends.</summary>
     public int Id { get; }
 
-    /// <summary>Place in the host's list.</summary>
+    /// <summary>Index in the host's list of connection ends.</summary>
     public int HostIndex { get; set; }
 
-    /// <summary>The direction to the peer.</summary>
     public BytePipe Outgoing => _outgoing!;
 
-    /// <summary>True while the kernel takes bytes for it.</summary>
+    /// <summary>True while the kernel accepts incoming bytes for this end.</summary>
     public bool IsOpen => _state == State.Open;
 
-    /// <summary>True when it was disposed without unread bytes.</summary>
+    /// <summary>True if this end was closed gracefully, without unread bytes.</summary>
     public bool WasClosedInOrder => _state == State.Closed;
 
-    /// <summary>True while a write waits for room.</summary>
+    /// <summary>True while a write is blocked by a full window.</summary>
     public bool IsWriteWaiting => _writing.IsWaiting;
 
     private BytePipe Incoming => _incoming!;
 
     private bool IsClosedHere => _state is State.Closed or State.Aborted or State.Vanished;
 
-    /// <summary>Joins two ends.</summary>
+    /// <summary>Connects two ends with a pipe in each direction.</summary>
     public static void Join(SimulatedNetwork network, SimulatedConnection first, SimulatedConnection second)
     {
         var there = new BytePipe(network, first.Host.LinkTo(second.Host, network), first, second);
@@ -98,7 +94,7 @@ internal sealed partial class SimulatedConnection : IConnection
         second._outgoing = first._incoming = back;
     }
 
-    /// <summary>The process owns it from here on; the entry is its own.</summary>
+    /// <summary>Transfers ownership to the process, whose ledger holds the entry.</summary>
     public void HandOut(LedgerEntry entry) => _entry = entry;
 
     public ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken)
@@ -195,13 +191,13 @@ internal sealed partial class SimulatedConnection : IConnection
 
     public ValueTask DisposeAsync()
     {
-        // As the kernel does: what the process has not read makes the close a reset, because the peer's bytes are lost.
+        // As in a real kernel, closing with unread data sends a reset, because the peer's bytes are lost.
         bool resets = Incoming.Readable > 0 || (_reading.IsWaiting && _network.Options.PendingReadResets);
         Close(resets ? State.Aborted : State.Closed);
         return CompletedAsync("closes the connection to");
     }
 
-    /// <summary>Bytes or the end may have arrived for a read that waits.</summary>
+    /// <summary>Completes a pending read if data or the end of the stream has arrived.</summary>
     public void ContinueRead()
     {
         if (!_reading.IsWaiting || (Incoming.Readable == 0 && !Incoming.HasEnded))
@@ -214,7 +210,7 @@ internal sealed partial class SimulatedConnection : IConnection
         _reading.Complete(length);
     }
 
-    /// <summary>There may be room for a write that waits.</summary>
+    /// <summary>Continues a blocked write if the window has room.</summary>
     public void ContinueWrite()
     {
         if (!_writing.IsWaiting)
@@ -230,7 +226,7 @@ internal sealed partial class SimulatedConnection : IConnection
         }
     }
 
-    /// <summary>The handshake is over: the accepting process may have it.</summary>
+    /// <summary>Passes the connection to its listener once the handshake has completed.</summary>
     public void BecameEstablished()
     {
         SimulatedListener listener = _listener!;
@@ -238,7 +234,7 @@ internal sealed partial class SimulatedConnection : IConnection
         listener.Admit(this);
     }
 
-    /// <summary>A reset arrived, or the kernel gave up.</summary>
+    /// <summary>Called when a reset arrives or retransmission times out.</summary>
     public void WasReset(string reason)
     {
         if (_state != State.Open)
@@ -259,7 +255,7 @@ internal sealed partial class SimulatedConnection : IConnection
         }
     }
 
-    /// <summary>Its process has ended. Silently: nobody is told, the power is gone.</summary>
+    /// <summary>Closes the end after its process has ended. After a power loss this is silent: the peer is not notified.</summary>
     public void ProcessEnded(bool silently)
     {
         if (silently)
@@ -268,8 +264,8 @@ internal sealed partial class SimulatedConnection : IConnection
         }
         else
         {
-            // A kernel that closes for a dead process sends a reset if bytes were unread, and an end otherwise; a proxy or a container's
-            // death may turn the end into a reset. Peers must live with both.
+            // For a dead process the kernel sends a reset if bytes were unread, and a FIN otherwise. A proxy or a container's exit may turn
+            // the FIN into a reset, so peers must handle both.
             bool reset = Incoming.Readable > 0 || _writing.IsWaiting || _network.Faults.Amount(Host.Machine, 2) == 0;
             Close(reset ? State.Aborted : State.Closed);
         }
@@ -298,7 +294,7 @@ internal sealed partial class SimulatedConnection : IConnection
         if (wasOpen)
         {
             _network.World.Trace.Emit(TraceKind.Close, Host.Machine, Id, 2 + (int)how);
-            TellPeer(how);
+            NotifyPeer(how);
         }
 
         FailWrite(ClosedHere("write to"));
@@ -309,7 +305,7 @@ internal sealed partial class SimulatedConnection : IConnection
         }
     }
 
-    private void TellPeer(State how)
+    private void NotifyPeer(State how)
     {
         switch (how)
         {

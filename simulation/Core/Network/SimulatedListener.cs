@@ -5,7 +5,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Network;
 
-/// <summary>An open port and its backlog. The kernel fills the backlog also while the process is paused.</summary>
+/// <summary>An open port and its backlog. The kernel fills the backlog even while the process is paused.</summary>
 internal sealed class SimulatedListener : IListener
 {
     private readonly SimulatedNetwork _network;
@@ -27,13 +27,11 @@ internal sealed class SimulatedListener : IListener
 
     public NetworkAddress LocalAddress { get; }
 
-    /// <summary>Where it is.</summary>
     public NetworkHost Host { get; }
 
-    /// <summary>The process that listens.</summary>
     public Incarnation Process => _process;
 
-    /// <summary>False while the backlog is full: connects are left unanswered.</summary>
+    /// <summary>False while the backlog is full; connects then get no response.</summary>
     public bool HasRoom => _backlog.Count + _inHandshake < _network.Options.BacklogConnections;
 
     public ValueTask<IConnection> AcceptAsync(CancellationToken cancellationToken)
@@ -71,17 +69,16 @@ internal sealed class SimulatedListener : IListener
         return _process.Machine.World.Scheduler.CompletedAsync("closes", LocalAddress);
     }
 
-    /// <summary>A handshake has begun.</summary>
     public void BeginHandshake() => _inHandshake++;
 
-    /// <summary>A handshake has ended without a connection.</summary>
+    /// <summary>Frees the backlog slot that a handshake had reserved.</summary>
     public void EndHandshake()
     {
         Invariant.Check(_inHandshake > 0, "a handshake that ends has begun");
         _inHandshake--;
     }
 
-    /// <summary>A handshake is over.</summary>
+    /// <summary>Takes a connection whose handshake has completed.</summary>
     public void Admit(SimulatedConnection end)
     {
         EndHandshake();
@@ -99,7 +96,7 @@ internal sealed class SimulatedListener : IListener
         }
     }
 
-    /// <summary>The process has ended. Its ends of connections, those in the backlog too, are closed by the host.</summary>
+    /// <summary>Called when the process has ended. The host closes its connections, including those in the backlog.</summary>
     public void ProcessEnded(bool silently)
     {
         if (silently)

@@ -1,6 +1,6 @@
-// The name service of a simulated network. Every machine's name is a host; a scenario adds names that stand for hosts, takes them away,
-// and lets the service answer late, with an error, with what was true before, or not at all. A machine that is off is an address that does
-// not answer. Nothing is drawn here: a scenario that wants chance makes the choice itself.
+// The name service of a simulated network. Every machine's name resolves to that machine. A scenario can add and remove other names, and
+// make lookups slow, failing, stale or unanswered. A machine that is off still resolves, but does not respond. This class makes no random
+// choices: a scenario that wants randomness draws it itself.
 
 using System.Net;
 using SimGraph.Runtime.Network;
@@ -9,10 +9,10 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Network;
 
-/// <summary>Names that stand for hosts. Used on the run's thread only.</summary>
+/// <summary>Maps names to hosts. Used on the run's thread only.</summary>
 public sealed class SimulatedNames
 {
-    // As long as a timer can wait.
+    // The longest delay that a timer supports.
     private static readonly TimeSpan Forever = TimeSpan.FromDays(49);
 
     private static readonly TimeSpan UsualLatency = TimeSpan.FromMilliseconds(1);
@@ -25,15 +25,15 @@ public sealed class SimulatedNames
     /// <summary>How long an answer takes. Default 1 ms; <see cref="Timeout.InfiniteTimeSpan"/> for a service that never answers.</summary>
     public TimeSpan Latency { get; set; } = UsualLatency;
 
-    /// <summary>True: every lookup fails, as when the name server answers with an error.</summary>
+    /// <summary>Whether every lookup fails, as when the name server returns an error.</summary>
     public bool IsFailing { get; set; }
 
     /// <summary>
-    /// How long caches keep an answer: for so long after <see cref="Set"/> a name stands for what it stood for before. Default zero.
+    /// How long caches keep an answer: for this long after <see cref="Set"/>, a name still resolves to its previous hosts. Default zero.
     /// </summary>
     public TimeSpan StaleTime { get; set; }
 
-    /// <summary>Lets a name stand for hosts; none takes the name away.</summary>
+    /// <summary>Maps a name to hosts. An empty list removes the name.</summary>
     public void Set(string name, params IEnumerable<string> hosts)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
@@ -42,7 +42,7 @@ public sealed class SimulatedNames
         _entries[name] = new Entry(sorted, before, _world.Scheduler.NowTicks);
     }
 
-    /// <summary>Lookups succeed again, and are answered. A finite <see cref="Latency"/> stays.</summary>
+    /// <summary>Makes lookups succeed again. A finite <see cref="Latency"/> is kept.</summary>
     public void Heal()
     {
         IsFailing = false;

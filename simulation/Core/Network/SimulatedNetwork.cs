@@ -1,9 +1,8 @@
-// The network between the machines of a world: byte streams with the semantics of TCP, in virtual time. Every connection is independent of
-// every other, so what is sent first on one may arrive last; within a direction of a connection order is kept. Only three things are drawn
-// when no fault is switched on: the latency of what is sent, and the order in which the kernel's scheduler resumes who waited.
-// docs/fault-model.md describes the faults.
+// The network between the machines of a world: byte streams with TCP semantics, in virtual time. Connections are independent, so data sent
+// first on one connection may arrive last; within one direction of a connection, order is preserved. With no faults enabled, only the
+// latencies and the order in which the scheduler resumes waiting tasks are random. docs/fault-model.md describes the faults.
 //
-// The public members are for scenarios: they partition, clog, slow and heal links between machines while the run goes on.
+// The public members are for scenarios: they partition, clog, slow and heal links between machines during the run.
 
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
@@ -31,10 +30,10 @@ public sealed class SimulatedNetwork : MachineDevice
     /// <summary>The name service.</summary>
     public SimulatedNames Names { get; }
 
-    /// <summary>How it behaves when nothing is wrong.</summary>
+    /// <summary>The network's normal behaviour.</summary>
     public NetworkOptions Options { get; }
 
-    /// <summary>What goes wrong by chance from now on.</summary>
+    /// <summary>The current rates of random faults.</summary>
     public NetworkFaultOptions FaultOptions
     {
         get => Faults.Options;
@@ -46,7 +45,7 @@ public sealed class SimulatedNetwork : MachineDevice
     internal NetworkFaults Faults { get; }
 
     /// <summary>
-    /// Cuts the link between two machines in one direction or both. Bytes are held until the heal, or until their sender gives up.
+    /// Cuts the link between two machines in one or both directions. Bytes are held until the link heals or their sender times out.
     /// </summary>
     public void Partition(Machine first, Machine second, PartitionDirection direction = PartitionDirection.Both)
     {
@@ -72,14 +71,14 @@ public sealed class SimulatedNetwork : MachineDevice
         LinkBetween(second, first).SetCut(cut: false);
     }
 
-    /// <summary>Cuts a machine off from all others, those added later too.</summary>
+    /// <summary>Cuts a machine off from all others, including machines added later.</summary>
     public void CutAll(Machine machine)
     {
         HostOf(machine).IsIsolated = true;
         Faults.Count(NetworkFault.Isolation, machine);
     }
 
-    /// <summary>Ends <see cref="CutAll"/>; partitions of single links stay.</summary>
+    /// <summary>Ends <see cref="CutAll"/>. Partitions of single links remain.</summary>
     public void Reconnect(Machine machine)
     {
         World.Trace.Emit(TraceKind.Partition, machine, machine.Index, 1);
@@ -106,7 +105,7 @@ public sealed class SimulatedNetwork : MachineDevice
         Faults.Count(NetworkFault.SlowLink, first, second.Index, second);
     }
 
-    /// <summary>Resets all connections of a machine at its end, as a firewall does. A peer learns of it when it sends next.</summary>
+    /// <summary>Resets all connections on a machine's side, as a firewall does. A peer notices only when it next sends.</summary>
     public void ResetConnections(Machine machine)
     {
         ArgumentNullException.ThrowIfNull(machine);
@@ -117,7 +116,7 @@ public sealed class SimulatedNetwork : MachineDevice
         }
     }
 
-    /// <summary>Ends every partition, clog and slow phase. Faults that happen by chance go on: see <see cref="FaultOptions"/>.</summary>
+    /// <summary>Ends every partition, clog and slow phase. Random faults continue: see <see cref="FaultOptions"/>.</summary>
     public void HealAll()
     {
         World.Trace.Emit(TraceKind.Partition, null);
@@ -171,7 +170,7 @@ public sealed class SimulatedNetwork : MachineDevice
         return listener;
     }
 
-    /// <summary>Null when the name does not resolve.</summary>
+    /// <summary>Returns null if the name does not resolve.</summary>
     internal ConnectAttempt? BeginConnect(Incarnation process, NetworkAddress address, NetworkAddress asked)
     {
         NetworkHost client = HostOf(process.Machine);
@@ -182,7 +181,7 @@ public sealed class SimulatedNetwork : MachineDevice
                 this, process, client, server, new NetworkAddress(client.Machine.Name, client.TakePort()), address, asked, ++_connections);
     }
 
-    /// <summary>A link goes bad by chance, for a drawn time.</summary>
+    /// <summary>Clogs or slows a link for a random duration.</summary>
     internal void Degrade(NetworkLink link, NetworkFault fault)
     {
         NetworkFaultOptions options = FaultOptions;

@@ -6,7 +6,7 @@ namespace SimGraph.Simulation.Phases;
 /// <summary>The part of a plan that <see cref="ScriptedScenario{TPlan}"/> and <see cref="ScriptedRun"/> carry out.</summary>
 public interface IScriptedPlan
 {
-    /// <summary>How long faults go on.</summary>
+    /// <summary>How long faults are injected.</summary>
     TimeSpan SafetyTime { get; }
 
     /// <summary>How long the system may take to recover once everything has healed.</summary>
@@ -24,6 +24,6 @@ public interface IScriptedPlan
     /// <summary>The script. It numbers the machines in the order in which their programs were added.</summary>
     IReadOnlyList<MachineFault> Faults { get; }
 
-    /// <summary>Faults that wait for events.</summary>
+    /// <summary>Faults that are triggered by events.</summary>
     IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; }
 }

@@ -1,6 +1,5 @@
-// The phases that a test of a distributed system needs. While there are faults, only safety can be checked: a system may make no progress
-// then. So everything heals, and now the system must work again within a stated time. Last, every program is stopped and must leave
-// nothing.
+// The phases of a distributed system test. During faults only safety can be checked, because the system may make no progress. Then
+// everything heals, and the system must work again within a time limit. Finally, every program is stopped and must leave no resources.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -18,14 +17,14 @@ public abstract class PhasedRun : IFaultyMachines
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>No round number: at the instant of a periodic timer, a queue holds its tick.</summary>
-    private static readonly TimeSpan FirstLookPause = TimeSpan.FromTicks(1_013_717);
+    /// <summary>Deliberately not a round number: at the exact instant of a periodic timer, a queue still holds its tick.</summary>
+    private static readonly TimeSpan FirstInspectionDelay = TimeSpan.FromTicks(1_013_717);
 
-    /// <summary>A fault that stops a program waits for it, and its disk may hang meanwhile.</summary>
+    /// <summary>A fault that stops a program waits for it to exit, and the program's disk may be stalled for this long.</summary>
     private static readonly TimeSpan DiskHangMax = TimeSpan.FromMinutes(1);
 
-    /// <param name="world">The run's.</param>
-    /// <param name="harness">The platform that the scenario got with the world.</param>
+    /// <param name="world">The run's world.</param>
+    /// <param name="harness">The scenario's own platform.</param>
     /// <param name="times">How long the phases take.</param>
     protected PhasedRun(World world, IPlatform harness, PhaseTimes times)
     {
@@ -40,7 +39,7 @@ public abstract class PhasedRun : IFaultyMachines
     /// <inheritdoc/>
     public abstract IReadOnlyList<Machine> Machines { get; }
 
-    /// <summary>The run's.</summary>
+    /// <summary>The run's world.</summary>
     protected World World { get; }
 
     /// <summary>The platform of the scenario itself, whose clock is exact.</summary>
@@ -55,7 +54,7 @@ public abstract class PhasedRun : IFaultyMachines
     /// <inheritdoc/>
     public abstract void Boot(Machine machine);
 
-    /// <summary>All phases, to the end.</summary>
+    /// <summary>Runs all phases to completion.</summary>
     public async Task RunAsync()
     {
         Enter("safety");
@@ -77,13 +76,13 @@ public abstract class PhasedRun : IFaultyMachines
         await CheckAsync();
     }
 
-    /// <summary>Boots the machines, and starts what fails: it is cancelled when the phase ends.</summary>
+    /// <summary>Boots the machines and starts the fault tasks, which are cancelled when the phase ends.</summary>
     protected abstract void Start(TaskScope faults);
 
-    /// <summary>Waits until the system works again, now that everything has healed, and checks what it has done.</summary>
+    /// <summary>Waits until the healed system works again, and checks its results.</summary>
     protected abstract Task RecoverAsync();
 
-    /// <summary>Checks what is left when all machines have stopped.</summary>
+    /// <summary>Checks the final state after all machines have stopped.</summary>
     protected virtual Task CheckAsync() => Task.CompletedTask;
 
     /// <summary>Ends all faults, and boots every machine that is off.</summary>
@@ -112,18 +111,18 @@ public abstract class PhasedRun : IFaultyMachines
         return machine.StopAsync(Times.Stop);
     }
 
-    /// <summary>What the system is doing, for the report of a violation.</summary>
+    /// <summary>Describes the system's state for a violation report.</summary>
     protected virtual string Describe() => string.Empty;
 
-    /// <summary>Is called while <see cref="UntilAsync"/> waits: starts again what may have ended by itself.</summary>
+    /// <summary>Called while <see cref="UntilAsync"/> waits, to restart programs that have exited on their own.</summary>
     protected virtual void Supervise()
     {
     }
 
-    /// <summary>Waits until something holds. It is a violation if that takes longer than a recovery may.</summary>
-    /// <param name="holds">Looks at it.</param>
+    /// <summary>Waits until a condition holds. Exceeding the recovery time is a violation.</summary>
+    /// <param name="holds">Evaluates the condition.</param>
     /// <param name="check">Name of the violation.</param>
-    /// <param name="problem">Describes it.</param>
+    /// <param name="problem">Describes the violation.</param>
     protected async Task UntilAsync(Func<bool> holds, string check, Func<string> problem)
     {
         ArgumentNullException.ThrowIfNull(holds);
@@ -148,9 +147,9 @@ public abstract class PhasedRun : IFaultyMachines
     }
 
     /// <summary>
-    /// Waits until every client has got two more answers: the first may be of a request that was sent before everything healed.
+    /// Waits until every client has received two more responses. The first may belong to a request sent before everything healed.
     /// </summary>
-    /// <param name="answers">Counts the answers of each client.</param>
+    /// <param name="answers">Returns the response count of each client.</param>
     /// <param name="check">Name of the violation.</param>
     protected Task ProgressAsync(Func<IEnumerable<long>> answers, string check)
     {
@@ -159,7 +158,7 @@ public abstract class PhasedRun : IFaultyMachines
         return UntilAsync(
             () => answers().Zip(before).All(static client => client.First >= client.Second + 2),
             check,
-            () => $"a client gets nothing acknowledged "
+            () => $"a client receives no acknowledgements "
                 + $"({string.Join(", ", answers().Zip(before).Select(static client => client.First - client.Second))})");
     }
 
@@ -174,10 +173,10 @@ public abstract class PhasedRun : IFaultyMachines
         TimeSpan start = World.Now;
         foreach (Machine machine in Machines)
         {
-            SortedDictionary<string, int> left = Look(machine);
+            SortedDictionary<string, int> left = Inspect(machine);
 
-            // A look costs as much as thousands of steps, so the pauses grow.
-            for (TimeSpan pause = FirstLookPause; left.Count > 0; pause *= 2)
+            // An inspection costs as much as thousands of steps, so the pauses grow.
+            for (TimeSpan pause = FirstInspectionDelay; left.Count > 0; pause *= 2)
             {
                 if (World.Now - start > timeout)
                 {
@@ -187,14 +186,14 @@ public abstract class PhasedRun : IFaultyMachines
                 }
 
                 await Harness.Clock.DelayAsync(pause, CancellationToken.None);
-                left = new(Look(machine).Where(field => left.ContainsKey(field.Key)).ToDictionary(), StringComparer.Ordinal);
+                left = new(Inspect(machine).Where(field => left.ContainsKey(field.Key)).ToDictionary(), StringComparer.Ordinal);
             }
         }
 
-        SortedDictionary<string, int> Look(Machine machine) => machine.Process is { IsAlive: true } process ? retained.Of(process) : [];
+        SortedDictionary<string, int> Inspect(Machine machine) => machine.Process is { IsAlive: true } process ? retained.Of(process) : [];
     }
 
-    /// <summary>Begins a phase: the trace shows it.</summary>
+    /// <summary>Starts a phase and records it in the trace.</summary>
     protected void Enter(string phase)
     {
         ArgumentException.ThrowIfNullOrEmpty(phase);

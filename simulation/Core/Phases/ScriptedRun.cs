@@ -13,7 +13,7 @@ public abstract class ScriptedRun : PhasedRun
     private readonly List<Machine> _machines = [];
 
     /// <param name="world">The world of the run.</param>
-    /// <param name="harness">The platform that the scenario got with the world.</param>
+    /// <param name="harness">The scenario's own platform.</param>
     /// <param name="plan">Times and faults.</param>
     protected ScriptedRun(World world, IPlatform harness, IScriptedPlan plan)
         : base(world, harness, TimesOf(plan ?? throw new ArgumentNullException(nameof(plan)))) => _plan = plan;

@@ -1,6 +1,6 @@
-// Delay-bounded scheduling: Emmi, Qadeer, Rakamaric, "Delay-Bounded Scheduling", POPL 2011. Below it is a deterministic scheduler: a task
-// runs until it waits, then comes the next ready one in the order of creation, around and around. A delay passes the task over that would
-// run. With d delays drawn over k steps it visits schedules near the deterministic one; without delays it is that one.
+// Delay-bounded scheduling: Emmi, Qadeer, Rakamaric, "Delay-Bounded Scheduling", POPL 2011. It is based on a deterministic scheduler: a
+// task runs until it waits, and then the next ready task in creation order runs, round-robin. A delay skips the task that would run. With d
+// delays drawn over k steps, it explores schedules close to the deterministic one; with no delays it is the deterministic one.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -14,12 +14,12 @@ public sealed class DelayBounded : ScheduleStrategy
     private int _current;
 
     /// <param name="below">Answers all other choices.</param>
-    /// <param name="delays">How many delays.</param>
-    /// <param name="stepsExpected">The number of steps over which they are drawn; 0 draws none.</param>
+    /// <param name="delays">The number of delays.</param>
+    /// <param name="stepsExpected">The number of steps over which the delays are drawn; 0 draws none.</param>
     public DelayBounded(IChoiceSource below, int delays, long stepsExpected)
         : base(below, "delay-bounded") => _delays = StepsDrawn.Draw(Draw, delays, stepsExpected);
 
-    /// <summary>Steps, counted from 0, at which the task that would run is passed over. Equal ones pass over several.</summary>
+    /// <summary>The zero-based steps at which the task that would run is skipped. A repeated step skips several tasks.</summary>
     public IReadOnlyList<long> Delays => _delays;
 
     /// <inheritdoc/>
@@ -39,7 +39,7 @@ public sealed class DelayBounded : ScheduleStrategy
         return next;
     }
 
-    /// <summary>The oldest continuation of the first ready task from a number on, around the end.</summary>
+    /// <summary>Returns the oldest continuation of the first ready task at or after a task number, wrapping around.</summary>
     private static int FirstFrom(int task, ReadyList ready)
     {
         int least = 0;

@@ -1,5 +1,4 @@
-// One run of a depth-first search: repeats the path that the search gives it, and then takes the oldest continuation at every step. The
-// search is DepthFirstSearch; what is here is what one run needs.
+// One run of a DepthFirstSearch. It repeats the path that the search provides, and then takes the oldest continuation at every step.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -11,10 +10,10 @@ internal sealed class DepthFirst(IChoiceSource below, List<(int Picked, int Read
 {
     private int _depth;
 
-    /// <summary>True if a decision lay behind the bound, where only the first alternative is tried.</summary>
+    /// <summary>True if a decision lay beyond the bound, where only the first alternative is tried.</summary>
     public bool CameToBound { get; private set; }
 
-    /// <summary>True if the run did not offer what it offered before: it is not a function of its choices.</summary>
+    /// <summary>True if the run offered different alternatives than before, so it is not deterministic.</summary>
     public bool Diverged { get; private set; }
 
     protected override int PickAt(long step, ReadyList ready)

@@ -1,7 +1,7 @@
-// Exhaustive search over the decisions of the schedule (Godefroid, "Model Checking for Programming Languages using VeriSoft", POPL 1997:
-// stateless search): a run repeats the path of the last one up to its deepest decision that has an alternative left, takes that, and goes
-// on with first alternatives. No reduction: schedules that differ only in the order of independent steps are all run, so it is for tiny
-// configurations. All other choices are those of the first seed.
+// Exhaustive stateless search over scheduling decisions (Godefroid, "Model Checking for Programming Languages using VeriSoft", POPL 1997).
+// A run repeats the previous path up to the deepest decision with an untried alternative, takes that alternative, and continues with first
+// alternatives. There is no partial-order reduction: schedules that differ only in the order of independent steps are all run, so it suits
+// only tiny configurations. All other choices come from the first seed.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -16,8 +16,9 @@ public sealed class DepthFirstSearch : IStrategy
     private DepthFirst? _running;
     private ulong? _seed;
 
-    /// <param name="decisionsMax">Decisions of a run, counted from its beginning, whose alternatives are tried; at those behind them the
-    /// oldest continuation runs.</param>
+    /// <param name="decisionsMax">
+    /// The number of decisions, from the start of a run, whose alternatives are tried. At later decisions the oldest continuation runs.
+    /// </param>
     public DepthFirstSearch(int decisionsMax)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(decisionsMax, 1);
@@ -51,7 +52,7 @@ public sealed class DepthFirstSearch : IStrategy
             return new Violation(
                 ViolationClass.Nondeterminism,
                 "nondeterminism.search-diverged",
-                "a run that repeated the picks of the one before it was offered other continuations: it is not a function of its choices, "
+                "a run that repeated the previous run's picks had different ready continuations: it is not a function of its choices, "
                     + "and cannot be searched",
                 run.Steps,
                 TimeSpan.Zero);

@@ -1,5 +1,5 @@
-// A fixed order of priorities starves a task for as long as a higher one is ready, so a run that waits for the starved one by looking
-// again and again never ends. After a prefix that is as long as the run was expected to be, a random walk is fair with probability one.
+// Fixed priorities starve a task as long as a higher-priority task is ready, so a run that polls for the starved task never ends. After a
+// prefix of the run's expected length this strategy switches to a random walk, which is fair with probability one.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -9,14 +9,14 @@ namespace SimGraph.Simulation.Strategies;
 /// <summary>PCT for a prefix of the run, then a random walk.</summary>
 public sealed class FairPriorityChangePoints(IChoiceSource below, int depth, long stepsExpected) : ScheduleStrategy(below, "fair-pct")
 {
-    /// <summary>The prefix when no run was seen yet.</summary>
+    /// <summary>The prefix length before any run has been measured.</summary>
     private const long FirstPrefix = 1_000;
 
     private readonly PriorityChangePoints _prefix = new(below, depth, stepsExpected);
     private readonly long _prefixSteps = stepsExpected > 0 ? stepsExpected : FirstPrefix;
     private readonly RandomWalk _rest = new(below);
 
-    /// <summary>How long it is PCT.</summary>
+    /// <summary>The number of steps that are scheduled by PCT.</summary>
     public long PrefixSteps => _prefixSteps;
 
     /// <inheritdoc/>

@@ -3,25 +3,23 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Strategies;
 
-/// <summary>
-/// A way to explore schedules, over the runs of one campaign: what a run has shown may decide about the next ones. Runs do not overlap.
-/// </summary>
+/// <summary>A way to explore schedules across the runs of one campaign. One run may influence later ones, so runs do not overlap.</summary>
 public interface IStrategy
 {
-    /// <summary>As typed on a command line.</summary>
+    /// <summary>The name used on the command line.</summary>
     string Name { get; }
 
     /// <summary>True once every schedule within its bounds has been run.</summary>
     bool IsExhausted { get; }
 
-    /// <summary>True if a bound kept it from alternatives: exhausted then means within the bound.</summary>
+    /// <summary>True if a bound made the strategy skip alternatives. It is then exhausted only within that bound.</summary>
     bool CameToBound { get; }
 
-    /// <summary>The source of choices of the next run. Not called when exhausted.</summary>
-    /// <param name="seed">Of what is not the schedule, and of what the strategy draws.</param>
+    /// <summary>Returns the choice source for the next run. Not called once the strategy is exhausted.</summary>
+    /// <param name="seed">The seed for the strategy's own draws and for all choices other than the schedule.</param>
     IChoiceSource Begin(ulong seed);
 
-    /// <summary>The run that was begun has ended.</summary>
-    /// <returns>What the strategy found wrong with the run itself; null if nothing.</returns>
+    /// <summary>Called when the current run has ended.</summary>
+    /// <returns>A violation that the strategy itself detected; null if there is none.</returns>
     Violation? End();
 }

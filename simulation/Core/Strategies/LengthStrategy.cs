@@ -4,8 +4,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>
-/// A strategy that draws steps of a run before it begins, and so needs to know how long a run is: as long as the first one was, which goes
-/// without them.
+/// A strategy that draws step numbers before a run starts, and so needs the run's length. It uses the length of the first run, for which it
+/// draws none.
 /// </summary>
 internal sealed class LengthStrategy(string name, Func<IChoiceSource, long, ScheduleStrategy> decorate) : IStrategy
 {
@@ -17,7 +17,7 @@ internal sealed class LengthStrategy(string name, Func<IChoiceSource, long, Sche
 
     public bool CameToBound => false;
 
-    /// <summary>The steps of the first run; 0 before it.</summary>
+    /// <summary>The step count of the first run; 0 until that run has ended.</summary>
     public long StepsExpected { get; private set; }
 
     public IChoiceSource Begin(ulong seed) => _running = decorate(new SeededChoices(seed), StepsExpected);

@@ -1,17 +1,17 @@
-// POS: Yuan, Yang, Gu, "Partial Order Aware Concurrency Sampling", CAV 2018. Each event gets a random priority when it becomes ready; the
-// highest runs; then the priorities of the ready events that race with it are drawn anew. Without the second draw it is their BasicPOS,
-// which is what the simulator does by itself.
+// POS: Yuan, Yang, Gu, "Partial Order Aware Concurrency Sampling", CAV 2018. Each event gets a random priority when it becomes ready. The
+// highest runs, and then the priorities of the ready events that race with it are redrawn. Without the redraw this is their BasicPOS, the
+// simulator's default.
 //
-// What races: a continuation says nothing of what it will touch, so two race if they are of one machine, whose tasks share memory; those
-// of different machines meet in messages only. On one machine all race with all, so every priority is drawn anew at every step, and POS is
-// a random walk; with several machines it is not.
+// A continuation does not declare what it will access, so two continuations race if they belong to the same machine, whose tasks share
+// memory. Different machines interact only through messages. With one machine every priority is redrawn at every step, so POS is a random
+// walk; with several machines it is not.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Strategies;
 
-/// <summary>Partial-order sampling: a random priority for each continuation, drawn anew when one that races with it has run.</summary>
+/// <summary>Partial-order sampling: a random priority for each continuation, redrawn when a racing continuation has run.</summary>
 public sealed class PartialOrderSampling(IChoiceSource below) : ScheduleStrategy(below, "pos")
 {
     private const uint PriorityBound = 1u << 31;

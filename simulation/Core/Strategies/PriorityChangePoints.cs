@@ -1,10 +1,10 @@
 // PCT: Burckhardt, Kothari, Musuvathi, Nagarakatte, "A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs", ASPLOS 2010,
-// section 3. Each task gets a random priority; the ready task of the highest one runs; d-1 change points are drawn over k steps, and the
-// task that would run at the i-th of them falls to priority i, below all initial ones. A bug of depth d is found with probability at least
-// 1/(n k^(d-1)), for n tasks and k steps.
+// section 3. Each task gets a random priority, and the ready task with the highest priority runs. d-1 change points are drawn over k steps.
+// At the i-th change point the task that would run drops to priority i, below all initial priorities. A bug of depth d is found with
+// probability at least 1/(n k^(d-1)), for n tasks and k steps.
 //
-// Tasks appear while the run goes on, so a priority is drawn when a task is first seen instead of dealt as a permutation. Several ready
-// continuations of one task run oldest first.
+// Tasks are created during the run, so a priority is drawn when a task is first seen instead of being assigned from a permutation. Several
+// ready continuations of one task run oldest first.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -22,7 +22,7 @@ public sealed class PriorityChangePoints : ScheduleStrategy
     private readonly List<(long Step, int Task)> _changes = [];
 
     /// <param name="below">Answers all other choices.</param>
-    /// <param name="depth">The depth of bugs that are looked for: d-1 change points.</param>
+    /// <param name="depth">The bug depth d to search for, which gives d-1 change points.</param>
     /// <param name="stepsExpected">The number of steps over which the change points are drawn; 0 draws none.</param>
     public PriorityChangePoints(IChoiceSource below, int depth, long stepsExpected)
         : base(below, "pct")
@@ -32,12 +32,10 @@ public sealed class PriorityChangePoints : ScheduleStrategy
         _changePoints = StepsDrawn.Draw(Draw, depth - 1, stepsExpected);
     }
 
-    /// <summary>
-    /// Steps, counted from 0, at which the task that would run is lowered; in the order of the priorities that they give.
-    /// </summary>
+    /// <summary>The zero-based steps at which the task that would run is demoted, ordered by the priority that they assign.</summary>
     public IReadOnlyList<long> ChangePoints => _changePoints;
 
-    /// <summary>The steps at which a task was lowered, and which.</summary>
+    /// <summary>The demotions so far, each with its step and task.</summary>
     public IReadOnlyList<(long Step, int Task)> Changes => _changes;
 
     /// <inheritdoc/>

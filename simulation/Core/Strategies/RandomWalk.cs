@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Strategies;
 
-/// <summary>Picks uniformly among what is ready, at every step anew.</summary>
+/// <summary>Picks a ready continuation uniformly at random at every step.</summary>
 public sealed class RandomWalk(IChoiceSource below) : ScheduleStrategy(below, "random-walk")
 {
     /// <inheritdoc/>

@@ -1,6 +1,6 @@
-// A strategy decides about the schedule only: every other choice of the run (latencies, faults, options) is that of the source below it,
-// so two strategies with one seed meet the same world. What a strategy draws for itself comes from the same source, under a site of its
-// own; it is no part of the recording, which holds the picks, and so replays without the strategy.
+// A strategy decides only the schedule. Every other choice (latencies, faults, options) comes from the underlying source, so two strategies
+// with the same seed see the same world. The strategy's own draws come from that source too, at a separate site. They are not recorded: the
+// recording holds the picks, and so replays without the strategy.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -14,8 +14,8 @@ public abstract class ScheduleStrategy : IChoiceSource
     private readonly ChoiceSite _site;
     private ulong _drawn;
 
-    /// <param name="below">Answers all other choices, and what the strategy draws.</param>
-    /// <param name="name">Of the strategy.</param>
+    /// <param name="below">Answers all other choices, and the strategy's own draws.</param>
+    /// <param name="name">The strategy's name.</param>
     protected ScheduleStrategy(IChoiceSource below, string name)
     {
         ArgumentNullException.ThrowIfNull(below);
@@ -27,10 +27,10 @@ public abstract class ScheduleStrategy : IChoiceSource
     /// <inheritdoc/>
     public bool Picks => true;
 
-    /// <summary>Picks so far: the length of the schedule.</summary>
+    /// <summary>The number of picks so far: the length of the schedule.</summary>
     public long Steps { get; private set; }
 
-    /// <summary>Picks among two or more so far.</summary>
+    /// <summary>The number of picks so far that had two or more alternatives.</summary>
     public long Decisions { get; private set; }
 
     /// <inheritdoc/>
@@ -39,7 +39,6 @@ public abstract class ScheduleStrategy : IChoiceSource
     /// <inheritdoc/>
     public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready) => (uint)PickNext(ready);
 
-    /// <summary>The position of the continuation that runs next.</summary>
     internal int PickNext(ReadyList ready)
     {
         ArgumentNullException.ThrowIfNull(ready);
@@ -49,9 +48,9 @@ public abstract class ScheduleStrategy : IChoiceSource
         return position;
     }
 
-    /// <summary>The position of the continuation that runs at this step, counted from 0. Called at every step.</summary>
+    /// <summary>Returns the position of the continuation that runs at this zero-based step. Called at every step.</summary>
     protected abstract int PickAt(long step, ReadyList ready);
 
-    /// <summary>A number in [0, <paramref name="bound"/>) for the strategy itself.</summary>
+    /// <summary>Draws a number in [0, <paramref name="bound"/>) for the strategy's own use.</summary>
     protected uint Draw(uint bound) => _below.Next(_site, machine: 0, _drawn++, bound);
 }

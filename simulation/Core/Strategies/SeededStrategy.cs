@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Strategies;
 
-/// <summary>A strategy whose runs have nothing to do with each other: each is a function of its seed.</summary>
+/// <summary>A strategy whose runs are independent: each is a function of its seed.</summary>
 internal sealed class SeededStrategy(string name, Func<IChoiceSource, IChoiceSource> decorate) : IStrategy
 {
     public string Name => name;

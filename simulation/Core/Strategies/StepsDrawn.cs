@@ -1,9 +1,9 @@
 namespace SimGraph.Simulation.Strategies;
 
-/// <summary>Steps of a run that has not begun yet, drawn uniformly.</summary>
+/// <summary>Draws step numbers uniformly for a run that has not started yet.</summary>
 internal static class StepsDrawn
 {
-    /// <summary>So many steps below a number of steps, which may be equal; none if that is 0.</summary>
+    /// <summary>Draws step numbers below the expected length, possibly with duplicates; none if that length is 0.</summary>
     public static long[] Draw(Func<uint, uint> draw, int count, long stepsExpected)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(count);

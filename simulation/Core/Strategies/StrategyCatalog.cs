@@ -5,38 +5,38 @@ namespace SimGraph.Simulation.Strategies;
 /// <summary>The strategies, by name.</summary>
 public static class StrategyCatalog
 {
-    /// <summary>The name of all of them in turns.</summary>
+    /// <summary>The name that selects all strategies in rotation.</summary>
     public const string Portfolio = "portfolio";
 
     /// <summary>
-    /// A random priority for each continuation, drawn when it becomes ready and kept: the basic form of partial-order sampling, and what
-    /// <c>run</c> does.
+    /// The basic form of partial-order sampling, which <c>run</c> uses: each continuation gets a fixed random priority when it becomes
+    /// ready.
     /// </summary>
     public const string BasicPos = "basic-pos";
 
-    /// <summary><see cref="RandomWalk"/>.</summary>
+    /// <summary>The name of <see cref="RandomWalk"/>.</summary>
     public const string RandomWalkName = "random-walk";
 
-    /// <summary><see cref="PriorityChangePoints"/>.</summary>
+    /// <summary>The name of <see cref="PriorityChangePoints"/>.</summary>
     public const string Pct = "pct";
 
-    /// <summary><see cref="FairPriorityChangePoints"/>.</summary>
+    /// <summary>The name of <see cref="FairPriorityChangePoints"/>.</summary>
     public const string FairPct = "fair-pct";
 
-    /// <summary><see cref="PartialOrderSampling"/>.</summary>
+    /// <summary>The name of <see cref="PartialOrderSampling"/>.</summary>
     public const string Pos = "pos";
 
-    /// <summary><see cref="DelayBounded"/>.</summary>
+    /// <summary>The name of <see cref="DelayBounded"/>.</summary>
     public const string Delays = "delay-bounded";
 
-    /// <summary><see cref="DepthFirstSearch"/>.</summary>
+    /// <summary>The name of <see cref="DepthFirstSearch"/>.</summary>
     public const string DepthFirst = "dfs";
 
-    /// <summary>All of them; <c>basic-pos</c> is what <c>run</c> does.</summary>
+    /// <summary>The names of all strategies. <c>run</c> uses <c>basic-pos</c>.</summary>
     public static IReadOnlyList<string> Names { get; } = [BasicPos, RandomWalkName, Pct, FairPct, Pos, Delays, DepthFirst];
 
-    /// <summary>A new strategy, for one campaign.</summary>
-    /// <exception cref="ArgumentException">There is none of this name.</exception>
+    /// <summary>Creates a strategy for one campaign.</summary>
+    /// <exception cref="ArgumentException">No strategy has this name.</exception>
     public static IStrategy Create(string name, StrategyOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -55,8 +55,8 @@ public static class StrategyCatalog
         };
     }
 
-    /// <summary>The strategies of a name: one, or all of the portfolio.</summary>
-    /// <exception cref="ArgumentException">There is none of this name.</exception>
+    /// <summary>Creates the named strategy, or all strategies for the portfolio.</summary>
+    /// <exception cref="ArgumentException">No strategy has this name.</exception>
     public static IReadOnlyList<IStrategy> CreateAll(string name, StrategyOptions options) =>
         name == Portfolio ? [.. Names.Select(each => Create(each, options))] : [Create(name, options)];
 }

@@ -3,13 +3,13 @@ namespace SimGraph.Simulation.Strategies;
 /// <summary>Bounds of the strategies.</summary>
 public sealed record StrategyOptions
 {
-    /// <summary>The depth of bugs that PCT looks for: one change point less. Default 3.</summary>
+    /// <summary>The bug depth that PCT searches for, which is one more than the number of change points. Default 3.</summary>
     public int Depth { get; init; } = 3;
 
-    /// <summary>Delays of the delay-bounded scheduler. Default 2.</summary>
+    /// <summary>The number of delays of the delay-bounded scheduler. Default 2.</summary>
     public int Delays { get; init; } = 2;
 
-    /// <summary>Decisions of a run whose alternatives a depth-first search tries. Default 10,000.</summary>
+    /// <summary>The number of decisions per run whose alternatives a depth-first search tries. Default 10,000.</summary>
     public int DecisionsMax { get; init; } = 10_000;
 
     /// <summary>Checks the ranges.</summary>

@@ -3,29 +3,29 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>The message of a failed test: what did not hold, what led to it, and how to repeat the run.</summary>
+/// <summary>The message of a failed test: the violation, the events that led to it, and how to repeat the run.</summary>
 internal sealed class FailureText(Violation violation)
 {
     private const int LinesMax = 30;
 
-    /// <summary>Code that stands between the test and what it calls, and has nothing to tell about the failure.</summary>
+    /// <summary>Namespaces of framework code, whose stack frames do not help to explain a failure.</summary>
     private static readonly string[] Foreign = ["SimGraph.Simulation.", "SimGraph.Runtime.", "System.", "Xunit.", "NUnit.", "Microsoft."];
 
     public Violation Violation => violation;
 
-    /// <summary>What led to it, oldest first.</summary>
+    /// <summary>The events that led to the violation, oldest first.</summary>
     public IReadOnlyList<string> Summary { get; init; } = [];
 
     /// <summary>The smallest plan that fails, as C# code.</summary>
     public string? Plan { get; set; }
 
-    /// <summary>Where the event log and the picture of the run are.</summary>
+    /// <summary>The paths of the run's event log and picture.</summary>
     public string? Files { get; init; }
 
-    /// <summary>What the failure needs, if that was asked for.</summary>
+    /// <summary>The result of the cause search; empty if none was requested.</summary>
     public IReadOnlyList<string> Cause { get; init; } = [];
 
-    /// <summary>The seed and the command.</summary>
+    /// <summary>The seed, and the command that repeats the run.</summary>
     public string Repeat { get; set; } = string.Empty;
 
     public override string ToString()
@@ -57,7 +57,7 @@ internal sealed class FailureText(Violation violation)
         return text.Append('\n').Append(Repeat).ToString();
     }
 
-    /// <summary>Of a stack only the lines of the test and of what it tests.</summary>
+    /// <summary>Keeps only the stack frames of the test and of the code under test.</summary>
     private static bool IsOfInterest(string line)
     {
         ReadOnlySpan<char> trimmed = line.AsSpan().Trim();

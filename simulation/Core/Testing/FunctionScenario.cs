@@ -5,12 +5,12 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>A scenario that is a function of a test.</summary>
+/// <summary>Wraps a test's function as a scenario.</summary>
 internal sealed class FunctionScenario(string name, Func<World, IPlatform, Task> play, NetworkOptions network) : IScenario
 {
     public string Name => name;
 
-    public string Description => "a function of a test";
+    public string Description => "a test function";
 
     public IReadOnlyList<string> RequiredProbes => [];
 

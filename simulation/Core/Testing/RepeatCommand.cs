@@ -1,17 +1,17 @@
-// How a test is repeated depends on what runs it. `dotnet test` takes a filter, whose syntax differs between VSTest and
-// Microsoft.Testing.Platform; a test program of its own (that of xunit, or one without a framework) is started again as it was.
+// The command to repeat a test depends on its runner. `dotnet test` takes a filter, whose syntax differs between VSTest and
+// Microsoft.Testing.Platform. A standalone test program (xunit's, or one without a framework) is simply started again.
 
 using System.Globalization;
 using System.Reflection;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>The command that runs a test again, in the words of the runner of this process.</summary>
+/// <summary>Builds the command that reruns a test with this process's test runner.</summary>
 internal static class RepeatCommand
 {
     private const string XunitRunner = "xunit.v3.core";
 
-    /// <summary>For one run.</summary>
+    /// <summary>Returns the instructions for repeating one seed.</summary>
     public static string OfSeed(ulong seed, string test)
     {
         string variable = string.Create(CultureInfo.InvariantCulture, $"{TestVariables.SeedName}={seed}");
@@ -19,7 +19,7 @@ internal static class RepeatCommand
             CultureInfo.InvariantCulture, $"Seed {seed}. To repeat the run, with an event log and a picture:\n  {With(variable, test)}");
     }
 
-    /// <summary>With a variable.</summary>
+    /// <summary>Returns the command, prefixed with an environment variable assignment.</summary>
     public static string With(string variable, string test)
     {
         bool isXunit = AppDomain.CurrentDomain.GetAssemblies().Any(static assembly => assembly.GetName().Name == XunitRunner);
@@ -30,14 +30,14 @@ internal static class RepeatCommand
             : $"{variable} {command}";
     }
 
-    /// <param name="test">Name of the method.</param>
-    /// <param name="entry">The assembly with which this process began.</param>
-    /// <param name="process">The file that runs.</param>
-    /// <param name="arguments">The program, and what it was given.</param>
-    /// <param name="isXunit">Whether the third version of xunit runs the test: it has filters of its own.</param>
+    /// <param name="test">The name of the test method.</param>
+    /// <param name="entry">The name of this process's entry assembly.</param>
+    /// <param name="process">The path of the executable.</param>
+    /// <param name="arguments">The command line, starting with the program.</param>
+    /// <param name="isXunit">Whether xunit v3, which has its own filter options, runs the test.</param>
     public static string Of(string test, string? entry, string? process, string[] arguments, bool isXunit)
     {
-        // VSTest has a host of its own, which starts programs of xunit with a file of instructions.
+        // VSTest has its own host process, which starts xunit programs with a response file.
         if (entry is "testhost" or "testhost.x86" || arguments is [_, "@@", ..])
         {
             return $"dotnet test --filter \"FullyQualifiedName~{test}\"";

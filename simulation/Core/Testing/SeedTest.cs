@@ -14,7 +14,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
 {
     private const string Folder = "simgraph-events";
 
-    /// <summary>For how long the cause of a failure is searched; null for not at all.</summary>
+    /// <summary>The time limit for the cause search; null to skip the search.</summary>
     public TimeSpan? CauseTime { get; init; }
 
     public void Run(ulong seed, long? breakAtStep)
@@ -49,7 +49,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
             throw new SimulationFailedException(text.ToString(), violation, seed);
         }
 
-        // A test that passes has no other way to say where the files are.
+        // A passing test has no other way to report the file paths.
         Console.WriteLine($"{test}: no violation with seed {seed}.\n{files}");
     }
 
@@ -59,7 +59,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         {
             return scenario.Run(request with { TraceListener = events.Add }).Result.Violation;
         }
-#pragma warning disable CA1031 // What the scenario throws outside of its world is a violation, too.
+#pragma warning disable CA1031 // An exception that the scenario throws outside its world is also a violation.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
@@ -71,23 +71,23 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
     {
         if (scenario is not IPlannedScenario planned)
         {
-            return [$"{TestVariables.CauseName} needs a scenario with a plan, from which it can leave out a part."];
+            return [$"{TestVariables.CauseName} needs a scenario with a plan, so that it can remove parts of the plan."];
         }
 
         var failing = FailingCase.Of(request.Seed, planned.Plan(request));
         var limits = new CauseOptions { Time = time, Jobs = options.Jobs };
         CauseReport? report = new CauseSearch(planned, failing, limits).Run(CancellationToken.None);
-        return report is null ? ["The run does not fail each time: it has no cause in its plan."] : CauseText.Of(report);
+        return report is null ? ["The run does not fail every time, so its plan is not the cause."] : CauseText.Of(report);
     }
 
-    /// <summary>A run that is not the same each time may fail only when it is repeated without its log.</summary>
+    /// <summary>Runs the seed twice without tracing, because a nondeterministic run may fail only then.</summary>
     private Violation? Compare(ScenarioRequest request)
     {
         var twice = new ExplorerOptions { Profile = options.Profile, RunTwicePercent = 100 };
         return new SeedRunner(scenario, twice).Run(request.Seed, request.Abort).Violation;
     }
 
-    /// <returns>Where the event log and the picture are.</returns>
+    /// <returns>The paths of the event log and the picture.</returns>
     private string Save(List<TraceRecord> events, Violation? violation, ulong seed)
     {
         string run = string.Create(CultureInfo.InvariantCulture, $"{test}, seed {seed}");

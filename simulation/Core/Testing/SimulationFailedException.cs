@@ -14,9 +14,9 @@ public sealed class SimulationFailedException : Exception
         Seed = seed;
     }
 
-    /// <summary>The violation; null when the test failed because it proved nothing.</summary>
+    /// <summary>The violation; null if the test failed because it was inconclusive.</summary>
     public Violation? Violation { get; }
 
-    /// <summary>The seed of the run that has it; null without a violation.</summary>
+    /// <summary>The seed of the failing run; null if there is no violation.</summary>
     public ulong? Seed { get; }
 }

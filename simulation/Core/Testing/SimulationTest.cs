@@ -6,20 +6,20 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Testing;
 
 /// <summary>
-/// Runs a scenario in a test of any framework, with one seed after another, until the time is up or a run fails. The environment can
-/// ask for one run only (<c>SIMGRAPH_SEED=34</c>, with a debugger also <c>SIMGRAPH_BREAK_AT=1200</c>, a step), for a search of its cause
-/// (<c>SIMGRAPH_CAUSE=60s</c>), or for more time (<c>SIMGRAPH_TIME=10m</c>).
+/// Runs a scenario in any test framework, seed after seed, until the time is up or a run fails. Environment variables can select a single
+/// run (<c>SIMGRAPH_SEED=34</c>), break into a debugger at one of its steps (<c>SIMGRAPH_BREAK_AT=1200</c>), search for its cause
+/// (<c>SIMGRAPH_CAUSE=60s</c>), or allow more time (<c>SIMGRAPH_TIME=10m</c>).
 /// </summary>
 public static class SimulationTest
 {
     private static readonly TimeSpan DefaultTime = TimeSpan.FromSeconds(5);
 
     /// <summary>Tests a scenario.</summary>
-    /// <param name="scenario">What to run. Its runs share nothing: they are on several threads.</param>
-    /// <param name="time">For how long new runs begin. Default 5 seconds.</param>
-    /// <param name="options">Everything else.</param>
+    /// <param name="scenario">The scenario. Its runs execute on several threads, so they must not share state.</param>
+    /// <param name="time">The time after which no new run starts. Default 5 seconds.</param>
+    /// <param name="options">Further options; null for the defaults.</param>
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
-    /// <exception cref="SimulationFailedException">A run failed, or the test proved nothing.</exception>
+    /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
     public static void Run(
         IScenario scenario, TimeSpan? time = null, SimulationTestOptions? options = null, [CallerMemberName] string test = "")
     {
@@ -37,14 +37,14 @@ public static class SimulationTest
         new TimedTest(scenario, options, test).Run(variables.Time ?? time ?? DefaultTime);
     }
 
-    /// <summary>Tests a function that adds machines, boots programs on them, injects faults and asserts what must hold.</summary>
+    /// <summary>Tests a function that adds machines, boots programs on them, injects faults and asserts its invariants.</summary>
     /// <param name="scenario">
-    /// Called once for each run, on several threads. It gets the world, and the platform of the scenario itself, whose clock is exact.
+    /// Called once per run, on several threads. It receives the world and the scenario's own platform, whose clock is exact.
     /// </param>
-    /// <param name="time">For how long new runs begin. Default 5 seconds.</param>
-    /// <param name="options">Everything else.</param>
+    /// <param name="time">The time after which no new run starts. Default 5 seconds.</param>
+    /// <param name="options">Further options; null for the defaults.</param>
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
-    /// <exception cref="SimulationFailedException">A run failed, or the test proved nothing.</exception>
+    /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
     public static void Run(
         Func<World, IPlatform, Task> scenario,
         TimeSpan? time = null,

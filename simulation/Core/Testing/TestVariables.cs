@@ -3,11 +3,11 @@ using System.Numerics;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>What the environment asks of a test.</summary>
+/// <summary>The test settings from environment variables.</summary>
 /// <param name="Seed">Run this seed only.</param>
-/// <param name="Time">For how long new runs begin, whatever the test says.</param>
+/// <param name="Time">Overrides the test's time limit.</param>
 /// <param name="BreakAtStep">Break into the debugger before this step.</param>
-/// <param name="CauseTime">For how long the cause of the failure is searched.</param>
+/// <param name="CauseTime">The time limit for the cause search.</param>
 internal sealed record TestVariables(ulong? Seed, TimeSpan? Time, long? BreakAtStep, TimeSpan? CauseTime)
 {
     public const string SeedName = "SIMGRAPH_SEED";
@@ -16,8 +16,8 @@ internal sealed record TestVariables(ulong? Seed, TimeSpan? Time, long? BreakAtS
     public const string CauseName = "SIMGRAPH_CAUSE";
     private const string ExpectedTime = "a time, such as 90s, 10m or 8h";
 
-    /// <param name="variable">The value of a variable; null or nothing if it is not set.</param>
-    /// <exception cref="ArgumentException">A value makes no sense.</exception>
+    /// <param name="variable">Returns the value of a variable; null or empty if it is not set.</param>
+    /// <exception cref="ArgumentException">A value is invalid.</exception>
     public static TestVariables Read(Func<string, string?> variable)
     {
         var read = new TestVariables(
@@ -37,7 +37,7 @@ internal sealed record TestVariables(ulong? Seed, TimeSpan? Time, long? BreakAtS
         where T : struct
     {
         string? text = variable(name);
-        return string.IsNullOrEmpty(text) ? null : parse(text) ?? throw new ArgumentException($"{name}={text}: expected is {expected}");
+        return string.IsNullOrEmpty(text) ? null : parse(text) ?? throw new ArgumentException($"{name}={text}: expected {expected}");
     }
 
     private static T? NumberOf<T>(string text)

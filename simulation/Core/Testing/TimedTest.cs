@@ -7,7 +7,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>Runs the seeds from 1 on, as many as there is time for, and explains the first that fails.</summary>
+/// <summary>Runs seeds from 1 upwards until the time is up, and explains the first failure.</summary>
 internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, string test)
 {
     public void Run(TimeSpan time)
@@ -15,7 +15,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         var campaign = new ExplorerOptions { Time = time, Jobs = options.Jobs, Profile = options.Profile };
         if (Debugger.IsAttached)
         {
-            // A run that is looked at in a debugger takes as long as the person does.
+            // A run that is paused in a debugger can take arbitrarily long.
             campaign = campaign with { Grace = TimeSpan.FromDays(1), RunTimeMax = TimeSpan.FromDays(1) };
         }
 
@@ -60,7 +60,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         return text;
     }
 
-    /// <summary>Repeats a run for a summary of its events. A violation that does not come back is described as it was found.</summary>
+    /// <summary>Repeats a run to summarize its events. If the violation does not recur, the original one is reported.</summary>
     private static FailureText Listen(Violation found, ScenarioRequest request, Func<ScenarioRequest, ScenarioOutcome> run)
     {
         var summary = new EventSummary();
@@ -69,7 +69,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
             Violation? again = run(request with { TraceListener = summary.Add }).Result.Violation;
             return again?.Name == found.Name ? new FailureText(again) { Summary = summary.Lines() } : new FailureText(found);
         }
-#pragma warning disable CA1031 // The scenario itself throws, as it did when it was found.
+#pragma warning disable CA1031 // The scenario throws again, as it did in the original run.
         catch (Exception)
 #pragma warning restore CA1031
         {

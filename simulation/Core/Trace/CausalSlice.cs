@@ -4,8 +4,8 @@ namespace SimGraph.Simulation.Trace;
 public static class CausalSlice
 {
     /// <summary>The chain that ends with the last event of a kind, oldest first; empty when there is none.</summary>
-    /// <param name="events">A whole trace, in order.</param>
-    /// <param name="kind">Of the event that is to be explained.</param>
+    /// <param name="events">A complete trace, in order.</param>
+    /// <param name="kind">The kind of event to explain.</param>
     public static IReadOnlyList<TraceRecord> Of(IReadOnlyList<TraceRecord> events, TraceKind kind)
     {
         ArgumentNullException.ThrowIfNull(events);

@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Trace;
 
-/// <summary>Kinds of places that have numbers.</summary>
+/// <summary>The kinds of numbered places.</summary>
 internal enum CoveragePlace
 {
     /// <summary>A kind of trace event.</summary>

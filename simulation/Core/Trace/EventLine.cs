@@ -1,4 +1,4 @@
-// One event as one line in fixed columns. The legend is docs/event-log.md: a kind that is added here is added there.
+// Each event is one line with fixed columns. docs/event-log.md is the legend: add every new kind there too.
 
 using System.Globalization;
 using System.Text;
@@ -6,17 +6,17 @@ using static System.FormattableString;
 
 namespace SimGraph.Simulation.Trace;
 
-/// <summary>Writes trace events for people: the columns of an event log.</summary>
+/// <summary>Formats trace events as the lines of an event log.</summary>
 public static class EventLine
 {
     private const int MachineWidth = 9;
     private const int KindWidth = 11;
     private const int ReferenceWidth = 17;
 
-    /// <summary>What stands over the columns.</summary>
+    /// <summary>The column headings.</summary>
     public const string Head = " virtual time  machine   kind        #event <-cause     detail";
 
-    /// <summary>An event as a line.</summary>
+    /// <summary>Formats an event as one line.</summary>
     public static string Format(TraceRecord record)
     {
         var line = new StringBuilder(128);
@@ -34,7 +34,7 @@ public static class EventLine
         return line.ToString().TrimEnd();
     }
 
-    /// <summary>A kind of event as it is printed.</summary>
+    /// <summary>Returns the printed name of an event kind.</summary>
     public static string NameOf(TraceKind kind) => kind switch
     {
         TraceKind.StopRequested => "stop",
@@ -48,7 +48,7 @@ public static class EventLine
         _ => kind.ToString().ToLowerInvariant(),
     };
 
-    /// <summary>What there is to say of an event beyond its kind, in one line.</summary>
+    /// <summary>Formats an event's details as one line.</summary>
     public static string DetailOf(TraceRecord record)
     {
         string numbers = NumbersOf(record);
@@ -70,7 +70,7 @@ public static class EventLine
         TraceKind.Listen => Invariant($"port {record.First} {(record.Second == 1 ? "opened" : "closed")}"),
         TraceKind.Partition when record is { First: 0, Second: 0 } => "all healed",
         TraceKind.Partition => record.Second == 1 ? "reconnected to all" : Invariant($"healed with machine {record.First}"),
-        TraceKind.File => record.First == 1 ? "changed" : "looked at",
+        TraceKind.File => record.First == 1 ? "changed" : "inspected",
         TraceKind.Write =>
             record.Second < 0 ? Invariant($"length {record.First}") : Invariant($"at {record.First}, {record.Second} bytes"),
         TraceKind.Read => Invariant($"at {record.First}, {record.Second} bytes"),

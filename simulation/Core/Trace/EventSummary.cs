@@ -10,13 +10,13 @@ public sealed class EventSummary
     private readonly List<(long Cause, string Machine)> _events = [];
     private long _violation;
 
-    /// <summary>Takes the next event of a run: this is the <c>TraceListener</c> of its request.</summary>
+    /// <summary>Adds the next event of a run. Use it as the <c>TraceListener</c> of the run's request.</summary>
     public void Add(TraceRecord happened)
     {
         ArgumentNullException.ThrowIfNull(happened);
         if (_violation > 0)
         {
-            // What follows is the end of the world, not a cause.
+            // Events after the violation belong to the shutdown and cannot be its cause.
             return;
         }
 
@@ -28,17 +28,17 @@ public sealed class EventSummary
             return;
         }
 
-        if (weight == SummaryWeight.Loss && IsSaidBy(text, happened.Machine, _lines.LastOrDefault()))
+        if (weight == SummaryWeight.Loss && Extends(text, happened.Machine, _lines.LastOrDefault()))
         {
-            // The power loss is an event of its own, just before that of the disk: one line has both.
+            // The power loss event comes just before the disk's loss event, and one line covers both.
             _lines.RemoveAt(_lines.Count - 1);
         }
 
         _lines.Add(new SummaryLine(happened.Number, happened.At, happened.Machine, OneLine(text), weight));
     }
 
-    /// <summary>The lines that tell most, in order of virtual time.</summary>
-    /// <param name="linesMax">How many there may be.</param>
+    /// <summary>Returns the most informative lines, in order of virtual time.</summary>
+    /// <param name="linesMax">The maximum number of lines.</param>
     public IReadOnlyList<string> Lines(int linesMax = 15)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(linesMax, 1);
@@ -47,7 +47,7 @@ public sealed class EventSummary
         return [.. chosen.Select(line => line.Format(width))];
     }
 
-    /// <summary>The machines on the way from the beginning to the violation.</summary>
+    /// <summary>The machines in the causal chain of the violation.</summary>
     private HashSet<string> Involved()
     {
         var machines = new HashSet<string>(StringComparer.Ordinal);
@@ -59,7 +59,7 @@ public sealed class EventSummary
         return machines;
     }
 
-    private static bool IsSaidBy(string text, string machine, SummaryLine? before) =>
+    private static bool Extends(string text, string machine, SummaryLine? before) =>
         before is not null && before.Machine == machine && text.StartsWith(before.Text, StringComparison.Ordinal);
 
     private static string OneLine(string text)

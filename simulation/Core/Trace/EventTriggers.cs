@@ -24,18 +24,18 @@ public sealed class EventTriggers
     internal bool IsArmed => _armed.Count > 0 || _siteCounts is not null;
 
     /// <summary>
-    /// The name of an event that occurs when a run reaches a site for the 1st, 2nd, 4th … 32nd time, for one in 64 sites. A site is a kind
-    /// of task, what it does, and what it did before: for instance, a request handler that reads a table after a send.
+    /// Returns the name of an event that occurs when a run reaches a site for the 1st, 2nd, 4th … 32nd time, for one in 64 sites. A site
+    /// combines a kind of task with its current and previous action: for instance, a request handler that reads a table after a send.
     /// </summary>
     /// <param name="number">Selects the sites.</param>
-    /// <param name="onDisk">Whether they are those where a disk call begins, or those of probes and of calls of the network.</param>
+    /// <param name="onDisk">True for sites where a disk call starts; false for probes and network calls.</param>
     public static string RareSite(int number, bool onDisk) =>
         string.Create(CultureInfo.InvariantCulture, $"{(onDisk ? DiskSitePrefix : OtherSitePrefix)}{number}");
 
     /// <summary>Waits for an event, and returns the machine on which it occurred. The caller continues as the next step.</summary>
     /// <param name="name">The name of a probe, a kind of event as the event log prints it, or a <see cref="RareSite"/>.</param>
-    /// <param name="skip">How many occurrences pass first.</param>
-    /// <param name="machines">Those whose events count.</param>
+    /// <param name="skip">The number of occurrences to ignore first.</param>
+    /// <param name="machines">The machines whose events count.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     public Task<Machine> WhenAsync(string name, int skip, IReadOnlyList<Machine> machines, CancellationToken cancellationToken)
     {
@@ -44,9 +44,11 @@ public sealed class EventTriggers
     }
 
     /// <summary>Waits for an event at which a condition holds, and returns its machine. The caller continues as the next step.</summary>
-    /// <param name="name">As above, or one that the scenario <see cref="Report">reports</see>.</param>
-    /// <param name="condition">Is called within the step of each such event. So it can cut a link before that step sends.</param>
-    /// <param name="machines">Those whose events count.</param>
+    /// <param name="name">
+    /// The name of a probe, a kind of event, a rare site, or an event that the scenario <see cref="Report">reports</see>.
+    /// </param>
+    /// <param name="condition">Called within the step of each such event, so it can cut a link before that step sends.</param>
+    /// <param name="machines">The machines whose events count.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     public async Task<Machine> WhenAsync(
         string name, Func<bool> condition, IReadOnlyList<Machine> machines, CancellationToken cancellationToken)
@@ -70,7 +72,7 @@ public sealed class EventTriggers
         }
     }
 
-    /// <summary>An event of the scenario's own occurs on a machine.</summary>
+    /// <summary>Reports a scenario-defined event on a machine.</summary>
     public void Report(Machine machine, string name)
     {
         foreach (Trigger trigger in _armed)
@@ -82,7 +84,9 @@ public sealed class EventTriggers
         }
     }
 
-    /// <summary>A trigger will wait for this event. Sites are counted from now on: what is frequent until then is not rare.</summary>
+    /// <summary>
+    /// Announces a future trigger. Sites are counted from now on, so that a site that is frequent meanwhile is not treated as rare.
+    /// </summary>
     internal void Expect(string name) => _siteCounts ??= IsSite(name) ? [] : null;
 
     internal void Observe(Machine machine, TraceKind kind)
@@ -95,7 +99,7 @@ public sealed class EventTriggers
             }
         }
 
-        // A random fault or the end of a disk call is nothing that the task does.
+        // Random faults and disk completions are not actions of the task.
         if (kind is TraceKind.Send or TraceKind.Connect or TraceKind.Close or TraceKind.Listen)
         {
             ObserveSite(machine, onDisk: false, (ulong)kind, string.Empty);
@@ -108,7 +112,9 @@ public sealed class EventTriggers
         ObserveSite(machine, onDisk: false, action: 0, probe);
     }
 
-    /// <summary>The running task does something. Digits in names are ignored, so that all log segments or all peers are one site.</summary>
+    /// <summary>
+    /// Records an action of the running task. Digits in names are ignored, so that all log segments or all peers are one site.
+    /// </summary>
     internal void ObserveSite(Machine machine, bool onDisk, ulong action, string target)
     {
         if (_siteCounts is null || machine.World.Scheduler.Current is not { } task)

@@ -3,23 +3,23 @@ using System.Globalization;
 namespace SimGraph.Simulation.Trace;
 
 /// <summary>One line of a summary.</summary>
-/// <param name="Number">Of the event; lines are printed in this order.</param>
+/// <param name="Number">The event's number; lines are printed in this order.</param>
 /// <param name="At">Virtual time.</param>
-/// <param name="Machine">Where it happened.</param>
-/// <param name="Text">What happened.</param>
-/// <param name="Weight">How much it tells about a violation.</param>
+/// <param name="Machine">The machine's name.</param>
+/// <param name="Text">The description of the event.</param>
+/// <param name="Weight">How relevant the event is to a violation.</param>
 internal sealed record SummaryLine(long Number, TimeSpan At, string Machine, string Text, SummaryWeight Weight)
 {
-    /// <summary>How often it happened, one time after the other.</summary>
+    /// <summary>The number of consecutive occurrences.</summary>
     public int Count { get; init; } = 1;
 
-    /// <summary>What happened the last time: it may have other numbers in it.</summary>
+    /// <summary>The text of the last occurrence, which may contain different numbers.</summary>
     public string Last { get; init; } = Text;
 
-    /// <summary>This and what happened next, as one line.</summary>
+    /// <summary>Merges the following line into this one.</summary>
     public SummaryLine With(SummaryLine next) => this with { Count = Count + next.Count, Last = next.Last };
 
-    /// <summary>Whether two lines say the same but for their numbers.</summary>
+    /// <summary>Whether two lines differ only in their numbers.</summary>
     public bool IsLike(SummaryLine other) => Machine == other.Machine && Weight == other.Weight && AreAlike(Text, other.Text);
 
     public string Format(int machineWidth)

@@ -1,22 +1,22 @@
 namespace SimGraph.Simulation.Trace;
 
-/// <summary>Chooses the lines of a summary that tell most.</summary>
+/// <summary>Selects the most informative lines of a summary.</summary>
 internal static class SummarySelection
 {
-    /// <summary>One line in so many is kept for power losses that cost a write, whatever else happened.</summary>
+    /// <summary>One line in this many is reserved for power losses that lost a write.</summary>
     private const int LossShare = 4;
 
     /// <param name="lines">All lines, in order.</param>
-    /// <param name="involved">The machines that had to do with the violation.</param>
-    /// <param name="linesMax">How many to choose.</param>
+    /// <param name="involved">The machines in the causal chain of the violation.</param>
+    /// <param name="linesMax">The maximum number of lines.</param>
     public static IEnumerable<SummaryLine> Choose(IReadOnlyList<SummaryLine> lines, HashSet<string> involved, int linesMax)
     {
-        // Programs log much: their logs count as operations only if nothing else does.
+        // Programs log a lot, so their logs count as operations only if there are no other operations.
         SummaryWeight operation = lines.Any(static line => line.Weight == SummaryWeight.Operation)
             ? SummaryWeight.Operation
             : SummaryWeight.Log;
 
-        // Operations before and after a fault stay apart: that order is what a reader looks for.
+        // Operations before and after a fault are not merged, because their order matters to the reader.
         List<SummaryLine> main = Latest(lines.Where(line => line.Weight == operation || line.Weight >= SummaryWeight.Fault));
         SummaryLine[] losses = [.. InvolvedFirst(main.Where(static line => line.Weight == SummaryWeight.Loss))];
         int lossesKept = Math.Max(1, linesMax / LossShare);
@@ -34,7 +34,7 @@ internal static class SummarySelection
             some.OrderByDescending(line => involved.Contains(line.Machine));
     }
 
-    /// <summary>The latest first, and those that follow each other and say the same as one.</summary>
+    /// <summary>Merges consecutive similar lines, and returns the latest first.</summary>
     private static List<SummaryLine> Latest(IEnumerable<SummaryLine> lines)
     {
         var merged = new List<SummaryLine>();
@@ -54,7 +54,7 @@ internal static class SummarySelection
         return merged;
     }
 
-    /// <summary>One of each, then what is left of the longer: many of one kind do not crowd out the other.</summary>
+    /// <summary>Interleaves two sequences, so that a long one does not crowd out the other.</summary>
     private static IEnumerable<SummaryLine> InTurn(IEnumerable<SummaryLine> first, IEnumerable<SummaryLine> second)
     {
         using IEnumerator<SummaryLine> one = first.GetEnumerator();

@@ -1,21 +1,21 @@
 namespace SimGraph.Simulation.Trace;
 
-/// <summary>How much an event tells about why something did not hold.</summary>
+/// <summary>How relevant an event is to explaining a violation, in ascending order.</summary>
 internal enum SummaryWeight
 {
-    /// <summary>Never shown: boots, connections, messages, calls of the disk.</summary>
+    /// <summary>Never shown: first boots, connections, messages, disk calls.</summary>
     None,
 
-    /// <summary>What networks do all the time: messages that arrive in parts.</summary>
+    /// <summary>Routine network behaviour, such as messages that arrive in parts.</summary>
     Detail,
 
     /// <summary>Restarts, ends of faults, phases.</summary>
     Course,
 
-    /// <summary>What a program logs.</summary>
+    /// <summary>Log output of a program.</summary>
     Log,
 
-    /// <summary>What a client did, or the scenario decided.</summary>
+    /// <summary>A client's operation, or a note from the scenario.</summary>
     Operation,
 
     /// <summary>A network or disk that is slow, or a connection that breaks.</summary>
@@ -24,9 +24,8 @@ internal enum SummaryWeight
     /// <summary>A crash, a power loss, a partition, a pause, a disk that fails.</summary>
     Fault,
 
-    /// <summary>A power loss that cost a write: the cause of much that fails long after it.</summary>
+    /// <summary>A power loss that lost a write, which often causes failures much later.</summary>
     Loss,
 
-    /// <summary>What did not hold.</summary>
     Violation,
 }

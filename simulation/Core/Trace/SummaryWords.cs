@@ -2,7 +2,7 @@ using static System.FormattableString;
 
 namespace SimGraph.Simulation.Trace;
 
-/// <summary>Says what an event was in plain words, and how much it tells.</summary>
+/// <summary>Describes an event in plain words, and rates its relevance.</summary>
 internal static class SummaryWords
 {
     /// <summary>The machine on which the scenario itself runs.</summary>

@@ -54,7 +54,7 @@ public enum TraceKind
     /// <summary>A program wrote to its standard output or standard error (first: hash of the text).</summary>
     Output = 16,
 
-    /// <summary>A connection was asked for.</summary>
+    /// <summary>A connection was requested.</summary>
     Connect = 20,
 
     /// <summary>A connection was established.</summary>
@@ -93,6 +93,6 @@ public enum TraceKind
     /// <summary>A file or folder was flushed.</summary>
     Flush = 43,
 
-    /// <summary>What a power loss did to a disk.</summary>
+    /// <summary>A power loss was applied to a disk.</summary>
     DiskLoss = 44,
 }

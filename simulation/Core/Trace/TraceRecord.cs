@@ -7,9 +7,9 @@ namespace SimGraph.Simulation.Trace;
 /// <param name="Step">The scheduler's step.</param>
 /// <param name="Machine">The machine's name.</param>
 /// <param name="Task">Path of the running task; null during a timed event.</param>
-/// <param name="Kind">What happened.</param>
-/// <param name="First">Its first number; what it means depends on the kind.</param>
-/// <param name="Second">Its second number.</param>
-/// <param name="Text">More, for a reader.</param>
+/// <param name="Kind">The kind of event.</param>
+/// <param name="First">The first numeric argument, whose meaning depends on the kind.</param>
+/// <param name="Second">The second numeric argument.</param>
+/// <param name="Text">Optional details for display.</param>
 public sealed record TraceRecord(
     long Number, long Cause, TimeSpan At, long Step, string Machine, string? Task, TraceKind Kind, long First, long Second, string? Text);

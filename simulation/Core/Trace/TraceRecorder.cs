@@ -1,11 +1,11 @@
-// The trace: typed events with virtual time, machine, task and cause. The rolling hash is always on and covers kinds, machines and
-// numbers; text is kept only while somebody listens, because formatting costs more than the run.
+// The trace consists of typed events with virtual time, machine, task and cause. The rolling hash is always on, and covers kinds, machines
+// and numbers. Text is produced only if there is a listener, because formatting costs more than the run itself.
 
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Trace;
 
-/// <summary>Takes the events of a run: folds them into its hash, and hands them to a listener if there is one.</summary>
+/// <summary>Folds the events of a run into its hash, and passes them to the listener if there is one.</summary>
 public sealed class TraceRecorder
 {
     internal const long CheckpointMask = 1023;
@@ -27,7 +27,7 @@ public sealed class TraceRecorder
     /// <summary>True when events are handed to a listener, so that text is worth formatting.</summary>
     public bool IsRecording => _listener is not null;
 
-    /// <summary>Waits for events and probes.</summary>
+    /// <summary>Lets a scenario wait for events and probes.</summary>
     public EventTriggers Triggers { get; } = new();
 
     /// <summary>Hashes at regular steps; the interval doubles when there are too many.</summary>

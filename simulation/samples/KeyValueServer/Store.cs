@@ -6,8 +6,8 @@ using SimGraph.Runtime.Disk;
 namespace KeyValueServer;
 
 /// <summary>
-/// Texts under keys, in one file: each write appends a record, and returns when the record is durable. A record is a checksum, a length,
-/// the key and the text.
+/// A string key-value store in one file. Each write appends a record and returns once the record is durable. A record consists of a
+/// checksum, a length, the key and the value.
 /// </summary>
 internal sealed class Store
 {
@@ -24,7 +24,7 @@ internal sealed class Store
         _flushes = flushes;
     }
 
-    /// <summary>Reads what an earlier process has written to the file.</summary>
+    /// <summary>Recovers the store from the records that an earlier process wrote.</summary>
     public static async Task<Store> ReadAsync(IFile file, bool flushes, CancellationToken cancellationToken)
     {
         var store = new Store(file, flushes);
@@ -32,7 +32,7 @@ internal sealed class Store
         return store;
     }
 
-    /// <summary>The text of a key; empty if it was never written.</summary>
+    /// <summary>Returns the value of a key; empty if the key was never written.</summary>
     public string Get(string key) => _texts.GetValueOrDefault(key, "");
 
     public async Task PutAsync(string key, string text, CancellationToken cancellationToken)
@@ -82,7 +82,7 @@ internal sealed class Store
             _end = start + length;
         }
 
-        // The rest is of a write that was never confirmed. What was read may not be durable yet, and is from now on.
+        // The rest belongs to an unacknowledged write, so drop it. The recovered records may not be durable yet, so flush them.
         await _file.SetLengthAsync(_end, cancellationToken);
         await _file.FlushAsync(cancellationToken);
     }

@@ -7,16 +7,16 @@ using SimGraph.Runtime.Time;
 namespace KeyValueServer;
 
 /// <summary>
-/// The store for clients of a network. A request is <c>key</c> to read, or <c>key=text</c> to write; the response is the text.
+/// Serves the store over the network. A request is <c>key</c> to read, or <c>key=text</c> to write; the response is the value.
 /// </summary>
 public static class StoreServer
 {
     private static readonly NetworkAddress Address = new("server", 7000);
 
-    /// <summary>Serves until it is asked to stop.</summary>
-    /// <param name="platform">The machine's.</param>
-    /// <param name="flushes">The planted bug is not to flush: what was confirmed is lost with the power.</param>
-    /// <param name="stop">Asks to stop.</param>
+    /// <summary>Serves requests until stopped.</summary>
+    /// <param name="platform">The machine's platform.</param>
+    /// <param name="flushes">False plants a bug: without a flush, a power loss destroys acknowledged writes.</param>
+    /// <param name="stop">Signals the server to stop.</param>
     public static async Task RunAsync(IPlatform platform, bool flushes, CancellationToken stop)
     {
         await using IFile file = await platform.Disk.OpenAsync("store", FileOpenMode.OpenOrCreate, stop);
@@ -39,7 +39,7 @@ public static class StoreServer
     }
 
     /// <summary>Sends a request.</summary>
-    /// <exception cref="IOException">There is no response, so whether a write was done is unknown.</exception>
+    /// <exception cref="IOException">There was no response, so the outcome of a write is unknown.</exception>
     public static async Task<string> RequestAsync(IPlatform platform, string request, CancellationToken stop)
     {
         using var deadline = Deadline.After(platform.Clock, TimeSpan.FromSeconds(2), stop);

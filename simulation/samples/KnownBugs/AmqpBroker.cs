@@ -4,8 +4,8 @@ using System.Net.Sockets;
 namespace KnownBugs;
 
 /// <summary>
-/// One connection of a minimal AMQP 0-9-1 broker. It keeps no message, but delivers each to the consumer of its own channel, if any.
-/// It confirms each message, negatively if the routing key is "full".
+/// One connection of a minimal AMQP 0-9-1 broker. It stores no messages, but delivers each to the consumer on the same channel, if any. It
+/// acknowledges each message, or rejects it if the routing key is "full".
 /// </summary>
 internal sealed class AmqpBroker(NetworkStream stream)
 {
@@ -22,7 +22,7 @@ internal sealed class AmqpBroker(NetworkStream stream)
     private async Task RunAsync()
     {
         await stream.ReadExactlyAsync(new byte["AMQP0091".Length]);
-        // Version 0-9, no server properties, and what the client may choose from.
+        // Connection.Start: version 0-9, no server properties, and the offered mechanisms and locales.
         await SendAsync(MethodFrame, 0, [0, 10, 0, 10, 0, 9, 0, 0, 0, 0, 0, 0, 0, 5, .. "PLAIN"u8, 0, 0, 0, 5, .. "en_US"u8]);
         byte[] start = new byte[7];
         while (true)
@@ -90,7 +90,7 @@ internal sealed class AmqpBroker(NetworkStream stream)
         return channel.ConsumerTag is { } tag ? [0, 60, 0, 60, .. tag, .. BigEndian(channel.Messages), 0, 0, .. routingKey] : null;
     }
 
-    // With its length byte. Two reserved bytes precede it.
+    // Includes the string's length byte. Two reserved bytes precede it.
     private static byte[] FirstString(byte[] method) => method[6..(7 + method[6])];
 
     private static byte[] SecondString(byte[] method) => FirstString(method[(1 + method[6])..]);

@@ -5,7 +5,9 @@ using Grpc.Net.Client;
 
 namespace KnownBugs;
 
-/// <summary>A client connects to a server that is away for seconds at times. Who goes on trying must be connected in the end.</summary>
+/// <summary>
+/// A client connects to a server that is sometimes down for seconds. A client that keeps retrying must eventually connect.
+/// </summary>
 internal static class GrpcStuckChannel
 {
     private const int Port = 7001;
@@ -13,7 +15,7 @@ internal static class GrpcStuckChannel
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
-    /// <summary>A channel is connected when its TCP connection is: there are no calls.</summary>
+    /// <summary>Only accepts connections: a channel counts as connected once TCP is, and the client makes no calls.</summary>
     public static async Task<int> ServeAsync()
     {
         using var listener = new TcpListener(IPAddress.Any, Port);

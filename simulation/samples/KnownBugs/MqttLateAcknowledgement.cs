@@ -5,7 +5,7 @@ using MQTTnet.Server;
 
 namespace KnownBugs;
 
-/// <summary>A sensor gives up readings that take too long. A late acknowledgement must not cost it the connection.</summary>
+/// <summary>A sensor cancels readings that take too long to publish. A late acknowledgement must not break its connection.</summary>
 internal static class MqttLateAcknowledgement
 {
     private static readonly TimeSpan ReadingLifetime = TimeSpan.FromMilliseconds(5);
@@ -43,7 +43,7 @@ internal static class MqttLateAcknowledgement
             }
             catch (Exception failure) when (failure is OperationCanceledException or MqttCommunicationException)
             {
-                // Late, or the network failed: the next reading counts.
+                // The reading was late or the network failed, so continue with the next one.
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(10));

@@ -5,7 +5,7 @@ using Polly.CircuitBreaker;
 
 namespace KnownBugs;
 
-/// <summary>A shop calls a bank behind a circuit breaker. An open circuit must let a call through when its break is over.</summary>
+/// <summary>A shop calls a bank through a circuit breaker. An open circuit must let a call through once its break has ended.</summary>
 internal static class PollyStuckCircuit
 {
     private const int Port = 7000;

@@ -1,4 +1,4 @@
-// The first argument names the program, the second one the machine that it talks to.
+// The first argument selects the program; the second names the machine to connect to.
 using KnownBugs;
 
 return args switch

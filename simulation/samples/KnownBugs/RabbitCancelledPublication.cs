@@ -2,7 +2,7 @@ using RabbitMQ.Client;
 
 namespace KnownBugs;
 
-/// <summary>A camera sends bursts of pictures. Those that are late are cancelled, and cost the others nothing.</summary>
+/// <summary>A camera sends bursts of pictures. Late pictures are cancelled, which must not affect the others.</summary>
 internal static class RabbitCancelledPublication
 {
     private static readonly byte[] Picture = new byte[16_000];

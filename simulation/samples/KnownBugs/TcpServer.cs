@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace KnownBugs;
 
-/// <summary>Serves each connection until its client is gone.</summary>
+/// <summary>Serves each connection until its client disconnects.</summary>
 internal static class TcpServer
 {
     public static async Task<int> RunAsync(int port, Func<NetworkStream, Task> serve)
@@ -25,11 +25,11 @@ internal static class TcpServer
         }
         catch (IOException)
         {
-            // The client is gone.
+            // The client has disconnected.
         }
         catch (Exception failure)
         {
-            // Nobody awaits this task, and a protocol error must fail the run.
+            // This task is never awaited, and a protocol error must fail the run.
             Console.WriteLine(failure);
             Environment.Exit(1);
         }

@@ -9,7 +9,7 @@ using SimGraph.Simulation.Network;
 
 namespace LockService;
 
-/// <summary>Two clients increment one counter on a bad network. No two of them may be told that they made it the same number.</summary>
+/// <summary>Two clients increment one counter over a faulty network. No value may be confirmed twice.</summary>
 public sealed class LockScenario(bool fencing) : IScenario
 {
     public string Name => "lock-service";
@@ -57,7 +57,7 @@ public sealed class LockScenario(bool fencing) : IScenario
             }
             catch (Exception failure) when (failure is IOException or OperationCanceledException)
             {
-                // Broken or too slow: whether the counter has changed is unknown.
+                // The connection broke or timed out, so the counter may or may not have changed.
             }
         }
     }

@@ -5,7 +5,7 @@ using SimGraph.Runtime.Time;
 
 namespace LockService;
 
-/// <summary>Lends a counter to one client at a time: sends its value, takes the new one. A message is one byte, so never split.</summary>
+/// <summary>Lends a counter to one client at a time: sends its value and receives the new one. One-byte messages are never split.</summary>
 public sealed class LockServer(IPlatform platform, bool fencing)
 {
     public static readonly NetworkAddress Address = new("server", 7000);
@@ -27,7 +27,7 @@ public sealed class LockServer(IPlatform platform, bool fencing)
         }
         catch (OperationCanceledException)
         {
-            // Told to stop: the listener closes, then the scope waits for its sessions. Nothing is left.
+            // Stop was requested: the listener closes, and then the scope waits for its sessions, so nothing leaks.
         }
     }
 
@@ -46,7 +46,7 @@ public sealed class LockServer(IPlatform platform, bool fencing)
         try
         {
             await connection.WriteAsync(value, stop);
-            // The planted bug is not to compare tokens: a lease ends unnoticed while its holder, or the network, is slow.
+            // The planted bug skips the token check: a lease can expire unnoticed while its holder or the network is slow.
             if (await connection.ReadAsync(value, stop) == 1 && (token == _token || !fencing))
             {
                 _counter = value[0];
@@ -56,7 +56,7 @@ public sealed class LockServer(IPlatform platform, bool fencing)
         }
         catch (IOException)
         {
-            // The client is gone: its lease will end.
+            // The client has disconnected, and its lease will expire.
         }
     }
 }

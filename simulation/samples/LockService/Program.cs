@@ -1,4 +1,4 @@
-// Explores until the planted bug shows, then replays that run. With --fixed the bug is repaired: the same seeds are clean.
+// Explores until the planted bug appears, then replays that run. With --fixed the bug is repaired, and the same seeds pass.
 using LockService;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;

@@ -52,7 +52,7 @@ public sealed class LockTests
             }
             catch (Exception failure) when (failure is IOException or OperationCanceledException)
             {
-                // Broken or too slow: whether the counter has changed is unknown.
+                // The connection broke or timed out, so the counter may or may not have changed.
             }
         }
     }

@@ -20,7 +20,7 @@ internal static class Check
         await call();
     }
 
-    // On another thread, because packages catch the exceptions of their callbacks.
+    // Throws on another thread, because packages catch exceptions from their callbacks.
     public static void Fail(Exception failure) => ThreadPool.QueueUserWorkItem(_ => throw failure);
 
     /// <summary>Ends the run without a violation, so that a known finding does not hide new ones.</summary>

@@ -8,7 +8,7 @@ internal sealed class Inbox
     private readonly ConcurrentDictionary<string, (Call Call, TaskCompletionSource Arrival)> _sent = new();
     private readonly int[] _next = new int[Trial.Workers];
 
-    /// <exception cref="TimeoutException">The message has not come back a second after its publication.</exception>
+    /// <exception cref="TimeoutException">The message did not arrive within a second of being published.</exception>
     public async Task RoundTripAsync(Call call, Func<Task> publish)
     {
         var arrival = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -1,4 +1,4 @@
-// The script "run" starts a client with the server that the first word of its name selects.
+// The "run" script starts a client, and the server that the first word of the client's name selects.
 using KnownBugs;
 using PackageTrials.Findings;
 using PackageTrials.Servers;

@@ -8,7 +8,7 @@ internal sealed class Trial(TimeSpan callLimit, Func<Exception, bool> isExpected
     public const int Workers = 4;
     private const int CallsPerWorker = 40;
 
-    // Faults never end, but the server is up three quarters of the time, and TCP gives up a connection within two minutes.
+    // Faults never end, but the server is up three quarters of the time, and TCP drops a dead connection within two minutes.
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromMinutes(15);
 
     private int _successes;
@@ -52,7 +52,7 @@ internal sealed class Trial(TimeSpan callLimit, Func<Exception, bool> isExpected
 
             if (Random.Shared.Next(3) == 0)
             {
-                // Until the next full second, so that the calls of the workers overlap.
+                // Wait for the next full second, so that the workers' calls overlap.
                 await Task.Delay(1000 - DateTime.UtcNow.Millisecond);
             }
         }

@@ -1,5 +1,5 @@
 // A web shop that writes its sales to a file. It has a bug: two requests that arrive at about the same time may both get the last item.
-// With --fixed=true it takes one after the other.
+// With --fixed=true it handles one request at a time.
 
 const int Stock = 3;
 const string Sales = "sales";

@@ -1,5 +1,4 @@
-// Five customers, who come within a tenth of a second, or within as many milliseconds as the second argument says. The shop has three
-// items.
+// Five customers arrive within 100 ms, or within the number of milliseconds in the second argument. The shop has three items.
 
 using var http = new HttpClient { BaseAddress = new Uri($"http://{args[0]}"), Timeout = TimeSpan.FromSeconds(5) };
 int time = args is [_, string milliseconds] ? int.Parse(milliseconds) : 100;

@@ -2,10 +2,10 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimulatedTests1;
 
-/// <summary>What happens in a run. <c>simgraph shrink</c> makes it as small as a failure allows.</summary>
+/// <summary>The plan of a run. <c>simgraph shrink</c> reduces it to the smallest plan that still fails.</summary>
 public sealed record CounterPlan
 {
-    /// <summary>How many numbers the client asks for.</summary>
+    /// <summary>How many numbers the client requests.</summary>
     [ShrinksToLeast(1)]
     public int Requests { get; init; } = 1;
 

@@ -7,14 +7,14 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimulatedTests1;
 
-/// <summary>A client asks for numbers while the server loses power. It may not get a number twice.</summary>
+/// <summary>A client requests numbers while the server loses power. It must never receive a number twice.</summary>
 public sealed class CounterScenario : PlannedScenario<CounterPlan>
 {
     public override string Name => "counter";
 
     public override string Description => "a server that counts loses power";
 
-    /// <summary>Says if no run had a power loss between two numbers: then the test proved nothing.</summary>
+    /// <summary>The test is inconclusive unless some run has a power loss while the client is still requesting numbers.</summary>
     public override IReadOnlyList<string> RequiredProbes => ["counter.power-loss"];
 
     public override ScenarioOutcome Run(ScenarioRequest request, CounterPlan plan) =>
@@ -51,7 +51,7 @@ public sealed class CounterScenario : PlannedScenario<CounterPlan>
         {
             try
             {
-                // A server without power does not even say that it is gone.
+                // A server without power sends no reset, so the client needs a timeout.
                 using var deadline = Deadline.After(platform.Clock, TimeSpan.FromSeconds(1), stop);
                 await using IConnection server = await platform.Network.ConnectAsync(CounterServer.Address, deadline.Token);
                 if (await server.ReadAsync(number, deadline.Token) == 1)
@@ -66,7 +66,7 @@ public sealed class CounterScenario : PlannedScenario<CounterPlan>
             }
             catch (Exception failure) when (failure is IOException or OperationCanceledException)
             {
-                // The client asks again.
+                // The client retries with its next request.
             }
 
             await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(10), stop);

@@ -5,7 +5,7 @@ using SimGraph.Runtime.Network;
 namespace SimulatedTests1;
 
 /// <summary>
-/// The system under test: replace it with yours. It sends each client the next number, and sends none twice, even after a loss of power.
+/// The system under test: replace it with yours. It sends each client the next number, and never sends one twice, even after a power loss.
 /// Time, network and disk come from the platform, so the same code runs in a simulation and in production.
 /// </summary>
 internal sealed class CounterServer(IPlatform platform)
@@ -20,7 +20,7 @@ internal sealed class CounterServer(IPlatform platform)
         }
         catch (OperationCanceledException)
         {
-            // Asked to stop.
+            // Stop was requested.
         }
     }
 
@@ -37,7 +37,7 @@ internal sealed class CounterServer(IPlatform platform)
             count[0]++;
             await file.WriteAsync(0, count, stop);
 
-            // Without this line the test fails: a loss of power takes what was written, but not flushed.
+            // Without this line the test fails, because a power loss destroys unflushed writes.
             await file.FlushAsync(stop);
             await client.WriteAsync(count, stop);
         }

@@ -21,7 +21,7 @@ public static class CauseText
 
         return
         [
-            "What it needs: the plan with one change, and whether it still fails in the same way",
+            "What the failure needs: each change to the plan, and whether the run still fails in the same way",
             .. needs.Where(static need => need.IsNeeded)
                 .Select(static need => Invariant($"  needed      {need.Without}: nothing fails, nor with {need.Tried} other seeds")),
             .. needs.Where(static need => need is { FailsAtOnce: false, Failing: > 0 })

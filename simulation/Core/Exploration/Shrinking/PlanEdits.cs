@@ -23,7 +23,7 @@ internal static class PlanEdits
             {
                 if (Sooner(source, divisor, isInList: false) is var sooner && !ReferenceEquals(sooner, plan))
                 {
-                    yield return new PlanEdit($"everything {divisor} times as soon, and {what}", sooner);
+                    yield return new PlanEdit($"all times divided by {divisor}, with {what}", sooner);
                 }
             }
         }
@@ -114,7 +114,7 @@ internal static class PlanEdits
         {
             if (Sooner(plan, divisor, isInList: false) is var sooner && !ReferenceEquals(sooner, plan))
             {
-                yield return new PlanEdit($"everything {divisor} times as soon", sooner);
+                yield return new PlanEdit($"all times divided by {divisor}", sooner);
             }
         }
     }

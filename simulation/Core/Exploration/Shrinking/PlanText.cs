@@ -29,7 +29,7 @@ public static class PlanText
         }
         catch (Exception exception) when (exception is JsonException or NotSupportedException)
         {
-            throw new FormatException($"its plan is not one of this build ({type.Name}): {exception.Message}", exception);
+            throw new FormatException($"its plan does not match this build ({type.Name}): {exception.Message}", exception);
         }
     }
 }

@@ -34,7 +34,7 @@ internal static class ExplanationText
         if (explanation.Anytime.Count > 0)
         {
             IReadOnlyList<string> others = Asked(explanation, model);
-            text.Append(CultureInfo.InvariantCulture, $"That is so whenever these took effect, if they did: "
+            text.Append(CultureInfo.InvariantCulture, $"This holds regardless of whether or when these took effect: "
                 + $"{string.Join(", ", others.Take(OthersShown))}{More(others.Count, OthersShown)}\n");
         }
 

@@ -154,7 +154,7 @@ internal ref struct EdnCursor(int line, ReadOnlySpan<char> text)
                         'n' => '\n',
                         'r' => '\r',
                         't' => '\t',
-                        char other => throw Wrong($"'\\{other}' in a text is not known"),
+                        char other => throw Wrong($"'\\{other}' is not a known escape sequence"),
                     });
                     break;
                 default:
@@ -163,6 +163,6 @@ internal ref struct EdnCursor(int line, ReadOnlySpan<char> text)
             }
         }
 
-        throw Wrong($"a text has no end: {(_rest.Length <= ShownMax ? _rest : _rest[..ShownMax])}");
+        throw Wrong($"a string is not terminated: {(_rest.Length <= ShownMax ? _rest : _rest[..ShownMax])}");
     }
 }

@@ -35,7 +35,7 @@ internal static class JepsenRegisterReader
         RegisterAction asked = history.Asked(read.Line, read.Client);
         if (asked.Kind != kind)
         {
-            throw read.Wrong($"what ends is a {kind}, but what began was a {asked.Kind}");
+            throw read.Wrong($"the response is for a {kind}, but the call was a {asked.Kind}");
         }
 
         switch (read.Type)
@@ -56,7 +56,7 @@ internal static class JepsenRegisterReader
                 history.GiveUp(read.Line, read.Client);
                 break;
             default:
-                throw read.Wrong($"'{read.Type}' is no kind of event; there are :invoke, :ok, :fail and :info");
+                throw read.Wrong($"'{read.Type}' is not an event type; expected :invoke, :ok, :fail and :info");
         }
     }
 
@@ -65,7 +65,7 @@ internal static class JepsenRegisterReader
         ":read" => RegisterActionKind.Read,
         ":write" => RegisterActionKind.Write,
         ":cas" => RegisterActionKind.CompareAndSet,
-        _ => throw read.Wrong($"'{read.Function}' is no operation; there are :read, :write and :cas"),
+        _ => throw read.Wrong($"there is no operation '{read.Function}'; expected :read, :write and :cas"),
     };
 
     private static RegisterAction ActionOf(JepsenEvent read, RegisterActionKind kind)
@@ -95,7 +95,7 @@ internal static class JepsenRegisterReader
     {
         if (asked.Key != answered.Key || (asked.Kind != RegisterActionKind.Read && asked with { Outcome = Outcome.Done } != answered))
         {
-            throw read.Wrong("what ends has other arguments than what began");
+            throw read.Wrong("the response has different arguments than the call");
         }
     }
 }

@@ -34,7 +34,7 @@ internal static class KeyValueReader
         KeyValueAction asked = history.Asked(read.Line, read.Client);
         if (asked.Kind != action.Kind || asked.Key != action.Key || (asked.Kind != KeyValueActionKind.Get && asked.Text != action.Text))
         {
-            throw read.Wrong("what ends is not what this client began");
+            throw read.Wrong("the response does not match this client's call");
         }
 
         switch (read.Type)
@@ -49,7 +49,7 @@ internal static class KeyValueReader
                 history.GiveUp(read.Line, read.Client);
                 break;
             default:
-                throw read.Wrong($"'{read.Type}' is no kind of event; there are :invoke, :ok, :fail and :info");
+                throw read.Wrong($"'{read.Type}' is not an event type; expected :invoke, :ok, :fail and :info");
         }
     }
 
@@ -60,7 +60,7 @@ internal static class KeyValueReader
             ":get" => KeyValueActionKind.Get,
             ":put" => KeyValueActionKind.Put,
             ":append" => KeyValueActionKind.Append,
-            _ => throw read.Wrong($"'{read.Function}' is no operation; there are :get, :put and :append"),
+            _ => throw read.Wrong($"there is no operation '{read.Function}'; expected :get, :put and :append"),
         };
         if (read.Value is null && (kind != KeyValueActionKind.Get || read.Type == ":ok"))
         {

@@ -47,7 +47,7 @@ internal ref struct LineCursor(int line, ReadOnlySpan<char> text)
         ReadOnlySpan<char> digits = Digits();
         return long.TryParse(digits, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out long number)
             ? number
-            : throw Wrong($"{what} is no whole number: '{Shorten(digits.IsEmpty ? _rest : digits)}'");
+            : throw Wrong($"{what} is not a whole number: '{Shorten(digits.IsEmpty ? _rest : digits)}'");
     }
 
     /// <summary>Reads a zero-based client number.</summary>

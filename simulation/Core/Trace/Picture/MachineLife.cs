@@ -1,13 +1,13 @@
 
 namespace SimGraph.Simulation.Trace.Picture;
 
-/// <summary>What a machine did from one event to another.</summary>
-/// <param name="State">What.</param>
-/// <param name="From">Number of the event that began it.</param>
-/// <param name="To">Number of the event that ended it; <see cref="long.MaxValue"/> if none did.</param>
+/// <summary>An interval in which a machine stayed in one state.</summary>
+/// <param name="State">The machine's state.</param>
+/// <param name="From">The number of the event that started the interval.</param>
+/// <param name="To">The number of the event that ended the interval; <see cref="long.MaxValue"/> if none did.</param>
 internal readonly record struct MachineLife(MachineState State, long From, long To)
 {
-    /// <summary>The life of one machine: where it ran, and where it stood still. In between it was off.</summary>
+    /// <summary>Returns the intervals in which one machine was running or paused. In the gaps it was off.</summary>
     public static IReadOnlyList<MachineLife> Of(IEnumerable<TraceRecord> events)
     {
         var lives = new List<MachineLife>();

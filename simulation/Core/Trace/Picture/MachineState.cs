@@ -1,14 +1,11 @@
 namespace SimGraph.Simulation.Trace.Picture;
 
-/// <summary>What can be said of a machine at any time.</summary>
+/// <summary>The state of a machine's process.</summary>
 internal enum MachineState
 {
-    /// <summary>It has no process.</summary>
     IsOff,
 
-    /// <summary>It has one.</summary>
     Runs,
 
-    /// <summary>Its process is paused.</summary>
     StandsStill,
 }

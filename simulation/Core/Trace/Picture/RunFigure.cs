@@ -5,10 +5,10 @@ using System.Text;
 namespace SimGraph.Simulation.Trace.Picture;
 
 /// <summary>The drawing of a run as SVG.</summary>
-/// <param name="events">The whole trace.</param>
-/// <param name="rows">What is drawn of it, in order.</param>
-/// <param name="led">Numbers of the events that led to the violation.</param>
-internal sealed class RunFigure(IReadOnlyList<TraceRecord> events, IReadOnlyList<TraceRecord> rows, HashSet<long> led)
+/// <param name="events">The complete trace.</param>
+/// <param name="rows">The events to draw, in order.</param>
+/// <param name="causes">Numbers of the events that led to the violation.</param>
+internal sealed class RunFigure(IReadOnlyList<TraceRecord> events, IReadOnlyList<TraceRecord> rows, HashSet<long> causes)
 {
     private const double TimeWidth = 96;
     private const double LaneWidth = 284;
@@ -17,7 +17,7 @@ internal sealed class RunFigure(IReadOnlyList<TraceRecord> events, IReadOnlyList
     private const double Margin = 12;
     private const int LabelMax = 37;
 
-    // Of the font, at the size of a label: lines must not run through the gaps between words.
+    // The font's character width at label size. It sizes the background that keeps lines from showing between words.
     private const double LetterWidth = 6.95;
 
     private readonly StringBuilder _svg = new();
@@ -69,7 +69,7 @@ internal sealed class RunFigure(IReadOnlyList<TraceRecord> events, IReadOnlyList
         }
     }
 
-    /// <summary>The first row that is not before an event.</summary>
+    /// <summary>The first row at or after an event.</summary>
     private int RowFrom(long number)
     {
         int row = 0;
@@ -81,13 +81,13 @@ internal sealed class RunFigure(IReadOnlyList<TraceRecord> events, IReadOnlyList
         return row;
     }
 
-    /// <summary>From each event that led to the violation to the next, where both are shown.</summary>
+    /// <summary>Connects the consecutive visible events of the violation's causal chain.</summary>
     private void DrawChain()
     {
         (double X, double Y)? before = null;
         for (int row = 0; row < rows.Count; row++)
         {
-            if (!led.Contains(rows[row].Number))
+            if (!causes.Contains(rows[row].Number))
             {
                 continue;
             }
@@ -107,7 +107,7 @@ internal sealed class RunFigure(IReadOnlyList<TraceRecord> events, IReadOnlyList
     {
         TraceRecord record = rows[row];
         (double x, double y) = (X(record.Machine), Y(row));
-        string colour = led.Contains(record.Number) ? "#b3261e" : record.Kind switch
+        string colour = causes.Contains(record.Number) ? "#b3261e" : record.Kind switch
         {
             TraceKind.Fault or TraceKind.Crash or TraceKind.PowerLoss or TraceKind.Pause or TraceKind.Wipe or TraceKind.DiskLoss
                 or TraceKind.ClockJump or TraceKind.ClockDrift => "#8a5300",

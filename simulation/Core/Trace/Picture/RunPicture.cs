@@ -1,6 +1,6 @@
-// A run as one page without scripts or other files: a column for each machine, time from top to bottom. Of ten thousands of events a
-// reader wants few: what was done to the machines, what their programs and clients said, and the chain of events that led to the
-// violation, each the cause of the next, with the messages in it. The rest is in the event log, under the same numbers.
+// Renders a run as a self-contained page without scripts: one column per machine, with time from top to bottom. Of tens of thousands of
+// events it shows only faults and lifecycle events, the output of programs and clients, and the causal chain of the violation, including
+// its messages. The other events are in the event log, under the same numbers.
 
 using System.Globalization;
 using System.Net;
@@ -8,19 +8,19 @@ using System.Text;
 
 namespace SimGraph.Simulation.Trace.Picture;
 
-/// <summary>Draws a run.</summary>
+/// <summary>Draws a run as an HTML page.</summary>
 public static class RunPicture
 {
     private const int RowsMax = 500;
 
-    /// <param name="events">The whole trace.</param>
-    /// <param name="title">Which run it is.</param>
-    /// <param name="verdict">How it ended.</param>
+    /// <param name="events">The complete trace.</param>
+    /// <param name="title">The name of the run.</param>
+    /// <param name="verdict">The run's result.</param>
     public static string Draw(IReadOnlyList<TraceRecord> events, string title, string verdict)
     {
         IReadOnlyList<TraceRecord> chain = CausalSlice.Of(events, TraceKind.Violation);
-        var led = new HashSet<long>(chain.Select(static record => record.Number));
-        List<TraceRecord> rows = [.. events.Where(record => led.Contains(record.Number) || IsOfInterest(record))];
+        var causes = new HashSet<long>(chain.Select(static record => record.Number));
+        List<TraceRecord> rows = [.. events.Where(record => causes.Contains(record.Number) || IsOfInterest(record))];
         int left = Math.Max(0, rows.Count - RowsMax);
         rows.RemoveRange(0, left);
         var page = new StringBuilder();
@@ -36,9 +36,9 @@ public static class RunPicture
 
         page.Append(CultureInfo.InvariantCulture, $" Hover for details. {rows.Count:N0} of {events.Count:N0} events are shown");
         page.Append(
-            left > 0 ? string.Create(CultureInfo.InvariantCulture, $"; {left:N0} earlier ones like them are left out") : string.Empty)
+            left > 0 ? string.Create(CultureInfo.InvariantCulture, $"; {left:N0} earlier ones are omitted") : string.Empty)
             .Append(": all of them are in the event log, under the same numbers.</p>\n<div class=\"figure\">")
-            .Append(new RunFigure(events, rows, led).Draw(title)).Append("</div>\n</body></html>\n");
+            .Append(new RunFigure(events, rows, causes).Draw(title)).Append("</div>\n</body></html>\n");
         return page.ToString();
     }
 

@@ -5,8 +5,8 @@ using PackageTrials.Servers;
 namespace PackageTrials.Findings;
 
 /// <summary>
-/// A server that stops refuses new HTTP/2 streams with GOAWAY, and HttpClient repeats their requests on a new connection. Grpc.Net.Client
-/// has not kept the messages of a request stream, so the call ends with OK and without them. No retry policy is needed.
+/// A stopping server refuses new HTTP/2 streams with GOAWAY, and HttpClient retries their requests on a new connection. Grpc.Net.Client has
+/// not buffered the messages of the request stream, so the call ends with OK but without them. This happens without a retry policy.
 /// </summary>
 internal static class GrpcRestartedServer
 {

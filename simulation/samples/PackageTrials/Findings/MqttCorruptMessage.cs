@@ -4,8 +4,8 @@ using MQTTnet;
 namespace PackageTrials.Findings;
 
 /// <summary>
-/// MQTTnet keeps its connection when a publication is cancelled in the middle of its packet. The broker takes the following packets for
-/// the rest of the payload, and subscribers receive a message that nobody has published. Seed 1.
+/// MQTTnet keeps its connection when a publish is cancelled in the middle of its packet. The broker treats the following packets as the
+/// rest of the payload, and subscribers receive a message that was never published. Seed 1.
 /// </summary>
 internal static class MqttCorruptMessage
 {

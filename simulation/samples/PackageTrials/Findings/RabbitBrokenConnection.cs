@@ -4,12 +4,12 @@ using RabbitMQ.Client;
 
 namespace PackageTrials.Findings;
 
-/// <summary>RabbitMQ.Client with its default options, behind a proxy that ends the connection.</summary>
+/// <summary>RabbitMQ.Client with its default options, connected through a proxy that closes the connection.</summary>
 internal static class RabbitBrokenConnection
 {
     private const int Port = 5672;
 
-    /// <summary>Recovery waits for the broker's first frame without a limit, despite HandshakeContinuationTimeout. Seed 1.</summary>
+    /// <summary>Recovery waits forever for the broker's first frame, despite HandshakeContinuationTimeout. Seed 1.</summary>
     public static async Task StallRecoveryAsync(string server)
     {
         using var proxy = new TcpListener(IPAddress.Loopback, Port);
@@ -29,7 +29,7 @@ internal static class RabbitBrokenConnection
         await Check.EndsWithinAsync(TimeSpan.FromMinutes(5), "the wait for another recovery", proxy.AcceptTcpClientAsync);
     }
 
-    /// <summary>If the stream ends within a frame, the client reads in a busy loop, and counts as open until it writes. Seed 1.</summary>
+    /// <summary>If the stream ends within a frame, the client reads in a busy loop, and appears open until it writes. Seed 1.</summary>
     public static async Task SpinAsync(string server)
     {
         const byte StartOfHeartbeat = 8;

@@ -54,7 +54,7 @@ internal sealed class RedisServer
 
     private async Task<string> PublishAsync(int number, string channel, string text)
     {
-        // No client can keep the order between an abandoned connection and its successor, so only the newest ones are served.
+        // A client cannot preserve order between an abandoned connection and its successor, so only the newest ones are served.
         _publisher = number >= _publisher ? number : throw new IOException("the client has a newer connection");
         var newest = _subscribers.Where(entry => entry.Key.Channel == channel).OrderBy(entry => entry.Key.Connection).LastOrDefault();
         if (newest.Value is null)

@@ -27,7 +27,7 @@ internal static class HttpWorkload
             Task<HttpResponseMessage> headers = client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, call.Token);
             await Check.EndsWithinAsync(TotalTimeout * 1.1, $"request {call.Id}", () => headers);
             using HttpResponseMessage response = await headers;
-            // The timeouts of a handler end with the headers.
+            // A handler's timeouts stop applying once the headers have arrived.
             using var body = new CancellationTokenSource(TotalTimeout);
             Check.Equal(call.Id + call.Text, await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync(body.Token));
         });

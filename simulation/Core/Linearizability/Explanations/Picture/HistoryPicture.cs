@@ -34,8 +34,8 @@ internal static class HistoryPicture
         AppendKey(page, BarKind.Write, "write");
         AppendKey(page, BarKind.Read, "read");
         AppendKey(page, BarKind.Unknown, "outcome unknown");
-        AppendKey(page, BarKind.Break, "cannot be");
-        page.Append("</p>\n<p>Bars go from call to answer; columns are events, so widths are no durations. Numbered points are an order "
+        AppendKey(page, BarKind.Break, "impossible");
+        page.Append("</p>\n<p>Bars go from call to answer; columns are events, so widths are not durations. Numbered points are an order "
             + "that explains everything before the red one. "
             + "Hover for details.</p>\n<h2>The smallest part found that breaks</h2>\n<div class=\"figure\">")
             .Append(Figure.Draw(CoreBars(explanation, model, unit), "the smallest part found that breaks"))
