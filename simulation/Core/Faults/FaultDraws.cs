@@ -7,11 +7,11 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Simulation.Faults;
 
 /// <summary>
-/// Draws which kinds of faults a run has at all, and how often each comes, for a profile (swarm testing: Groce and others, ISSTA 2012).
-/// Every draw is keyed by its own name, so a new kind of fault shifts no other.
+/// Draws which kinds of faults a run has, and their rates, for a profile (swarm testing: Groce et al., ISSTA 2012). Every draw is keyed by
+/// its own name, so adding a kind of fault does not shift the others.
 /// </summary>
 /// <param name="profile">One of <see cref="Profiles"/>.</param>
-/// <param name="draw">Answers a named draw with a number from 0 to below the bound.</param>
+/// <param name="draw">Returns a number in [0, bound) for a named draw.</param>
 public sealed class FaultDraws(string profile, Func<string, int, int> draw)
 {
     private const int SiteFaultsMin = 8;
@@ -27,7 +27,7 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
     /// <summary>Whether a run has a kind of fault: half of them under swarm, all under brutal and lite.</summary>
     public bool Enabled(string kind) => profile is Profiles.Brutal or Profiles.Lite || draw($"enabled.{kind}", 2) == 0;
 
-    /// <summary>Parts per million of a kind of fault, 0 if the run has none of it.</summary>
+    /// <summary>Draws the rate of a kind of fault, in parts per million; 0 if the kind is disabled for the run.</summary>
     public int Rate(string kind, int most)
     {
         if (!Enabled(kind))
@@ -39,7 +39,7 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
             _ => 1 + draw($"rate.{kind}", most >> draw($"rate-scale.{kind}", 6)) };
     }
 
-    /// <summary>The faults of the network, all kinds of them.</summary>
+    /// <summary>Draws the rates of the network faults.</summary>
     public NetworkFaultOptions OfNetwork() => new()
     {
         ConnectRefusedPartsPerMillion = Rate("network.connect-refused", 200_000),
@@ -55,7 +55,7 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
         RetransmitLimitMax = TimeSpan.FromSeconds(15),
     };
 
-    /// <summary>The failures of a cluster's disks: those which a node must survive, or die of without harm.</summary>
+    /// <summary>Draws the disk faults of a cluster: those that a node must either survive or crash on safely.</summary>
     public DiskFaultOptions OfClusterDisk() => DiskFaultOptions.None with
     {
         FailedFlushPartsPerMillion = Rate("disk.failed-flush", 1_000),
@@ -64,9 +64,11 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
         StallPartsPerMillion = Rate("disk.stall", 5_000),
     };
 
-    /// <summary>Faults at events, in half of the runs under swarm. A run has few kinds of events and faults, and repeats them.</summary>
-    /// <param name="during">How long faults go on.</param>
-    /// <param name="probes">Probes that trigger faults, beside the events of machines, network and disk.</param>
+    /// <summary>
+    /// Draws faults that are triggered by events, in half of the runs under swarm. A run repeats a few combinations of event and fault.
+    /// </summary>
+    /// <param name="during">How long faults are injected.</param>
+    /// <param name="probes">Probes that trigger faults, in addition to machine, network and disk events.</param>
     /// <param name="kinds">The faults to choose from.</param>
     public IReadOnlyList<TriggeredFault<TKind>> AtEvents<TKind>(TimeSpan during, IReadOnlyList<string> probes, IReadOnlyList<TKind> kinds)
         where TKind : struct, Enum
@@ -97,12 +99,13 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
     }
 
     /// <summary>
-    /// Faults at <see cref="EventTriggers.RareSite">rare sites</see>. They interrupt procedures that take milliseconds, without a list of
-    /// those. Half of the runs have one kind at disk calls, and half have one at other sites. Each fault lasts a second at most.
+    /// Draws faults at <see cref="EventTriggers.RareSite">rare sites</see>. They interrupt procedures that last only milliseconds, without
+    /// needing a list of them. Half of the runs have one kind of fault at disk calls, and half have one at other sites. Each fault lasts at
+    /// most a second.
     /// </summary>
-    /// <param name="during">How long faults go on.</param>
-    /// <param name="atDiskCalls">The faults to choose from where a disk call begins.</param>
-    /// <param name="elsewhere">Those for probes and calls of the network.</param>
+    /// <param name="during">How long faults are injected.</param>
+    /// <param name="atDiskCalls">The faults to choose from at the start of a disk call.</param>
+    /// <param name="elsewhere">The faults to choose from at probes and network calls.</param>
     public IReadOnlyList<TriggeredFault<TKind>> AtRareSites<TKind>(
         TimeSpan during, IReadOnlyList<TKind> atDiskCalls, IReadOnlyList<TKind> elsewhere)
         where TKind : struct, Enum
@@ -119,12 +122,12 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
                 yield break;
             }
 
-            // What a run does before this time is not rare afterwards. Mostly that is the start of its programs.
+            // Actions before this time, mostly program startup, no longer count as rare afterwards.
             int fromMax = (int)during.TotalMilliseconds >> (2 + draw($"{name}.from-scale", 4));
             TimeSpan from = TimeSpan.FromMilliseconds(draw($"{name}.from", 1 + fromMax));
             TKind kind = kinds[draw($"{name}.kind", kinds.Count)];
 
-            // After a long absence, a node often begins the interrupted procedure again, which hides what the fault has left.
+            // After a long outage a node often restarts the interrupted procedure, which hides the fault's effects.
             int durationMax = SiteMillisecondsMax >> (2 * draw($"{name}.duration-scale", 3));
             for (int left = SiteFaultsMin << draw($"{name}.count", profile == Profiles.Lite ? 1 : 3); left > 0; left--)
             {
@@ -140,7 +143,7 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
         }
     }
 
-    /// <summary>A script of faults of machines and links.</summary>
+    /// <summary>Draws a script of machine and link faults.</summary>
     public IReadOnlyList<MachineFault> OfMachines(TimeSpan during, int machines)
     {
         var kinds = ScriptKinds.Where(kind => Enabled($"script.{kind}")).ToList();

@@ -1,9 +1,9 @@
 namespace SimGraph.Simulation.Faults;
 
-/// <summary>A line of the script.</summary>
-/// <param name="At">When, since the run began.</param>
-/// <param name="Kind">What.</param>
-/// <param name="Machine">Ordinal of the machine, as <see cref="IFaultyMachines"/> has them.</param>
-/// <param name="Other">Ordinal of the other machine of a link.</param>
-/// <param name="Duration">How long.</param>
+/// <summary>One entry of a fault script.</summary>
+/// <param name="At">The start time, relative to the start of the run.</param>
+/// <param name="Kind">The kind of fault.</param>
+/// <param name="Machine">The machine's index in <see cref="IFaultyMachines.Machines"/>.</param>
+/// <param name="Other">The index of the machine at the other end of a link.</param>
+/// <param name="Duration">How long the fault lasts.</param>
 public sealed record MachineFault(TimeSpan At, MachineFaultKind Kind, int Machine, int Other, TimeSpan Duration);

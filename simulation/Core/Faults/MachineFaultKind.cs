@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Faults;
 
-/// <summary>What a script does to machines and the links between them. Values are part of the plan's choices.</summary>
+/// <summary>The kinds of machine and link faults in a script. The values are part of the plan's choices.</summary>
 public enum MachineFaultKind
 {
     /// <summary>A machine is killed and restarts.</summary>
@@ -9,7 +9,7 @@ public enum MachineFaultKind
     /// <summary>A machine loses power and restarts.</summary>
     PowerLoss,
 
-    /// <summary>A machine is stopped in order, wherever it is, and restarts.</summary>
+    /// <summary>A machine is stopped gracefully, whatever it is doing, and restarts.</summary>
     Stop,
 
     /// <summary>A machine is cut off from all others.</summary>
@@ -18,19 +18,19 @@ public enum MachineFaultKind
     /// <summary>The link between two machines is cut.</summary>
     Partition,
 
-    /// <summary>A machine stands still.</summary>
+    /// <summary>A machine is paused.</summary>
     Pause,
 
-    /// <summary>A machine that may lose its disk does, and restarts. Another one just crashes.</summary>
+    /// <summary>A machine crashes and restarts, with an empty disk if it may lose its disk.</summary>
     Wipe,
 
     /// <summary>The link between two machines is slow.</summary>
     Slow,
 
-    /// <summary>The disk call that a machine began last fails. For faults at events, like the following kinds.</summary>
+    /// <summary>A machine's most recently started disk call fails. This and the following kinds are for triggered faults.</summary>
     FailedDiskCall,
 
-    /// <summary>The disk call that a machine began last takes longer, by the duration.</summary>
+    /// <summary>A machine's most recently started disk call is delayed by the fault's duration.</summary>
     SlowDiskCall,
 
     /// <summary>All connections of a machine are reset.</summary>

@@ -3,21 +3,21 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Faults;
 
-/// <summary>Brings about faults of machines and links.</summary>
-/// <param name="world">The run's.</param>
-/// <param name="clock">One that no fault touches.</param>
+/// <summary>Injects machine and link faults.</summary>
+/// <param name="world">The run's world.</param>
+/// <param name="clock">A clock that faults do not affect.</param>
 /// <param name="stopLimit">How long a graceful stop may take.</param>
-/// <param name="boot">Boots a machine that a fault has ended.</param>
+/// <param name="boot">Boots a machine that a fault has turned off.</param>
 internal sealed class MachineFaultPlayer(World world, TimeProvider clock, TimeSpan stopLimit, Action<Machine> boot)
 {
     private const long SlowBytesPerSecond = 2_000;
 
-    /// <summary>Returns when the fault is over. A machine that is off when this is cancelled stays off.</summary>
-    /// <param name="kind">What happens.</param>
-    /// <param name="machine">It is on.</param>
+    /// <summary>Injects a fault and waits for it to end. A machine that is off at cancellation stays off.</summary>
+    /// <param name="kind">The kind of fault.</param>
+    /// <param name="machine">The target machine, which must be on.</param>
     /// <param name="other">The other end of a link.</param>
-    /// <param name="duration">How long.</param>
-    /// <param name="cancellationToken">Ends it at once.</param>
+    /// <param name="duration">How long the fault lasts.</param>
+    /// <param name="cancellationToken">Ends the fault immediately.</param>
     public async Task PlayAsync(
         MachineFaultKind kind, Machine machine, Machine other, TimeSpan duration, CancellationToken cancellationToken)
     {

@@ -1,4 +1,4 @@
-// Plays the script. One fault at a time on each machine; a machine that a fault has ended runs again after it.
+// Each machine has at most one fault at a time. A machine that a fault turns off is rebooted when the fault ends.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -7,23 +7,23 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Faults;
 
-/// <summary>Plays a script of faults of machines and links.</summary>
-/// <param name="world">The run's.</param>
-/// <param name="harness">The platform that the scenario got with the world.</param>
-/// <param name="script">In any order.</param>
+/// <summary>Plays a script of machine and link faults.</summary>
+/// <param name="world">The run's world.</param>
+/// <param name="harness">The scenario's own platform.</param>
+/// <param name="script">The faults, in any order.</param>
 /// <param name="stopLimit">How long a graceful stop may take.</param>
 /// <param name="run">The machines.</param>
-/// <param name="scope">Owns the faults: stop it, and no new one begins.</param>
+/// <param name="scope">Owns the fault tasks. Once it is stopped, no new fault starts.</param>
 public sealed class MachineFaults(
     World world, IPlatform harness, IReadOnlyList<MachineFault> script, TimeSpan stopLimit, IFaultyMachines run, TaskScope scope)
 {
     private readonly MachineFaultPlayer _player = new(world, harness.Clock, stopLimit, run.Boot);
     private readonly HashSet<Machine> _busy = [];
 
-    /// <summary>More faults, which wait for events. The argument of each is the other machine of a link.</summary>
+    /// <summary>Additional faults that are triggered by events. The argument of each is the other machine of a link.</summary>
     public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
 
-    /// <summary>Begins now.</summary>
+    /// <summary>Starts the script. Its times are relative to this call.</summary>
     public void Start()
     {
         foreach (MachineFault fault in script)

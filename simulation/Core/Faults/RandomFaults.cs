@@ -5,17 +5,17 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Faults;
 
-/// <summary>Faults of machines that the run chooses, for scenarios without a plan of their own.</summary>
+/// <summary>Random machine faults, for scenarios without their own plan.</summary>
 public static class RandomFaults
 {
     /// <summary>
-    /// For a while, the machines crash, lose their power, are told to stop, hang or are cut off, each at any moment and again and again,
-    /// and come back on what their disks have kept. Then everything heals: the network has no more faults, and all of the machines run.
+    /// For the given time, the machines repeatedly crash, lose power, stop, pause or are cut off at random moments, and restart from their
+    /// disks. Then everything heals: the network has no more faults, and all the machines are running.
     /// </summary>
-    /// <param name="world">The run's.</param>
-    /// <param name="harness">The platform that the scenario got with the world.</param>
-    /// <param name="duration">In virtual time.</param>
-    /// <param name="machines">They have been booted.</param>
+    /// <param name="world">The run's world.</param>
+    /// <param name="harness">The scenario's own platform.</param>
+    /// <param name="duration">How long faults are injected, in virtual time.</param>
+    /// <param name="machines">The machines, which must already be booted.</param>
     public static async Task RunAsync(World world, IPlatform harness, TimeSpan duration, params IReadOnlyList<Machine> machines)
     {
         ArgumentNullException.ThrowIfNull(world);

@@ -5,12 +5,12 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Faults;
 
 /// <summary>
-/// Lets one machine fail again and again. It comes back with what its disk has kept. The choices of the run decide what happens, and when.
+/// Repeatedly injects faults into one machine, which restarts from its disk. The run's choices decide the kind and time of each fault.
 /// </summary>
 internal sealed class RandomMachineFaults
 {
-    private const uint LongestLifeMilliseconds = 10_000;
-    private const uint LongestAbsenceMilliseconds = 3_000;
+    private const uint UptimeMillisecondsMax = 10_000;
+    private const uint DowntimeMillisecondsMax = 3_000;
     private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(30);
 
     private static readonly MachineFaultKind[] Kinds =
@@ -24,9 +24,9 @@ internal sealed class RandomMachineFaults
     private readonly ChoiceSite _kind;
     private readonly ChoiceSite _time;
 
-    /// <param name="machine">It has been booted.</param>
-    /// <param name="clock">One that no fault touches.</param>
-    /// <param name="prefix">Begins the names of its choices.</param>
+    /// <param name="machine">The machine, which must already be booted.</param>
+    /// <param name="clock">A clock that faults do not affect.</param>
+    /// <param name="prefix">The prefix of the choice site names.</param>
     public RandomMachineFaults(Machine machine, TimeProvider clock, string prefix)
     {
         _machine = machine;
@@ -36,14 +36,14 @@ internal sealed class RandomMachineFaults
         _time = machine.World.Site($"{prefix}.fault.time");
     }
 
-    /// <summary>Goes on until it is cancelled. A machine that is off at that moment stays off.</summary>
+    /// <summary>Runs until cancelled. A machine that is off at that moment stays off.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (true)
         {
-            await _clock.DelayAsync(DrawTime(LongestLifeMilliseconds), cancellationToken);
+            await _clock.DelayAsync(DrawTime(UptimeMillisecondsMax), cancellationToken);
             MachineFaultKind kind = Kinds[_machine.World.Choose(_kind, _machine, (uint)Kinds.Length)];
-            await _player.PlayAsync(kind, _machine, _machine, DrawTime(LongestAbsenceMilliseconds), cancellationToken);
+            await _player.PlayAsync(kind, _machine, _machine, DrawTime(DowntimeMillisecondsMax), cancellationToken);
         }
     }
 

@@ -4,13 +4,13 @@ namespace SimGraph.Simulation.Faults;
 
 /// <summary>A fault that waits for an event, and hits the machine on which it occurs before anything else happens.</summary>
 /// <typeparam name="TKind">The kinds of faults of a scenario.</typeparam>
-/// <param name="From">From when on events count, since the run began.</param>
+/// <param name="From">The time from which events count, relative to the start of the run.</param>
 /// <param name="Event">The name of a probe, a kind of event as the event log prints it, such as <c>flush</c>, or a site.</param>
-/// <param name="Skip">How many occurrences pass before the one that triggers the fault.</param>
-/// <param name="Machine">Number of the machine whose events count, from 1; 0 for all.</param>
-/// <param name="Kind">What happens.</param>
-/// <param name="Argument">Depends on the kind, such as the other end of a link.</param>
-/// <param name="Duration">How long it lasts.</param>
+/// <param name="Skip">The number of occurrences to ignore before the fault is triggered.</param>
+/// <param name="Machine">The one-based number of the machine whose events count; 0 for all.</param>
+/// <param name="Kind">The kind of fault.</param>
+/// <param name="Argument">An argument that depends on the kind, such as the other end of a link.</param>
+/// <param name="Duration">How long the fault lasts.</param>
 public sealed record TriggeredFault<TKind>(TimeSpan From, string Event, int Skip, int Machine, TKind Kind, int Argument, TimeSpan Duration)
     where TKind : struct, Enum
 {

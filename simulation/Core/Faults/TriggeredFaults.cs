@@ -6,14 +6,14 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Simulation.Faults;
 
 /// <summary>Injects faults at events. A fault at a random time rarely falls between a write and its flush, for instance.</summary>
-/// <param name="clock">One that no fault touches.</param>
-/// <param name="machines">Those whose events count; at least one.</param>
-/// <param name="scope">Owns the faults: stop it, and no new one begins.</param>
+/// <param name="clock">A clock that faults do not affect.</param>
+/// <param name="machines">The machines whose events count; at least one.</param>
+/// <param name="scope">Owns the fault tasks. Once it is stopped, no new fault starts.</param>
 public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> machines, TaskScope scope)
 {
-    /// <summary>Begins now.</summary>
-    /// <param name="script">In any order.</param>
-    /// <param name="inject">Brings about a fault of a machine, and returns when it is over.</param>
+    /// <summary>Starts waiting for the events of a script.</summary>
+    /// <param name="script">The faults, in any order.</param>
+    /// <param name="inject">Injects a fault into a machine, and completes when the fault has ended.</param>
     public void Start<TKind>(
         IReadOnlyList<TriggeredFault<TKind>> script, Func<TriggeredFault<TKind>, Machine, CancellationToken, Task> inject)
         where TKind : struct, Enum

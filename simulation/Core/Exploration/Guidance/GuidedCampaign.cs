@@ -1,6 +1,6 @@
-// Exploration that learns: a run that shows a pair of places, or shows one more often, that no run showed before is kept, and variants of
-// it are run: the same plan with another seed, or crossed with another plan. Runs are made in batches whose candidates depend only on what
-// was counted before, and are counted in their order: so the result of a number of runs does not depend on the number of threads.
+// Coverage-guided exploration. A run is kept if it covers a new pair of places, or a known pair with a new count bucket. Variants of kept
+// runs are then tried: the same plan with another seed, or crossed with another plan. Runs execute in batches whose candidates depend only
+// on earlier batches, and are counted in order, so the result for a given number of runs does not depend on the number of threads.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;
@@ -10,13 +10,13 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Exploration.Guidance;
 
-/// <summary>A guided campaign over a scenario that has plans. Runs once.</summary>
+/// <summary>A guided campaign over a planned scenario. An instance runs only once.</summary>
 public sealed class GuidedCampaign
 {
     private const int BatchLength = 32;
     private const ulong VariantSalt = 0x677569646564;
 
-    /// <summary>As long as <see cref="ExplorerOptions.RunTimeMax"/> gives a single run at first.</summary>
+    /// <summary>Equal to the default of <see cref="ExplorerOptions.RunTimeMax"/> for a single run.</summary>
     private static readonly TimeSpan BatchTimeMax = TimeSpan.FromMinutes(10);
 
     private readonly IPlannedScenario _scenario;
@@ -34,8 +34,8 @@ public sealed class GuidedCampaign
     private long _lastNew;
     private ulong _hash;
 
-    /// <param name="scenario">What to run.</param>
-    /// <param name="options">Validated here.</param>
+    /// <param name="scenario">The scenario to run.</param>
+    /// <param name="options">The campaign options, which are validated here.</param>
     public GuidedCampaign(IPlannedScenario scenario, GuidedOptions options)
     {
         ArgumentNullException.ThrowIfNull(scenario);
@@ -45,14 +45,16 @@ public sealed class GuidedCampaign
         _options = options;
     }
 
-    /// <summary>Told after every batch, on the calling thread: runs, pairs, runs that are kept.</summary>
+    /// <summary>Called on the calling thread after every batch, with the numbers of runs, covered pairs and kept runs.</summary>
     public Action<long, int, int>? Progress { get; init; }
 
     private bool IsFlat => _options.FlatRuns is { } flat && _runs - _lastNew >= flat;
 
     private bool HasEnded => (_findings.Count > 0 && !_options.KeepGoing) || IsFlat || _runs >= (_options.Runs ?? long.MaxValue);
 
-    /// <summary>Runs until a limit or a violation. Cancelling ends it soon, with a report of what was done.</summary>
+    /// <summary>
+    /// Runs until a limit or a violation. Cancellation ends the campaign promptly and returns a report of the work so far.
+    /// </summary>
     public GuidedReport Run(CancellationToken cancellation)
     {
         if (_clock.IsRunning)

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Simulation.Exploration.Guidance;
 
-/// <summary>The runs that showed something new when they were made. Not thread-safe.</summary>
+/// <summary>The runs that added coverage. Not thread-safe.</summary>
 internal sealed class GuidedCorpus
 {
     private const int EntriesMax = 1_000;
@@ -15,14 +15,14 @@ internal sealed class GuidedCorpus
     {
         if (_entries.Count == EntriesMax)
         {
-            // The one that had the most chances, the oldest of these.
+            // Evict the entry that was chosen most often, and the oldest one in a tie.
             _entries.Remove(_entries.MaxBy(static entry => entry.Chosen)!);
         }
 
         _entries.Add(new Entry(shown));
     }
 
-    /// <summary>One of two, drawn, that was chosen less often. There must be one.</summary>
+    /// <summary>Draws two entries and returns the one that was chosen less often. The corpus must not be empty.</summary>
     public FailingCase Choose(PlanChoices draws)
     {
         Entry one = _entries[draws.Draw("corpus", _entries.Count)];

@@ -1,33 +1,33 @@
 namespace SimGraph.Simulation.Exploration.Guidance;
 
-/// <summary>What a guided campaign runs, and until when.</summary>
+/// <summary>The seeds, profile and limits of a guided campaign.</summary>
 public sealed record GuidedOptions
 {
     /// <summary>One of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
-    /// <summary>The first fresh seed; the others follow it, and everything else is derived from it.</summary>
+    /// <summary>The first fresh seed. Later fresh seeds are consecutive, and all other randomness is derived from it.</summary>
     public ulong FromSeed { get; init; } = 1;
 
-    /// <summary>How many runs; null for no limit.</summary>
+    /// <summary>The number of runs; null for no limit.</summary>
     public long? Runs { get; init; }
 
-    /// <summary>For how long new runs begin; null for no limit.</summary>
+    /// <summary>The real time after which no new run starts; null for no limit.</summary>
     public TimeSpan? Time { get; init; }
 
-    /// <summary>Ends when so many runs in a row have shown no new pair; null for never.</summary>
+    /// <summary>Ends the campaign after this many consecutive runs without a new pair; null for no limit.</summary>
     public long? FlatRuns { get; init; }
 
-    /// <summary>Share of fresh seeds, in percent; the rest are variants of runs that showed something new. Default 30.</summary>
+    /// <summary>The percentage of runs with fresh seeds; the rest are variants of runs that added coverage. Default 30.</summary>
     public int FreshPercent { get; init; } = 30;
 
-    /// <summary>How many runs at a time, each on a thread of its own. The result of a number of runs does not depend on it.</summary>
+    /// <summary>The number of concurrent runs, each on its own thread. It does not affect the result for a given number of runs.</summary>
     public int Jobs { get; init; } = Environment.ProcessorCount;
 
-    /// <summary>Go on after a violation.</summary>
+    /// <summary>Whether the campaign continues after a violation.</summary>
     public bool KeepGoing { get; init; }
 
-    /// <summary>Where artifacts of failed runs go; null for none.</summary>
+    /// <summary>The folder for the artifacts of failed runs; null to save none.</summary>
     public string? ArtifactFolder { get; init; }
 
     /// <summary>Checks the ranges.</summary>

@@ -2,56 +2,58 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration.Guidance;
 
-/// <summary>What a guided campaign did. For a number of runs everything but the times is a function of the code.</summary>
+/// <summary>
+/// The results of a guided campaign. For a fixed number of runs, everything except the timings is determined by the code.
+/// </summary>
 public sealed record GuidedReport
 {
-    /// <summary>Runs, fresh ones and variants.</summary>
+    /// <summary>The number of runs, including variants.</summary>
     public required long Runs { get; init; }
 
-    /// <summary>Fresh ones among them.</summary>
+    /// <summary>The number of runs with fresh seeds.</summary>
     public required long FreshRuns { get; init; }
 
-    /// <summary>Steps of all.</summary>
+    /// <summary>Total steps of all runs.</summary>
     public required long Steps { get; init; }
 
-    /// <summary>Pairs of places that any of them showed.</summary>
+    /// <summary>The number of pairs of places that any run covered.</summary>
     public required int Pairs { get; init; }
 
-    /// <summary>Pairs that fresh ones showed.</summary>
+    /// <summary>The number of pairs that fresh runs covered.</summary>
     public required int FreshPairs { get; init; }
 
-    /// <summary>Runs that are kept, because they showed something new.</summary>
+    /// <summary>The number of runs that were kept because they added coverage.</summary>
     public required int Kept { get; init; }
 
     /// <summary>Runs since the last new pair.</summary>
     public required long RunsSinceNew { get; init; }
 
-    /// <summary>The chance that one more fresh run shows a new pair, as Good and Turing estimate it.</summary>
+    /// <summary>The Good-Turing estimate of the probability that another fresh run covers a new pair.</summary>
     public required double NewChance { get; init; }
 
-    /// <summary>Pairs that fresh runs can show and have not, at least, as Chao estimates it.</summary>
+    /// <summary>Chao's lower bound for the number of pairs that fresh runs can cover but have not yet.</summary>
     public required double UnseenLeast { get; init; }
 
-    /// <summary>Whether it ended because nothing new came any more.</summary>
+    /// <summary>Whether the campaign ended because coverage stopped growing.</summary>
     public required bool IsFlat { get; init; }
 
     /// <summary>Violations by class and name, in order of their first runs.</summary>
     public required IReadOnlyList<GuidedFinding> Findings { get; init; }
 
-    /// <summary>Real time.</summary>
+    /// <summary>Real time that the campaign took.</summary>
     public required TimeSpan WallTime { get; init; }
 
-    /// <summary>Processor time of the process meanwhile.</summary>
+    /// <summary>CPU time that the process used during the campaign.</summary>
     public required TimeSpan CpuTime { get; init; }
 
-    /// <summary>True when it was cancelled.</summary>
+    /// <summary>True if the campaign was cancelled.</summary>
     public required bool Interrupted { get; init; }
 
-    /// <summary>Hash over the hashes of all runs, in order.</summary>
+    /// <summary>Combined hash of all runs, in order.</summary>
     public required ulong Hash { get; init; }
 
     /// <summary>
-    /// The exit code: that of the worst class of violations; without one 130 for an interrupted campaign, 7 if no run was completed,
+    /// The exit code of the most severe violation class. Without violations it is 130 for an interrupted campaign, 7 if no run completed,
     /// and otherwise 0.
     /// </summary>
     public int ExitCode => Findings.Count > 0 ? Findings.Min(finding => (int)finding.First.Class)

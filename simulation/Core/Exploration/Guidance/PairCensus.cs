@@ -1,6 +1,6 @@
-// How many pairs were seen in exactly one run, and in exactly two: what Good and Turing need to say how likely it is that one more run of
-// the same kind shows a new one (Good 1953; for fuzzing: Böhme, STADS, TOSEM 2018), and Chao how many there are at least that none has
-// shown (Chao 1987). Both hold for independent runs, which variants of earlier runs are not: only fresh ones are counted here.
+// Counts the pairs seen in exactly one run and in exactly two. From these, the Good-Turing estimator gives the probability that another run
+// covers a new pair (Good 1953; for fuzzing: Böhme, STADS, TOSEM 2018), and Chao's estimator gives a lower bound for the unseen pairs (Chao
+// 1987). Both assume independent runs, so only fresh runs are counted, not variants.
 
 namespace SimGraph.Simulation.Exploration.Guidance;
 
@@ -11,16 +11,17 @@ internal sealed class PairCensus
     private long _once;
     private long _twice;
 
-    /// <summary>Fresh runs.</summary>
     public long Runs { get; private set; }
 
-    /// <summary>Pairs that they showed.</summary>
     public int Pairs => _runsOf.Count;
 
-    /// <summary>The chance that one more fresh run shows a new pair: at most about the number of pairs seen once, for each run.</summary>
+    /// <summary>
+    /// The probability that another fresh run covers a new pair: at most about the number of pairs seen once, divided by the number of
+    /// runs.
+    /// </summary>
     public double NewChance => Runs == 0 ? 1 : Math.Min(1, (double)_once / Runs);
 
-    /// <summary>Pairs that fresh runs can show and have not, at least.</summary>
+    /// <summary>A lower bound for the number of pairs that fresh runs can cover but have not yet.</summary>
     public double UnseenLeast => _twice == 0 ? _once * (_once - 1) / 2.0 : (double)_once * _once / (2 * _twice);
 
     public void Add(IReadOnlyList<ushort> pairs)

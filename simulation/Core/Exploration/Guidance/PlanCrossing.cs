@@ -1,6 +1,6 @@
-// New plans from two old ones. Only what a planner draws as a whole changes hands: lists of a script, line by line, and nested records.
-// Numbers that belong together (a heartbeat and the time-out above it) stay together, so that no plan comes out that the planner could not
-// have drawn piece by piece, and a failure under it is a failure.
+// Creates a plan from two existing ones. Only parts that the planner draws as a unit are exchanged: the lines of a script, and nested
+// records. Related numbers (a heartbeat interval and its timeout) stay together, so every part of the result is one that the planner could
+// have drawn, and a failure under it is a real failure.
 
 using System.Collections;
 using System.Reflection;
@@ -9,13 +9,13 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Simulation.Exploration.Guidance;
 
-/// <summary>Crosses plans.</summary>
+/// <summary>Crossover of two plans.</summary>
 internal static class PlanCrossing
 {
     private const int EditsMax = 3;
     private const int ItemsMax = 256;
 
-    /// <summary>A plan like the first, with one to three of its lists or records changed after the second.</summary>
+    /// <summary>Returns the first plan with one to three of its lists or records mixed with those of the second.</summary>
     public static object Cross(object plan, object other, PlanChoices draws)
     {
         PropertyInfo[] parts =
@@ -56,7 +56,7 @@ internal static class PlanCrossing
             _ => foreign,
         };
 
-        // A script is played from its first line to its last.
+        // A script is played in order, so sort its lines by time.
         PropertyInfo? time = PlanRecords.PropertiesOf(PlanLists.ItemOf(property.PropertyType))
             .FirstOrDefault(static item => item.PropertyType == typeof(TimeSpan));
         IEnumerable<object?> ordered = time is null ? crossed : crossed.OrderBy(item => (TimeSpan)time.GetValue(item)!);

@@ -19,7 +19,7 @@ internal static class PlanEdits
         object bare = Emptied(Plain(plan) ?? plan);
         foreach (int divisor in (int[])[64, 16, 4])
         {
-            foreach ((object source, string what) in ((object, string)[])[(bare, "nothing else"), (plan, "the rest")])
+            foreach ((object source, string what) in ((object, string)[])[(bare, "defaults"), (plan, "the same options")])
             {
                 if (Sooner(source, divisor, isInList: false) is var sooner && !ReferenceEquals(sooner, plan))
                 {
