@@ -14,10 +14,10 @@ public sealed class FollowerMetrics : RequestMetrics
     {
         ArgumentNullException.ThrowIfNull(replica);
         meter.CreateObservableGauge(
-            "log.applied", () => (long)replica.Status.Applied.Index, "{entry}", "Last entry that it has applied.");
+            "log.applied", () => (long)replica.Status.Applied.Index, "{entry}", "Index of the last applied entry.");
         meter.CreateObservableGauge(
-            "log.known", () => (long)replica.Status.Known, "{entry}", "Last entry that it has heard of.");
+            "log.known", () => (long)replica.Status.Known, "{entry}", "Index of the last known entry.");
         meter.CreateObservableCounter(
-            "replica.source_changes", () => replica.Status.SourceChanges, "{change}", "Turns from a silent member to the next.");
+            "replica.source_changes", () => replica.Status.SourceChanges, "{change}", "Failovers from an unresponsive member.");
     }
 }

@@ -55,7 +55,7 @@ internal sealed class HttpCall(
 
         return long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number) && number >= min && number <= max
             ? number
-            : throw HttpProblemException.BadRequest($"{name}={text}: a number from {min} to {max} is wanted");
+            : throw HttpProblemException.BadRequest($"{name}={text}: a number from {min} to {max} is required");
     }
 
     /// <summary>Maps a query parameter to one of the choices; the first choice is the default.</summary>
@@ -71,7 +71,7 @@ internal sealed class HttpCall(
         }
 
         throw HttpProblemException.BadRequest(
-            $"{name}={text}: one of {string.Join(", ", choices.ToArray().Select(static choice => choice.Word))} is wanted");
+            $"{name}={text}: one of {string.Join(", ", choices.ToArray().Select(static choice => choice.Word))} is required");
     }
 
     /// <summary>Parses a query parameter as a property value: as JSON if possible, otherwise as a literal string.</summary>

@@ -13,6 +13,6 @@ internal static partial class HttpLog
 
     [LoggerMessage(
         EventId = 8003, Level = LogLevel.Critical,
-        Message = "The audit log has failed: no change is taken over HTTP until this node is started again")]
+        Message = "The audit log has failed: HTTP writes are refused until this node is restarted")]
     public static partial void AuditFailed(ILogger logger, Exception exception);
 }

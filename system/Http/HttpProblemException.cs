@@ -54,7 +54,7 @@ internal sealed class HttpProblemException(int status, string code, string detai
 
     public static HttpProblemException BadRequest(string detail) => new(400, "bad-request", detail);
 
-    public static HttpProblemException Stopping() => new(503, "stopping", "this node stops: ask another one");
+    public static HttpProblemException Stopping() => new(503, "stopping", "this node is stopping: ask another one");
 
     /// <summary>Maps the error of a refused command or query to a problem.</summary>
     public static HttpProblemException Of(GraphError error, int? operation = null)
@@ -63,21 +63,21 @@ internal sealed class HttpProblemException(int status, string code, string detai
         {
             GraphError.NoSuchNode => (404, "no-such-node", "there is no such node"),
             GraphError.NoSuchEdge => (404, "no-such-edge", "there is no such edge"),
-            GraphError.WrongType => (422, "wrong-type", "the property is of another kind than the operation needs"),
+            GraphError.WrongType => (422, "wrong-type", "the property has the wrong type for the operation"),
             GraphError.Conflict => (409, "conflict", "the property does not have the expected value"),
             GraphError.Overflow => (422, "overflow", "the sum does not fit into 64 bits"),
             GraphError.TooLarge => (422, "too-large", $"an element would exceed a limit, or the command changes more than "
                 + $"{GraphLimits.SideEffectsPerCommandMax} further elements: send delete-node and define-index as commands of their own, "
                 + "which take any number"),
             GraphError.NoSuchIndex =>
-                (422, "no-such-index", "there is no finished index on that property: define one, by the operation define-index"),
+                (422, "no-such-index", "there is no finished index on that property: create one with the define-index operation"),
             GraphError.IndexExists => (409, "index-exists", "there is an index on that property already"),
             GraphError.NotUnique => (409, "not-unique", "several nodes have that key value: add a label, or remove the duplicates"),
             _ => (400, "malformed", "the cluster does not understand the request"),
         };
         return new HttpProblemException(
             status, code,
-            operation is { } at ? $"operation {at}: {detail}; nothing of the command was applied" : detail) { Operation = operation };
+            operation is { } at ? $"operation {at}: {detail}; no part of the command was applied" : detail) { Operation = operation };
     }
 
     /// <summary>Maps an exception that can occur in normal operation to a problem; returns null for any other exception.</summary>
@@ -97,7 +97,7 @@ internal sealed class HttpProblemException(int status, string code, string detai
                 "the change may have been applied, and the audit log could not take it; read before you write it again"),
         ObjectDisposedException or PoolClosedException or LsmClosedException => Stopping(),
         LsmSnapshotGoneException =>
-            new HttpProblemException(503, "state-replaced", "this node was far behind and took a whole new state meanwhile: ask again"),
+            new HttpProblemException(503, "state-replaced", "this lagging node installed a snapshot during the request: try again"),
         LsmException or DiskException =>
             new HttpProblemException(503, "disk-failed", $"this node cannot read its state: {exception.Message}; ask another one"),
         _ => null,

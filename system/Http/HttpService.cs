@@ -234,7 +234,7 @@ public sealed class HttpService
         {
             HttpLog.Failed(_logger, exchange.Method, request.Route?.Template ?? exchange.Target, exception);
             request.Problem = new HttpProblemException(
-                500, "failed", "this node could not answer, by a mistake of its own: its log says why");
+                500, "failed", "an internal error occurred on this node: see its log");
             throw;
         }
     }

@@ -91,7 +91,7 @@ internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?>
         return await ask(cancellation);
     }
 
-    private static HttpProblemException NotRunning() => new(503, "not-running", "this node does not run yet, or no more");
+    private static HttpProblemException NotRunning() => new(503, "not-running", "this node has not started or has stopped");
 
     private static HttpProblemException NoState(LocalProgress now) => new(503, "no-state", now.Reason);
 

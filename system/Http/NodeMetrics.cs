@@ -17,13 +17,13 @@ public sealed class NodeMetrics : RequestMetrics
         Observe(
             meter, node, "node.leader", "{node}", "1 while this node leads.",
             static status => status.Role == ConsensusRole.Leader ? 1 : 0);
-        Observe(meter, node, "node.term", "{term}", "Its term.", static status => (long)status.Term);
+        Observe(meter, node, "node.term", "{term}", "The current Raft term.", static status => (long)status.Term);
         Observe(
-            meter, node, "log.committed", "{entry}", "Last entry that it knows to be committed.",
+            meter, node, "log.committed", "{entry}", "Index of the last entry known to be committed.",
             static status => (long)status.CommitIndex);
-        Observe(meter, node, "log.applied", "{entry}", "Last entry that it has applied.", static status => (long)status.AppliedIndex);
-        Observe(meter, node, "log.durable", "{entry}", "Up to where its state needs no log.", static status => (long)status.Durable.Index);
-        Observe(meter, node, "log.memory", "By", "Memory that the entries of its log take.", static status => status.LogBytes);
+        Observe(meter, node, "log.applied", "{entry}", "Index of the last applied entry.", static status => (long)status.AppliedIndex);
+        Observe(meter, node, "log.durable", "{entry}", "Last entry durable in the state.", static status => (long)status.Durable.Index);
+        Observe(meter, node, "log.memory", "By", "Memory used by log entries.", static status => status.LogBytes);
         Observe(
             meter, node, "requests.waiting", "{request}", "Commands and queries that wait for their outcome.",
             static status => status.WaitingRequests);
@@ -32,10 +32,10 @@ public sealed class NodeMetrics : RequestMetrics
         meter.CreateObservableGauge("graph.edges", () => node.Graph?.EdgeCount ?? 0, "{edge}", "Edges of the graph.");
         meter.CreateObservableGauge(
             "follower.lag.entries", () => Lags(node, static lag => (double)lag.Entries), "{entry}",
-            "How far each follower is behind, while this node leads.");
+            "How many entries each follower lags, while this node leads.");
         meter.CreateObservableGauge(
             "follower.lag.time", () => Lags(node, static lag => lag.Time.TotalSeconds), "s",
-            "How long ago the log was what the follower has, while this node leads.");
+            "How long each follower lags the log, while this node leads.");
     }
 
     private static void Observe(

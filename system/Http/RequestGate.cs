@@ -44,7 +44,7 @@ internal sealed class RequestGate(int requestsMax)
 
             if (_count == requestsMax)
             {
-                throw new HttpProblemException(503, "busy", $"{requestsMax} requests are under way: try again, or ask another node");
+                throw new HttpProblemException(503, "busy", $"{requestsMax} requests are in progress: try again, or ask another node");
             }
 
             _count++;

@@ -29,7 +29,7 @@ internal sealed class BackupCommand : Command
 
     private readonly Option<bool> _continue = new("--continue")
     {
-        Description = "Append the entries committed since then to the backup in the folder.",
+        Description = "Append newly committed entries to the backup in the folder.",
     };
 
     private readonly Option<bool> _follow = new("--follow")

@@ -21,7 +21,7 @@ internal sealed class ClusterArguments
     /// <param name="option">The name of the option that lists the members.</param>
     public ClusterArguments(string option) => _from = new Option<string[]>(option)
     {
-        Description = "A member as HOST:PORT; once for each that may be asked. Any member serves: it names the leader.",
+        Description = "A member as HOST:PORT. Repeat it to name alternatives. Any member will do: it redirects to the leader.",
         Required = true,
     };
 

@@ -9,25 +9,25 @@ internal sealed class HttpArguments
 {
     private readonly Option<string?> _http = new("--http")
     {
-        Description = "Address at which this node answers HTTP: the graph in JSON, health, metrics, live tasks. With TLS its clients show "
-            + "a certificate too. 8080 by custom.",
+        Description = "Address on which this node serves HTTP: the graph in JSON, health, metrics, live tasks. With TLS, clients need "
+            + "a certificate too. Usually port 8080.",
     };
 
     private readonly Option<string[]> _hosts = new("--http-host")
     {
-        Description = "A name by which browsers reach this node's HTTP, such as that of a proxy before it; once for each. Its own "
-            + "addresses and names without a dot are known; programs that are no browsers may use any name.",
+        Description = "A name by which browsers reach this node's HTTP, such as that of a reverse proxy. Repeatable. Its own "
+            + "addresses and names without a dot are always allowed; clients other than browsers may use any name.",
     };
 
     private readonly Option<string?> _tokens = new("--http-tokens")
     {
-        Description = "File with the tokens that HTTP clients need, a line for each: OWNER ROLE HASH. The role is read, write or operate, "
-            + "the hash SHA-256. Changes are read while the node runs.",
+        Description = "File with the tokens that HTTP clients need, one per line: OWNER ROLE HASH. The role is read, write or operate, "
+            + "and the hash is SHA-256. The file is reloaded while the node runs.",
     };
 
     private readonly Option<bool> _audit = new("--audit")
     {
-        Description = "Record in the folder 'audit' of the data who asked for which change over HTTP, before the answer; see /audit.",
+        Description = "Record each HTTP write and its client in the data folder's 'audit' directory before responding; see /audit.",
     };
 
     public void AddTo(Command command)
@@ -52,7 +52,7 @@ internal sealed class HttpArguments
         string[] hosts = parsed.GetValue(_hosts) ?? [];
         if (Array.Find(hosts, static host => Uri.CheckHostName(host) == UriHostNameType.Unknown) is { } wrong)
         {
-            throw new FormatException($"--http-host {wrong}: a host name is wanted, without scheme and port, such as graph.example.com");
+            throw new FormatException($"--http-host {wrong}: expected a host name without scheme or port, such as graph.example.com");
         }
 
         string? tokens = parsed.GetValue(_tokens);
@@ -60,10 +60,10 @@ internal sealed class HttpArguments
         {
             return tokens is not ""
                 ? new HttpFrontOptions(NetworkAddress.Parse(given), isAudited, [.. hosts], tokens)
-                : throw new FormatException("--http-tokens: the name of a file is wanted");
+                : throw new FormatException("--http-tokens: expected a file name");
         }
 
-        return isAudited ? throw new FormatException("--audit records what is asked over HTTP: give --http too")
+        return isAudited ? throw new FormatException("--audit records HTTP requests: give --http too")
             : tokens is not null ? throw new FormatException("--http-tokens names the tokens of --http: give that too")
             : hosts.Length > 0 ? throw new FormatException("--http-host names the host of --http: give that too")
             : null;

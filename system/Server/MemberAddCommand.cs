@@ -8,7 +8,7 @@ namespace SimGraph.Server;
 /// <summary>Adds a node to a cluster.</summary>
 internal sealed class MemberAddCommand : Command
 {
-    private readonly Option<int> _id = new("--id") { Description = "Number of the new node: one that no member has.", Required = true };
+    private readonly Option<int> _id = new("--id") { Description = "Number of the new node; no member may have it yet.", Required = true };
     private readonly Option<string> _address = new("--address")
     {
         Description = "Where members and clients reach it, as HOST:PORT.",
@@ -17,7 +17,7 @@ internal sealed class MemberAddCommand : Command
 
     private readonly Option<byte> _priority = new("--priority")
     {
-        Description = "Among voters whose logs are equal the one with the highest is to lead; 0 to 255.",
+        Description = "Election priority, 0 to 255. Among voters with equal logs, the highest priority is preferred as leader.",
     };
 
     private readonly Option<bool> _promote = new("--promote") { Description = "Give it a vote as soon as it has caught up." };

@@ -16,7 +16,7 @@ internal sealed class MemberConnection
 {
     private readonly Option<string[]> _from = new("--from")
     {
-        Description = "A member as HOST:PORT; once for each that may be asked. Any member serves: it names the leader.",
+        Description = "A member as HOST:PORT. Repeat it to name alternatives. Any member will do: it redirects to the leader.",
         Required = true,
     };
 

@@ -7,7 +7,7 @@ namespace SimGraph.Server;
 internal sealed class MemberListCommand : Command
 {
     public MemberListCommand()
-        : base("list", "Print the members, one a line. Columns are separated by spaces; a value that is not known is a hyphen.") =>
+        : base("list", "Print the members, one per line. Columns are separated by spaces; an unknown value is a hyphen.") =>
         new MemberConnection("30s").AddTo(this, RunAsync);
 
     private static async Task RunAsync(ParseResult parsed, ClusterAdministrator administrator, CancellationToken cancellationToken) =>

@@ -16,7 +16,7 @@ internal sealed class MemberMoveCommand : Command
     };
 
     public MemberMoveCommand()
-        : base("move", "Correct the stored address of a member that runs at another one now. It keeps its data and its vote.")
+        : base("move", "Correct the stored address of a member that has moved. It keeps its data and its vote.")
     {
         Options.Add(_id);
         Options.Add(_address);

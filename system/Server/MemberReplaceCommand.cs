@@ -14,13 +14,13 @@ internal sealed class MemberReplaceCommand : Command
         Description = "Where it is reached now, as HOST:PORT, if that has changed.",
     };
 
-    private readonly Option<byte?> _priority = new("--priority") { Description = "Its priority, if that is to change; 0 to 255." };
+    private readonly Option<byte?> _priority = new("--priority") { Description = "Its new priority, if it changes; 0 to 255." };
 
     public MemberReplaceCommand()
         : base(
             "replace",
-            "Let a member that has lost its data take its place again, when it runs with an empty folder: remove it, add it as a learner, "
-            + "and give it a vote when it has caught up. After an interruption, give the same command again.")
+            "Replace a member that has lost its data and now runs with an empty folder: remove it, add it as a learner, "
+            + "and give it a vote when it has caught up. After an interruption, run the same command again.")
     {
         Options.Add(_id);
         Options.Add(_address);

@@ -24,7 +24,7 @@ internal sealed class ProcessArguments(ServerConfiguration configuration)
 
     private readonly Option<int> _growthWindowMs = new("--task-growth-window-ms")
     {
-        Description = "Window of the alert on live tasks, in milliseconds. It is raised by growth in ten windows, of 100 tasks in all.",
+        Description = "Window of the alert on live tasks, in milliseconds. Growth in ten windows, by 100 tasks in total, raises it.",
         DefaultValueFactory = _ => (int)new TaskGrowthOptions().Window.TotalMilliseconds,
     };
 

@@ -12,8 +12,8 @@ internal sealed class ReadReplicaCommand : Command
 {
     private readonly Option<string[]> _from = new("--from")
     {
-        Description = "A member that publishes, by the HOST:PORT of its --publish; once for each. One is followed at a time, the next "
-            + "when it is silent.",
+        Description = "The --publish address of a member, as HOST:PORT. Repeatable. The replica follows one member, and the next "
+            + "if that one stops responding.",
         Required = true,
     };
 
@@ -25,12 +25,12 @@ internal sealed class ReadReplicaCommand : Command
     private readonly Option<string?> _name = new("--name")
     {
         Description =
-            "Its name, unlike that of every other read replica of the cluster. This machine's name and the folder, if not given.",
+            "Its name, unique among the cluster's read replicas. Default: the machine name and the data folder.",
     };
 
     private readonly Option<string> _cluster = new("--cluster")
     {
-        Description = "Name of the cluster to follow, as its nodes have it. A member of another one is refused.",
+        Description = "Name of the cluster to follow. A member of any other cluster is refused.",
         DefaultValueFactory = _ => "simgraph",
     };
 
@@ -40,7 +40,7 @@ internal sealed class ReadReplicaCommand : Command
     private readonly ProcessArguments _process;
 
     public ReadReplicaCommand(ServerConfiguration configuration)
-        : base("read-replica", "Keep a copy of a cluster's state that follows what is committed. It has no vote, and logs how far it is. "
+        : base("read-replica", "Keep a copy of a cluster's state that follows what is committed. It has no vote, and logs its progress. "
             + "With --http it answers reads from its copy.")
     {
         Options.Add(_from);

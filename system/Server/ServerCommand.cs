@@ -149,7 +149,7 @@ internal sealed class ServerCommand
         if (numbered.Contains(self) && advertised is null)
         {
             throw new FormatException(
-                $"--member {self.Value}: this node is to be found, and does not know its own address; give --listen or --advertise "
+                $"--member {self.Value}: this node is to be discovered, but does not know its own address; give --listen or --advertise "
                     + "HOST:PORT");
         }
 

@@ -21,7 +21,7 @@ internal static partial class ServerLog
     [LoggerMessage(EventId = 7003, Level = LogLevel.Information, Message = "HTTP listens at {Scheme}://{Address}")]
     public static partial void ServesHttp(ILogger logger, string scheme, NetworkAddress address);
 
-    [LoggerMessage(EventId = 7004, Level = LogLevel.Warning, Message = "The variable {Name} is no option of this command, and is ignored")]
+    [LoggerMessage(EventId = 7004, Level = LogLevel.Warning, Message = "The variable {Name} is not an option here, and is ignored")]
     public static partial void UnknownVariable(ILogger logger, string name);
 
     [LoggerMessage(EventId = 7005, Level = LogLevel.Warning,

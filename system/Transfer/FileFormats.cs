@@ -30,7 +30,7 @@ internal static class FileFormats
         }
 
         throw new FormatException(
-            $"{name}: the format is unknown; let the name end with {string.Join(", ", Ends.Select(static known => known.End))}");
+            $"{name}: the format is unknown; the name must end with {string.Join(", ", Ends.Select(static known => known.End))}");
     }
 
     /// <summary>The cell separator that an export uses for this file name.</summary>

@@ -24,12 +24,12 @@ public sealed class CurveKeys
         ArgumentNullException.ThrowIfNull(peerKeys);
         if (secretKey.Length != KeyBytes || !peerKeys.All(static key => IsPublicKey(key)))
         {
-            throw new ArgumentException($"CURVE keys: a key does not have {KeyBytes} bytes, or is no valid Curve25519 key");
+            throw new ArgumentException($"CURVE keys: a key does not have {KeyBytes} bytes, or is not a valid Curve25519 key");
         }
 
         if (peerKeys.Count is < 1 or > PeersMax)
         {
-            throw new ArgumentException($"CURVE keys: there are {peerKeys.Count} keys of peers, allowed are 1 to {PeersMax}");
+            throw new ArgumentException($"CURVE keys: there are {peerKeys.Count} peer keys; there must be 1 to {PeersMax}");
         }
 
         byte[] own = PublicKeyOf(secretKey);

@@ -60,7 +60,7 @@ public sealed class AccessTokens
 
         return tokens.Count > 0
             ? new AccessTokens(tokens.ToImmutable())
-            : throw new FormatException($"{file}: there is no token, so nobody would have access; a line is 'OWNER ROLE HASH'");
+            : throw new FormatException($"{file}: there is no token, so no client has access; a line is 'OWNER ROLE HASH'");
     }
 
     /// <summary>Looks up a token; returns null if it is invalid. The time taken does not depend on which tokens are valid.</summary>

@@ -25,7 +25,7 @@ internal sealed class ChangeAudit(AuditLog log, ILogger logger)
         {
             throw new HttpProblemException(
                 503, "audit-failed",
-                "this node's audit log has failed, and it takes no changes until it is started again: ask another one");
+                "this node's audit log has failed, so it refuses changes until it is restarted: ask another one");
         }
     }
 

@@ -107,5 +107,5 @@ internal sealed class AuditEndpoints(AuditLog? log)
         ? null
         : DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out DateTimeOffset time)
             ? time
-            : throw HttpProblemException.BadRequest($"{name}={text}: a time such as 2026-12-17T20:00:00Z is wanted");
+            : throw HttpProblemException.BadRequest($"{name}={text}: a time such as 2026-12-17T20:00:00Z is required");
 }

@@ -31,7 +31,7 @@ internal sealed class FollowerEndpoints(ReadReplica replica, RequestGate gate)
         }
         else if (replica.Status.Health == ReplicaHealth.Unhealthy)
         {
-            reasons.Add("the member that it follows has not heard from the read replica for long");
+            reasons.Add("the read replica has been out of contact with its source member for too long");
         }
         else if (replica.Status.Applied.Index == 0)
         {

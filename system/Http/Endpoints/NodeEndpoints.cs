@@ -29,7 +29,7 @@ internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAu
         }
         else if (status.Membership is null)
         {
-            reasons.Add("the node does not run yet");
+            reasons.Add("the node is not running yet");
         }
         else if (status.Leader is null)
         {
@@ -42,7 +42,7 @@ internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAu
 
         if (audit is { HasFailed: true })
         {
-            reasons.Add("the audit log has failed: no changes are taken");
+            reasons.Add("the audit log has failed: changes are refused");
         }
 
         if (gate.IsClosed)

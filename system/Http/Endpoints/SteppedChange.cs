@@ -39,7 +39,7 @@ internal sealed class SteppedChange(
         {
             throw new HttpProblemException(
                 503, "unfinished",
-                $"this change takes several steps, and was interrupted after {_steps} of them: send the same request again to go on");
+                $"this change takes several steps, and was interrupted after {_steps} of them: repeat the request to continue");
         }
     }
 
@@ -88,7 +88,7 @@ internal sealed class SteppedChange(
         throw new HttpProblemException(
             422,
             "too-large",
-            $"there can be no index on '{define.Key}': an element has a value of more than {GraphLimits.IndexedValueBytesMax} bytes "
+            $"cannot create an index on '{define.Key}': an element has a value of more than {GraphLimits.IndexedValueBytesMax} bytes "
                 + "there, "
             + $"or the graph has {GraphLimits.IndexesMax} indexes already");
     }

@@ -66,7 +66,7 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
         "BR" => new BrotliStream(packed, CompressionMode.Decompress),
         _ => throw new HttpProblemException(
             415, "unknown-encoding",
-            $"Content-Encoding: {encoding} is not understood; gzip, deflate and br are, and no encoding at all"),
+            $"Content-Encoding: {encoding} is not supported; use gzip, deflate, br or no encoding"),
     };
 
     /// <summary>Returns null if the result exceeds <paramref name="bytesMax"/>.</summary>
@@ -93,7 +93,7 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
         catch (Exception exception) when (exception is InvalidDataException or InvalidOperationException)
         {
             throw HttpProblemException.BadRequest(
-                $"the body is not whole, or not {encoding} as Content-Encoding says: {exception.Message}");
+                $"the body is truncated, or not {encoding} as Content-Encoding declares: {exception.Message}");
         }
 
         return target.ToArray();

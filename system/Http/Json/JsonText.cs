@@ -17,12 +17,12 @@ internal static class JsonText
     {
         if (text.IsEmpty)
         {
-            throw new FormatException("it is empty, and JSON is wanted");
+            throw new FormatException("it is empty, but JSON is required");
         }
 
         if (text.Span.Contains((byte)0))
         {
-            throw new FormatException("it has zero bytes, as UTF-16 without a byte order mark: save it as UTF-8");
+            throw new FormatException("it has zero bytes, like UTF-16 without a byte order mark: save it as UTF-8");
         }
 
         if (!Utf8.IsValid(text.Span))

@@ -42,7 +42,7 @@ internal sealed class ForeignPages(ImmutableArray<string>? hostNames)
             throw new HttpProblemException(
                 403,
                 "foreign-host",
-                $"a browser asks for '{name}', which is no known name of this node: use its address, or start it with --http-host {name}");
+                $"a browser used '{name}', which is not a known name of this node: use its address, or start it with --http-host {name}");
         }
     }
 

@@ -41,7 +41,7 @@ internal sealed class RequestTarget
         {
             if (key == name)
             {
-                found = found is null ? value : throw HttpProblemException.BadRequest($"the parameter {name} comes twice");
+                found = found is null ? value : throw HttpProblemException.BadRequest($"the parameter {name} is duplicated");
             }
         }
 

@@ -80,7 +80,7 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
         catch (ScopeStoppedException exception)
         {
             subscription?.Close();
-            throw new ObjectDisposedException("the change feed is stopped: nobody can subscribe", exception);
+            throw new ObjectDisposedException("cannot subscribe: the change feed is stopped", exception);
         }
     }
 

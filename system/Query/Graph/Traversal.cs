@@ -74,7 +74,7 @@ internal sealed class Traversal(GraphView view, ElementId start, TraversalOption
                 if (_visited.Count == options.VisitedMax)
                 {
                     throw new QueryLimitException(
-                        $"the traversal from {start} meets more than {options.VisitedMax} nodes: take a smaller depth, or raise "
+                        $"the traversal from {start} visits more than {options.VisitedMax} nodes: use a smaller depth, or raise "
                             + $"{nameof(QueryOptions.VisitedMax)}");
                 }
 

@@ -9,5 +9,5 @@ namespace SimGraph.Query;
 public sealed record TraversalOptions(int Depth, EdgeDirection Direction = EdgeDirection.Outgoing, string? Type = null)
 {
     public int Depth { get; } = Depth >= 0 ? Depth
-        : throw new ArgumentOutOfRangeException(nameof(Depth), Depth, "The depth is not negative.");
+        : throw new ArgumentOutOfRangeException(nameof(Depth), Depth, "The depth must not be negative.");
 }

@@ -19,7 +19,7 @@ internal sealed class SearchBudget(QueryOptions options)
         if (_read > options.ReadMax)
         {
             throw new QueryLimitException(
-                $"the query reads more than {options.ReadMax} elements: add conditions, define an index, or take a smaller depth");
+                $"the query reads more than {options.ReadMax} elements: add conditions, define an index, or use a smaller depth");
         }
     }
 
@@ -31,7 +31,7 @@ internal sealed class SearchBudget(QueryOptions options)
         if (_remembered > options.MemoryMax)
         {
             throw new QueryLimitException(
-                $"the query needs more than {options.MemoryMax} bytes of memory: add conditions, a limit, or take a smaller depth");
+                $"the query needs more than {options.MemoryMax} bytes of memory: add conditions or a limit, or use a smaller depth");
         }
     }
 

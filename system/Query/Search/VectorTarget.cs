@@ -17,7 +17,7 @@ public sealed record VectorTarget(string Key, ImmutableArray<float> Vector, Vect
     {
         if (new VectorMeasure(Distance, Vector.Length).FindFault(Vector.AsSpan()) is { } fault)
         {
-            throw new ArgumentException($"nothing is near to the vector in 'nearest': {fault}");
+            throw new ArgumentException($"invalid vector in 'nearest': {fault}");
         }
     }
 }

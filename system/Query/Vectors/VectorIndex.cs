@@ -171,7 +171,7 @@ public sealed class VectorIndex
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
         if (_measure.FindFault(vector) is { } fault)
         {
-            throw new ArgumentException($"Nothing is near to the vector: {fault}.", nameof(vector));
+            throw new ArgumentException($"Invalid vector: {fault}.", nameof(vector));
         }
 
         float[] target = vector.ToArray();

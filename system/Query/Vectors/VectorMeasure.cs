@@ -15,14 +15,14 @@ internal sealed class VectorMeasure(VectorDistance distance, int dimensions)
     {
         if (vector.Length != dimensions)
         {
-            return $"it has {vector.Length} components, and the index is of vectors with {dimensions}";
+            return $"it has {vector.Length} components, but the index has {dimensions} dimensions";
         }
 
         for (int i = 0; i < vector.Length; i++)
         {
             if (!float.IsFinite(vector[i]))
             {
-                return $"component {i} is {vector[i]}: no distance to it is a number";
+                return $"component {i} is {vector[i]}, which is not finite";
             }
         }
 

@@ -17,7 +17,7 @@ public static class MessagePatterns
         if (kind == MessageSocketKind.Router && message.Count < 2)
         {
             throw new ArgumentException(
-                "a router sends to the identity in the first frame: there must be another frame behind it", nameof(message));
+                "a router sends to the identity in the first frame: another frame must follow it", nameof(message));
         }
     }
 

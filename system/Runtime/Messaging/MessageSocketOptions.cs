@@ -26,20 +26,20 @@ public sealed record MessageSocketOptions
     public void Validate()
     {
         Require(
-            SendHighWaterMark is >= 1 and <= 1_000_000, $"{nameof(SendHighWaterMark)} is {SendHighWaterMark}, allowed is 1 to 1000000");
+            SendHighWaterMark is >= 1 and <= 1_000_000, $"{nameof(SendHighWaterMark)} is {SendHighWaterMark}; must be 1 to 1000000");
         Require(
             ReceiveHighWaterMark is >= 1 and <= 1_000_000,
-            $"{nameof(ReceiveHighWaterMark)} is {ReceiveHighWaterMark}, allowed is 1 to 1000000");
-        Require(Identity.Length <= 255, $"{nameof(Identity)} has {Identity.Length} bytes, allowed are 255");
+            $"{nameof(ReceiveHighWaterMark)} is {ReceiveHighWaterMark}; must be 1 to 1000000");
+        Require(Identity.Length <= 255, $"{nameof(Identity)} has {Identity.Length} bytes; the maximum is 255");
         Require(
             Identity.IsEmpty || Identity.Span[0] != 0,
-            $"{nameof(Identity)} begins with a zero byte, which is kept for identities that routers choose");
+            $"{nameof(Identity)} begins with a zero byte, which is reserved for identities that routers assign");
         Require(
             ReconnectInterval >= TimeSpan.FromMilliseconds(1) && ReconnectInterval <= TimeSpan.FromMinutes(10),
-            $"{nameof(ReconnectInterval)} is {ReconnectInterval}, allowed is 1 ms to 10 min");
+            $"{nameof(ReconnectInterval)} is {ReconnectInterval}; must be 1 ms to 10 min");
         Require(
             FrameBytesMax is >= 256 and <= 1024 * 1024 * 1024,
-            $"{nameof(FrameBytesMax)} is {FrameBytesMax}, allowed is 256 to 1073741824");
+            $"{nameof(FrameBytesMax)} is {FrameBytesMax}; must be 256 to 1073741824");
     }
 
     private static void Require(bool condition, string message)

@@ -195,6 +195,6 @@ public sealed class ConnectionRace
     {
         NetworkException cause = _failures.Find(static failure => failure.Error == NetworkError.Refused) ?? _failures[0];
         return new NetworkException(
-            cause.Error, $"connect to {_address}: none of its {_failures.Count} hosts took the connection; {cause.Message}", cause);
+            cause.Error, $"connect to {_address}: none of its {_failures.Count} hosts accepted the connection; {cause.Message}", cause);
     }
 }

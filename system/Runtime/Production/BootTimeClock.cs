@@ -44,7 +44,7 @@ internal sealed partial class BootTimeClock : TimeProvider
         TimeSpecification time;
         if (ReadTime(LinuxBootTime, &time) != 0)
         {
-            throw new PlatformNotSupportedException("this kernel has no CLOCK_BOOTTIME, which Linux has since version 2.6.39");
+            throw new PlatformNotSupportedException("this kernel has no CLOCK_BOOTTIME, which requires Linux 2.6.39 or later");
         }
 
         return ((long)time.Seconds * NanosecondsPerSecond) + time.Nanoseconds;

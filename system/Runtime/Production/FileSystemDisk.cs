@@ -102,7 +102,7 @@ public sealed class FileSystemDisk : IDisk
         }
         catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
         {
-            throw FileSystemFailure.Translate(failure, path, "it cannot be told whether the file exists");
+            throw FileSystemFailure.Translate(failure, path, "cannot determine whether the file exists");
         }
     }
 

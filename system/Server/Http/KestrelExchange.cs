@@ -63,7 +63,7 @@ internal sealed class KestrelExchange(HttpContext context) : IHttpExchange
         }
         catch (IOException exception)
         {
-            throw new OperationCanceledException($"the body did not come whole: {exception.Message}", exception);
+            throw new OperationCanceledException($"the body is incomplete: {exception.Message}", exception);
         }
     }
 

@@ -116,7 +116,7 @@ internal static class CellValue
         {
             "INF" or "+INF" => double.PositiveInfinity,
             "-INF" => double.NegativeInfinity,
-            _ => throw new FormatException($"'{text}' is not a number; decimals have a point, as in 1.5, and thousands have nothing"),
+            _ => throw new FormatException($"'{text}' is not a number; use a decimal point, as in 1.5, and no thousands separator"),
         };
 
     private static bool Boolean(string text) => bool.TryParse(text, out bool value) ? value

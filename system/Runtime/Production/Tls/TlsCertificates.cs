@@ -85,7 +85,7 @@ internal sealed class TlsCertificates
         long length = new FileInfo(path).Length;
         return length <= FileBytesMax
             ? await File.ReadAllTextAsync(path, cancellationToken)
-            : throw new IOException($"'{path}' has {length} bytes: it is no PEM file of certificates");
+            : throw new IOException($"'{path}' has {length} bytes: it is not a PEM certificate file");
     }
 
     private TlsIdentity Parse((string Certificate, string Key, string Authority) texts)

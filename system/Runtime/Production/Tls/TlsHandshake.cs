@@ -101,7 +101,7 @@ internal sealed class TlsHandshake(TlsCertificates certificates, TlsOptions opti
         }
 
         return exception is AuthenticationException
-            ? new NetworkException(NetworkError.Untrusted, $"no TLS with {address}: {Reason(exception)}; see there why, and check that "
+            ? new NetworkException(NetworkError.Untrusted, $"no TLS with {address}: {Reason(exception)}; see its log, and check that "
                 + "both sides use TLS and have certificates of an authority that the other trusts", exception)
             : new NetworkException(NetworkError.Reset, $"the TLS handshake with {address} broke off: {Reason(exception)}", exception);
     }

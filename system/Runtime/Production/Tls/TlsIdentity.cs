@@ -41,7 +41,7 @@ internal sealed class TlsIdentity
         authorities.ImportFromPem(authorityPem);
         if (authorities.Count == 0)
         {
-            throw new CryptographicException("the file of the authorities holds no certificate");
+            throw new CryptographicException("the authority file holds no certificate");
         }
 
         chain.RemoveAt(0);
