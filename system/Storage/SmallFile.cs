@@ -2,12 +2,12 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage;
 
-/// <summary>A file that is read and replaced as a whole: after a crash it holds all of its old or all of its new content.</summary>
+/// <summary>A file that is read in full and replaced atomically: after a crash it holds either its old or its new content.</summary>
 public static class SmallFile
 {
     private const string NewSuffix = ".new";
 
-    /// <summary>The content, cut off after one byte more than the limit; null if there is no such file.</summary>
+    /// <summary>Returns the content, truncated to one byte more than the limit; null if the file does not exist.</summary>
     /// <exception cref="DiskException">The disk failed.</exception>
     public static async Task<ReadOnlyMemory<byte>?> ReadAsync(IDisk disk, string path, int bytesMax, CancellationToken cancellationToken)
     {
@@ -23,7 +23,9 @@ public static class SmallFile
         return content.AsMemory(0, length);
     }
 
-    /// <summary>Replaces the content durably, or creates the file. Its folder must exist, and one caller at a time replaces it.</summary>
+    /// <summary>
+    /// Replaces the content durably, or creates the file. Its folder must exist, and calls for one file must not overlap.
+    /// </summary>
     /// <exception cref="DiskException">The disk failed; the file holds the old or the new content.</exception>
     public static async Task ReplaceAsync(IDisk disk, string path, ReadOnlyMemory<byte> content, CancellationToken cancellationToken)
     {

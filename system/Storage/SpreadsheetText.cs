@@ -1,17 +1,17 @@
-// A spreadsheet evaluates a cell that begins with = + - or @ (OWASP, "CSV Injection"). Where it expects semicolons or tabs between cells,
-// it divides a line with commas at those characters and at line breaks, whatever the quotes are, so a formula may also begin within a text.
+// A spreadsheet evaluates a cell that begins with = + - or @ (OWASP, "CSV Injection"). If it expects semicolons or tabs between cells, it
+// splits a comma-separated line at those characters and at line breaks, regardless of quotes, so a formula may also begin inside a field.
 
 using System.Text.RegularExpressions;
 
 namespace SimGraph.Storage;
 
-/// <summary>Finds formulas in the texts of CSV files, and disarms them with an apostrophe.</summary>
+/// <summary>Finds formulas in CSV fields, and escapes them with an apostrophe.</summary>
 internal static partial class SpreadsheetText
 {
     private const string Operator = "[=+\\-@\uFF1D\uFF0B\uFF0D\uFF20]";
     private const string Boundary = "([;\t\r\n](?>[ \"]*))";
 
-    /// <summary>Whether the text needs an apostrophe before it.</summary>
+    /// <summary>Whether the text needs a leading apostrophe.</summary>
     public static bool BeginsWithFormula(ReadOnlySpan<char> text) => LeadingFormula().IsMatch(text);
 
     /// <summary>Puts an apostrophe before each formula that follows a semicolon, a tab or a line break.</summary>

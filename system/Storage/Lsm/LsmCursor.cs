@@ -143,7 +143,7 @@ public sealed class LsmCursor : IAsyncDisposable
     private VisibleWalk Present()
     {
         VisibleWalk walk = Begun();
-        return walk.IsValid ? walk : throw new InvalidOperationException("the cursor shows no key");
+        return walk.IsValid ? walk : throw new InvalidOperationException("the cursor is positioned on no key");
     }
 
     private VisibleWalk Begun()

@@ -19,7 +19,7 @@ internal static partial class LsmEvents
     public static partial void LogFlushFailed(ILogger logger, Exception exception, string folder, TimeSpan delay);
 
     [LoggerMessage(EventId = 2044, Level = LogLevel.Debug,
-        Message = "Tree '{Folder}': {Inputs} tables of levels {Level} and below became {Outputs}, {BytesRead} bytes {BytesWritten} bytes")]
+        Message = "Tree '{Folder}': compacted {Inputs} tables from level {Level} into {Outputs}, {BytesRead} to {BytesWritten} bytes")]
     public static partial void LogCompacted(
         ILogger logger, string folder, int inputs, int level, int outputs, long bytesRead, long bytesWritten);
 

@@ -23,7 +23,7 @@ public sealed partial class LsmTree
     public async Task ReplaceAsync(LsmReplacement replacement, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(replacement);
-        Invariant.Check(replacement.IsFinished, "only what is durable replaces a tree's content");
+        Invariant.Check(replacement.IsFinished, "only durable content replaces a tree's content");
         Invariant.Check(Interlocked.Exchange(ref _writing, 1) == 0, "a tree has one writer at a time");
         try
         {

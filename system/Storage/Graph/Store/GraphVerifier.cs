@@ -240,7 +240,7 @@ internal sealed class GraphVerifier(LsmTree tree, LsmSnapshot at)
         }
         else if (!found.Value.Span.SequenceEqual(_expected.Value))
         {
-            Report($"key {GraphStoreCorruptException.Describe(_expected.Key)} has another value than follows from its element");
+            Report($"key {GraphStoreCorruptException.Describe(_expected.Key)} has a value that does not match its element");
         }
     }
 

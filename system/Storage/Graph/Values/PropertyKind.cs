@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Type of a <see cref="PropertyValue"/>. Values are part of the log, snapshot and wire formats. 0 is never valid.</summary>
-[SuppressMessage("Naming", "CA1720", Justification = "The names of types are the point.")]
+[SuppressMessage("Naming", "CA1720", Justification = "The members deliberately name types.")]
 public enum PropertyKind : byte
 {
     /// <summary>No value; only <c>default(PropertyValue)</c> has it, and no codec accepts it.</summary>

@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>Bytes on their way to a file, which may still be changed. Not thread-safe.</summary>
+/// <summary>Buffers bytes for a file; they can still be modified until they are written. Not thread-safe.</summary>
 internal sealed class OutputBuffer(int capacity)
 {
     private byte[] _array = new byte[capacity];
@@ -9,10 +9,10 @@ internal sealed class OutputBuffer(int capacity)
 
     public Memory<byte> Memory => _array.AsMemory(0, Length);
 
-    /// <summary>What was written from an offset on.</summary>
+    /// <summary>The buffered bytes from an offset to the end.</summary>
     public Span<byte> From(int offset) => _array.AsSpan(offset, Length - offset);
 
-    /// <summary>Room for at least so many bytes behind the end.</summary>
+    /// <summary>Returns room for at least this many bytes after the end.</summary>
     public Span<byte> Reserve(int count)
     {
         if (count > _array.Length - Length)
@@ -23,7 +23,7 @@ internal sealed class OutputBuffer(int capacity)
         return _array.AsSpan(Length);
     }
 
-    /// <summary>So many bytes of the reserved room were filled.</summary>
+    /// <summary>Commits this many bytes of the reserved room.</summary>
     public void Advance(int count) => Length += count;
 
     public void Write(ReadOnlySpan<byte> bytes)
@@ -46,13 +46,13 @@ internal sealed class OutputBuffer(int capacity)
         Length += sizeof(ulong);
     }
 
-    /// <summary>Forgets the first bytes; the others move to the front.</summary>
+    /// <summary>Discards the first bytes and moves the rest to the front.</summary>
     public void RemoveFirst(int count)
     {
         _array.AsSpan(count, Length - count).CopyTo(_array);
         Length -= count;
     }
 
-    /// <summary>Forgets what stands behind an offset.</summary>
+    /// <summary>Truncates the buffer to the given length.</summary>
     public void CutTo(int length) => Length = length;
 }

@@ -5,7 +5,7 @@ namespace SimGraph.Storage.Lsm.Tables;
 /// <summary>The payload that holds the range tombstones of a table.</summary>
 internal static class RangeTombstoneBlock
 {
-    /// <summary>By start, end, and then the highest sequence first.</summary>
+    /// <summary>Orders by start, then by end, then by descending sequence.</summary>
     public static int Compare(RangeTombstone left, RangeTombstone right)
     {
         int order = left.Start.Span.SequenceCompareTo(right.Start.Span);
@@ -24,7 +24,7 @@ internal static class RangeTombstoneBlock
         }
     }
 
-    /// <summary>The range tombstones, as slices of the payload; null if it makes no sense.</summary>
+    /// <summary>Parses the range tombstones as slices of the payload; returns null if the payload is invalid.</summary>
     public static RangeTombstone[]? TryRead(ReadOnlyMemory<byte> payload)
     {
         ReadOnlySpan<byte> source = payload.Span;

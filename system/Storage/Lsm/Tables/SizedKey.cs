@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>A key behind its length, as it stands in the blocks behind the data.</summary>
+/// <summary>A length-prefixed key, as stored in the blocks that follow the data.</summary>
 internal static class SizedKey
 {
     public static void Write(OutputBuffer target, ReadOnlySpan<byte> key)
@@ -9,7 +9,7 @@ internal static class SizedKey
         target.Write(key);
     }
 
-    /// <summary>A slice of the payload; false if none is there.</summary>
+    /// <summary>Reads a key as a slice of the payload; returns false if there is no valid key.</summary>
     public static bool TryRead(ReadOnlyMemory<byte> payload, ref int position, out ReadOnlyMemory<byte> key)
     {
         key = default;

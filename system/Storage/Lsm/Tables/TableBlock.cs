@@ -1,6 +1,6 @@
-// A data block in memory: decoded, immutable, shared by all readers. Values are handed out as slices of its array, which lives as long as
-// somebody holds one. Positions are offsets into that array. The checksum has held, so damage is not expected here; still no length is
-// trusted, and what does not fit is reported as damage, never as a failure of the program.
+// A data block in memory: decoded, immutable, and shared by all readers. Values are returned as slices of its array, which stays alive as
+// long as a reader holds one. Positions are offsets into that array. The checksum has been verified, so damage is not expected here. Still,
+// no length is trusted, and inconsistent data is reported as corruption, never as a program error.
 // Source of the layout: prefix compression with restart points, as in LevelDB's table format.
 
 using System.Buffers.Binary;
@@ -14,11 +14,11 @@ internal sealed class TableBlock
     private readonly long _fileOffset;
 
     /// <param name="file">Path of the table, for messages.</param>
-    /// <param name="fileOffset">Where the block stands in it, for messages.</param>
-    /// <param name="array">Holds the payload; never changed from now on.</param>
+    /// <param name="fileOffset">Offset of the block in the table, for messages.</param>
+    /// <param name="array">Holds the payload; must not be changed afterwards.</param>
     /// <param name="start">Where the payload begins in the array.</param>
     /// <param name="length">Length of the payload.</param>
-    /// <exception cref="LsmCorruptException">The restart points make no sense.</exception>
+    /// <exception cref="LsmCorruptException">The restart points are invalid.</exception>
     public TableBlock(string file, long fileOffset, byte[] array, int start, int length)
     {
         _file = file;
@@ -28,7 +28,7 @@ internal sealed class TableBlock
         uint restarts = length < sizeof(uint) ? 0 : BinaryPrimitives.ReadUInt32LittleEndian(array.AsSpan(start + length - sizeof(uint)));
         if (restarts == 0 || restarts > (length / sizeof(uint)) - 1)
         {
-            throw NewDamage("it has no place for its restart points");
+            throw NewDamage("it has no room for its restart points");
         }
 
         RestartCount = (int)restarts;
@@ -44,7 +44,7 @@ internal sealed class TableBlock
     /// <summary>Position of the first entry.</summary>
     public int Start { get; }
 
-    /// <summary>Position behind the last entry.</summary>
+    /// <summary>Position just past the last entry.</summary>
     public int End { get; }
 
     public int RestartCount { get; }
@@ -55,7 +55,7 @@ internal sealed class TableBlock
         uint offset = BinaryPrimitives.ReadUInt32LittleEndian(Array.AsSpan(End + (restart * sizeof(uint))));
         if (offset >= (uint)(End - Start))
         {
-            throw NewDamage("a restart point is not in it");
+            throw NewDamage("a restart point lies outside the block");
         }
 
         return Start + (int)offset;
@@ -105,10 +105,10 @@ internal sealed class TableBlock
     }
 
     /// <summary>Reads the entry at a position below <see cref="End"/>.</summary>
-    /// <param name="position">Where it begins.</param>
-    /// <param name="keyLengthBefore">Length of the key before; 0 at a restart point.</param>
-    /// <param name="entry">The entry.</param>
-    /// <exception cref="LsmCorruptException">There is none.</exception>
+    /// <param name="position">Where the entry begins.</param>
+    /// <param name="keyLengthBefore">Length of the previous key; 0 at a restart point.</param>
+    /// <param name="entry">The decoded entry.</param>
+    /// <exception cref="LsmCorruptException">There is no valid entry at the position.</exception>
     public void Read(int position, int keyLengthBefore, out TableEntry entry)
     {
         ReadOnlySpan<byte> source = Array.AsSpan(0, End);
@@ -121,7 +121,7 @@ internal sealed class TableBlock
             || (ulong)unshared + (value >> 1) > (uint)(End - position)
             || ((value & 1) == (uint)EntryKind.Delete && value != 0))
         {
-            throw NewDamage("an entry makes no sense");
+            throw NewDamage("an entry is invalid");
         }
 
         entry.Shared = (int)shared;
@@ -135,14 +135,13 @@ internal sealed class TableBlock
     }
 
     /// <summary>
-    /// Looks for the newest version of a key whose sequence is at most the given one. Without building keys: along the keys before the
-    /// target it remembers how much of the target they match, and an entry that shares more or less than that with its predecessor is
-    /// decided already.
+    /// Finds the newest version of a key whose sequence is at most the given one. It does not reconstruct keys: it tracks how much of the
+    /// target the preceding keys match, and an entry that shares more or fewer bytes than that with its predecessor needs no comparison.
     /// </summary>
-    /// <param name="key">The key.</param>
-    /// <param name="sequence">The highest sequence that counts.</param>
-    /// <param name="found">The version, when true.</param>
-    /// <param name="atEnd">When false is returned: all entries are before the target, so a version may be first in the next block.</param>
+    /// <param name="key">The key to find.</param>
+    /// <param name="sequence">The highest visible sequence.</param>
+    /// <param name="found">The version, if one is found.</param>
+    /// <param name="atEnd">True if all entries precede the target, so that the next block may begin with a matching version.</param>
     public bool TryFind(ReadOnlySpan<byte> key, ulong sequence, out TableEntry found, out bool atEnd)
     {
         int position = RestartAt(RestartBefore(key, sequence));
@@ -183,7 +182,7 @@ internal sealed class TableBlock
         return false;
     }
 
-    /// <summary>An exception that says where this block is.</summary>
+    /// <summary>Creates a corruption exception that gives this block's location.</summary>
     public LsmCorruptException NewDamage(string reason) => new(_file, _fileOffset, $"a data block: {reason}");
 
     private static int OrderOf(ReadOnlySpan<byte> entry, ReadOnlySpan<byte> target, out int common)

@@ -1,15 +1,15 @@
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>The places of one table's blocks in a <see cref="BlockCache"/>. Thread-safe.</summary>
+/// <summary>The slots of one table's blocks in a <see cref="BlockCache"/>. Thread-safe.</summary>
 internal sealed class TableBlockCache(BlockCache cache, int blocks)
 {
-    /// <summary>Written under the cache's lock, read without.</summary>
+    /// <summary>Written under the cache's lock, and read without it.</summary>
     internal CachedBlock?[] Places { get; } = new CachedBlock?[blocks];
 
     /// <summary>Guarded by the cache's lock.</summary>
     internal bool IsClosed { get; set; }
 
-    /// <summary>The block if it is cached.</summary>
+    /// <summary>Returns the block if it is cached, otherwise null.</summary>
     public TableBlock? Find(int index)
     {
         CachedBlock? cached = Volatile.Read(ref Places[index]);
@@ -18,7 +18,7 @@ internal sealed class TableBlockCache(BlockCache cache, int blocks)
             return null;
         }
 
-        // Readers share the cache line: it is written only when that changes something.
+        // Readers share this cache line, so write it only if the value changes.
         if (!Volatile.Read(ref cached.WasRead))
         {
             Volatile.Write(ref cached.WasRead, true);
@@ -28,12 +28,11 @@ internal sealed class TableBlockCache(BlockCache cache, int blocks)
         return cached.Block;
     }
 
-    /// <summary>Notes that a block had to be read.</summary>
     public void CountMiss() => cache.CountMiss();
 
-    /// <summary>Takes a block in, if there is room; returns the block to use.</summary>
+    /// <summary>Caches a block if possible; returns the block to use.</summary>
     public TableBlock Add(int index, TableBlock block) => cache.Add(this, index, block);
 
-    /// <summary>Gives all places back.</summary>
+    /// <summary>Evicts all of the table's blocks.</summary>
     public void Close() => cache.Close(this);
 }

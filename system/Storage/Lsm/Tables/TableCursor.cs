@@ -1,7 +1,7 @@
-// Walks the versions of one table. Inside a block, and into a block that is in memory, a move is synchronous and copies no value; only the
-// part of a key that differs from the key before is copied.
-// Reading ahead: a cursor that goes forward through blocks which are not cached reads ever longer runs of them by one read.
-// Faults: a move whose read fails leaves the cursor where it was, and may be tried again; a seek that fails leaves it not positioned.
+// Iterates over the versions of one table. A move within a block, or into a block that is in memory, is synchronous and copies no value;
+// only the part of a key that differs from the previous key is copied.
+// Read-ahead: a cursor that moves forward through uncached blocks fetches progressively longer runs of them in one read.
+// Faults: a move whose read fails leaves the cursor where it was, and may be retried; a failed seek leaves it unpositioned.
 
 using SimGraph.Runtime;
 
@@ -16,13 +16,13 @@ internal sealed class TableCursor(TableReader reader, bool fillCache) : EntryCur
     private byte[] _key = new byte[128];
     private int _keyLength;
 
-    // The block shown, its number, and where in it the entry shown and the one behind it are.
+    // The current block, its index, and the positions of the current and the next entry in it.
     private TableBlock? _block;
     private int _blockIndex;
     private int _position;
     private int _next;
 
-    // Which entry of the run is shown, when the last move was backward; else -1, and the key shown stands in _key.
+    // After a backward move, the index of the current entry in the run; otherwise -1, and the current key is in _key.
     private int _step = -1;
 
     // The last run of blocks that was read.
@@ -51,7 +51,7 @@ internal sealed class TableCursor(TableReader reader, bool fillCache) : EntryCur
             }
         }
 
-        // All of the block is before the target, so the target's place is in front of the next one.
+        // The entire block precedes the target, so the result is the first entry of the next block.
         ShowNothing();
         if (index + 1 < reader.Index.Count)
         {
@@ -103,7 +103,7 @@ internal sealed class TableCursor(TableReader reader, bool fillCache) : EntryCur
             }
         }
 
-        // Only in the first run of a block can all be at or behind the key.
+        // Only in the first run of a block can all entries be at or after the key.
         if (index > 0)
         {
             EnterBlock(index - 1, await LoadAsync(index - 1, cancellationToken));
@@ -113,7 +113,7 @@ internal sealed class TableCursor(TableReader reader, bool fillCache) : EntryCur
 
     public override bool TryMoveNext()
     {
-        Invariant.Check(IsValid, "a cursor that shows nothing was moved");
+        Invariant.Check(IsValid, "a cursor that points at nothing was moved");
         TableBlock block = _block!;
         if (_next < block.End)
         {
@@ -139,7 +139,7 @@ internal sealed class TableCursor(TableReader reader, bool fillCache) : EntryCur
 
     public override bool TryMovePrevious()
     {
-        Invariant.Check(IsValid, "a cursor that shows nothing was moved");
+        Invariant.Check(IsValid, "a cursor that points at nothing was moved");
         TableBlock block = _block!;
         if (_step > 0)
         {
@@ -269,9 +269,10 @@ internal sealed class TableCursor(TableReader reader, bool fillCache) : EntryCur
             return present;
         }
 
-        // What nobody caches is read to be walked through; what is cached may have been one look.
-        bool goesOn = _ahead.Length > 0 && index == _aheadFirst + _ahead.Length;
-        _aheadBlocks = !fillCache ? RunBlocksMax : goesOn ? Math.Min(2 * _aheadBlocks, RunBlocksMax) : 1;
+        // A cursor that bypasses the cache is scanning, so it reads far ahead at once. One that fills the cache may need only a single
+        // block.
+        bool isSequential = _ahead.Length > 0 && index == _aheadFirst + _ahead.Length;
+        _aheadBlocks = !fillCache ? RunBlocksMax : isSequential ? Math.Min(2 * _aheadBlocks, RunBlocksMax) : 1;
         int count = 1;
         long bytes = reader.Index.BytesOf(index);
         while (count < _aheadBlocks

@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>One entry of a data block as it stands there. Offsets are into the block's array.</summary>
+/// <summary>One entry of a data block, as stored. Offsets are into the block's array.</summary>
 internal struct TableEntry
 {
     public int Shared;
@@ -9,7 +9,7 @@ internal struct TableEntry
     public int ValueOffset;
     public int ValueLength;
 
-    /// <summary>Position of the entry behind it.</summary>
+    /// <summary>Position of the next entry.</summary>
     public int Next;
     public EntryKind Kind;
     public ulong Sequence;

@@ -2,7 +2,9 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>The last bytes of a table: which it is, and how long the blocks before are. The format stands in docs/formats.md.</summary>
+/// <summary>
+/// The last bytes of a table: its identity, and the lengths of the preceding blocks. The format is specified in docs/formats.md.
+/// </summary>
 internal readonly record struct TableFooter(
     uint Version, ulong Number, long FileBytes, uint RangeTombstoneBytes, uint FilterBytes, uint IndexBytes, uint PropertiesBytes)
 {
@@ -29,7 +31,7 @@ internal readonly record struct TableFooter(
         target.WriteUInt32(Crc32C.Compute(target.From(start)));
     }
 
-    /// <summary>False if the bytes are not a footer that was written whole.</summary>
+    /// <summary>Returns false if the bytes are not an intact footer.</summary>
     public static bool TryRead(ReadOnlySpan<byte> source, out TableFooter footer)
     {
         footer = default;

@@ -1,10 +1,10 @@
-// Where the data blocks are, held in memory as long as the table is open: a binary search over separators, no disk.
+// The locations of the data blocks, held in memory while the table is open. A lookup is a binary search over separators, without I/O.
 
 using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>The data blocks of one table and what separates them. Immutable.</summary>
+/// <summary>The data blocks of one table and their separator keys. Immutable.</summary>
 internal sealed class TableIndex
 {
     private readonly ReadOnlyMemory<byte> _payload;
@@ -19,7 +19,7 @@ internal sealed class TableIndex
     /// <summary>Number of data blocks.</summary>
     public int Count => _separators.Length;
 
-    /// <summary>An index from its payload; null if that makes no sense for data of this length.</summary>
+    /// <summary>Parses an index; returns null if the payload is invalid for data of this length.</summary>
     public static TableIndex? TryRead(ReadOnlyMemory<byte> payload, long dataBytes)
     {
         ReadOnlySpan<byte> source = payload.Span;
@@ -61,8 +61,8 @@ internal sealed class TableIndex
     public ulong SequenceOf(int block) => _separators[block].Sequence;
 
     /// <summary>
-    /// The last block whose separator is at or before the given version: none behind it can begin at or before it. -1 if there is no
-    /// block.
+    /// Returns the last block whose separator is at or before the given version; every later block begins after that version. Returns -1 if
+    /// there are no blocks.
     /// </summary>
     public int Find(ReadOnlySpan<byte> key, ulong sequence)
     {

@@ -7,25 +7,25 @@ internal sealed class TableIndexBuilder
     private byte[] _separator = [];
     private ulong _separatorAge;
 
-    /// <summary>Number of blocks so far.</summary>
     public int Count { get; private set; }
 
     /// <summary>
-    /// A block of this length was written; the next begins behind <paramref name="last"/> and with <paramref name="next"/>.
+    /// Records a written block of this length, whose last key is <paramref name="last"/>; the next block begins with <paramref
+    /// name="next"/>.
     /// </summary>
     public void Add(int blockBytes, ReadOnlySpan<byte> last, ReadOnlySpan<byte> next, ulong nextSequence)
     {
         AddLast(blockBytes);
 
-        // The shortest key behind the last one that does not lie behind the next. If both are versions of one key, only the sequence
-        // separates them.
+        // The separator is the shortest key above the last key that is not above the next. If both are versions of one key, only the
+        // sequence separates them.
         int common = last.CommonPrefixLength(next);
         bool isSameKey = common == next.Length;
         _separator = isSameKey ? next.ToArray() : next[..(common + 1)].ToArray();
         _separatorAge = isSameKey ? ulong.MaxValue - nextSequence : 0;
     }
 
-    /// <summary>A block of this length was written, behind which there is none.</summary>
+    /// <summary>Records the final block, of this length.</summary>
     public void AddLast(int blockBytes)
     {
         _entries.WriteVarint((uint)blockBytes);

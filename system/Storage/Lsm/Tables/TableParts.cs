@@ -2,12 +2,12 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>The blocks after the data of a table, checked against each other and against what the manifest says. Immutable.</summary>
+/// <summary>The blocks after the data of a table, validated against each other and against the manifest. Immutable.</summary>
 internal sealed record TableParts(
     TableSummary Summary, TableIndex Index, BloomFilter Filter, IReadOnlyList<RangeTombstone> RangeTombstones, int DataBlocks)
 {
     /// <summary>Reads the parts of a table that must have this number and length.</summary>
-    /// <exception cref="LsmCorruptException">It has not, or is damaged.</exception>
+    /// <exception cref="LsmCorruptException">The table has a different number or length, or is damaged.</exception>
     public static async Task<TableParts> ReadAsync(IFile file, ulong number, long expectedLength, CancellationToken cancellationToken)
     {
         long length = file.Length;
@@ -45,7 +45,7 @@ internal sealed record TableParts(
 
         return footer.FileBytes == length && footer.BlockBytes <= Math.Min(length - TableFooter.Bytes, Array.MaxLength)
             ? null
-            : "the lengths in the footer make no sense";
+            : "the lengths in the footer are invalid";
     }
 
     private static async Task<byte[]> ReadAsync(IFile file, long offset, int count, CancellationToken cancellationToken)
@@ -56,7 +56,7 @@ internal sealed record TableParts(
             : throw new LsmCorruptException(file.Path, offset + read, "the file ends inside the blocks after the data");
     }
 
-    /// <summary>Takes the blocks after the data apart.</summary>
+    /// <summary>Splits and parses the blocks after the data.</summary>
     private sealed class Cutter(string path, ulong number, long start, ReadOnlyMemory<byte> blocks)
     {
         private int _position;
@@ -89,6 +89,6 @@ internal sealed record TableParts(
             return block[BlockFrame.HeaderBytes..];
         }
 
-        private LsmCorruptException NewDamage(BlockKind kind) => new(path, start, $"the block of kind {kind} makes no sense");
+        private LsmCorruptException NewDamage(BlockKind kind) => new(path, start, $"the block of kind {kind} is invalid");
     }
 }

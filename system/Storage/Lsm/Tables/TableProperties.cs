@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>The payload that says what a table holds.</summary>
+/// <summary>Encodes and decodes the properties block, which summarises a table's contents.</summary>
 internal static class TableProperties
 {
     private const int FixedBytes = 56;
@@ -21,7 +21,7 @@ internal static class TableProperties
         SizedKey.Write(target, summary.LargestKey.Span);
     }
 
-    /// <summary>What the table holds; null if the payload makes no sense.</summary>
+    /// <summary>Parses the table's summary; returns null if the payload is invalid.</summary>
     public static TableSummary? TryRead(ReadOnlyMemory<byte> payload, long fileBytes, out int dataBlocks)
     {
         ReadOnlySpan<byte> source = payload.Span;

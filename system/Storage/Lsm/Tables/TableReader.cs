@@ -1,7 +1,7 @@
-// An open table. Index, filter and range tombstones are in memory; data blocks come from the cache or by one positional read each, so any
-// number of lookups and cursors work at the same time without knowing of each other.
-// Faults: a table is durable before anything refers to it, so whatever does not hold together is damage and is reported as such, with the
-// place; a read that failed is the disk's exception, leaves nothing behind, and may be tried again.
+// An open table. The index, filter and range tombstones are in memory; data blocks come from the cache or from one positional read each, so
+// any number of lookups and cursors can run concurrently and independently.
+// Faults: a table is durable before anything refers to it, so any inconsistency is corruption and is reported with its location. A failed
+// read throws the disk's exception, has no side effects, and may be retried.
 
 using K4os.Compression.LZ4;
 using SimGraph.Runtime.Disk;
@@ -23,16 +23,14 @@ internal sealed class TableReader : IAsyncDisposable
         _blockCache = new TableBlockCache(cache, parts.Index.Count);
     }
 
-    /// <summary>The table's number.</summary>
     public ulong Number { get; }
 
-    /// <summary>What it holds.</summary>
     public TableSummary Summary => _parts.Summary;
 
-    /// <summary>Its range tombstones, ordered by start, end and then the highest sequence first.</summary>
+    /// <summary>The range tombstones, ordered by start, then by end, then by descending sequence.</summary>
     public IReadOnlyList<RangeTombstone> RangeTombstones => _parts.RangeTombstones;
 
-    /// <summary>Whether reads of blocks for the cache give their thread back first: on Unix a read of a file blocks its thread.</summary>
+    /// <summary>Whether reads that fill the cache yield their thread first: on Unix, a file read blocks its thread.</summary>
     public bool YieldsBeforeReads { get; set; }
 
     internal string Path => _file.Path;
@@ -40,8 +38,8 @@ internal sealed class TableReader : IAsyncDisposable
     internal TableIndex Index => _parts.Index;
 
     /// <summary>Opens a table, and reads its index, filter and range tombstones into memory.</summary>
-    /// <exception cref="LsmCorruptException">It is not whole, or not the table of this number and length.</exception>
-    /// <exception cref="DiskException">It is not there, or could not be read.</exception>
+    /// <exception cref="LsmCorruptException">The file is damaged, or is not the table with this number and length.</exception>
+    /// <exception cref="DiskException">The file is missing or could not be read.</exception>
     public static async Task<TableReader> OpenAsync(
         IDisk disk, string path, ulong number, long expectedLength, BlockCache cache, CancellationToken cancellationToken)
     {
@@ -58,17 +56,17 @@ internal sealed class TableReader : IAsyncDisposable
         }
     }
 
-    /// <summary>What the filter is asked with: the same for all tables, so that a lookup in many tables hashes its key once.</summary>
+    /// <summary>The key hash for the filter. It is the same for all tables, so a lookup in many tables hashes its key once.</summary>
     public static ulong HashOf(ReadOnlySpan<byte> key) => BloomFilter.HashOf(key);
 
-    /// <summary>False: the table has no version of a key of this hash.</summary>
+    /// <summary>Returns false only if the table has no key with this hash.</summary>
     public bool MayContain(ulong keyHash) => _parts.Filter.MayContain(keyHash);
 
     /// <summary>The newest version of the key whose sequence is at most <paramref name="sequence"/>.</summary>
     public async ValueTask<TableLookup> FindAsync(ReadOnlyMemory<byte> key, ulong sequence, CancellationToken cancellationToken) =>
         await FindAsync(key, HashOf(key.Span), sequence, cancellationToken);
 
-    /// <summary>The same, with <see cref="HashOf"/> the key at hand.</summary>
+    /// <summary>Finds the newest visible version of the key, given its precomputed <see cref="HashOf"/>.</summary>
     public async ValueTask<TableLookup> FindAsync(
         ReadOnlyMemory<byte> key, ulong keyHash, ulong sequence, CancellationToken cancellationToken)
     {
@@ -90,8 +88,8 @@ internal sealed class TableReader : IAsyncDisposable
     }
 
     /// <summary>
-    /// The same without waiting and without allocating. False: a block must be read; call
-    /// <see cref="FindAsync(ReadOnlyMemory{byte}, ulong, ulong, CancellationToken)"/>.
+    /// Looks up the key without waiting or allocating. Returns false if a block must be read: call <see
+    /// cref="FindAsync(ReadOnlyMemory{byte}, ulong, ulong, CancellationToken)"/>.
     /// </summary>
     public bool TryFind(ReadOnlySpan<byte> key, ulong keyHash, ulong sequence, out TableLookup lookup)
     {
@@ -124,9 +122,9 @@ internal sealed class TableReader : IAsyncDisposable
     public EntryCursor OpenCursor(bool fillCache) => new TableCursor(this, fillCache);
 
     /// <summary>
-    /// Reads the whole file: every checksum, the order of the versions, and that the counts are those of the properties.
+    /// Reads the entire file and verifies every checksum, the order of the versions, and that the counts match the properties.
     /// </summary>
-    /// <exception cref="LsmCorruptException">The first thing that does not hold.</exception>
+    /// <exception cref="LsmCorruptException">Reports the first inconsistency found.</exception>
     public async ValueTask VerifyAsync(CancellationToken cancellationToken)
     {
         TableParts again = await TableParts.ReadAsync(_file, Number, Summary.Length, cancellationToken);
@@ -140,17 +138,17 @@ internal sealed class TableReader : IAsyncDisposable
         verification.End();
     }
 
-    /// <summary>Closes the file and gives back its place in the cache. Nobody may be using it.</summary>
+    /// <summary>Closes the file and evicts its blocks from the cache. The reader must not be in use.</summary>
     public async ValueTask DisposeAsync()
     {
         _blockCache.Close();
         await _file.DisposeAsync();
     }
 
-    /// <summary>The block if it is cached.</summary>
+    /// <summary>Returns the block if it is cached, otherwise null.</summary>
     internal TableBlock? FindCached(int index) => _blockCache.Find(index);
 
-    /// <summary>Reads a run of blocks by one read.</summary>
+    /// <summary>Reads a run of blocks with a single read.</summary>
     internal async ValueTask<TableBlock[]> ReadRunAsync(int first, int count, bool fillCache, CancellationToken cancellationToken)
     {
         var blocks = new TableBlock[count];
@@ -161,7 +159,7 @@ internal sealed class TableReader : IAsyncDisposable
             int index = first + run;
             int offset = (int)(Index.OffsetOf(index) - Index.OffsetOf(first));
 
-            // A cached block has an array of its own: it must not keep the whole run alive.
+            // A cached block gets its own array, so that it does not keep the entire run alive.
             blocks[run] = fillCache
                 ? _blockCache.Add(index, Decode(index, count == 1 ? bytes : bytes.AsSpan(offset, Index.BytesOf(index)).ToArray(), 0))
                 : Decode(index, bytes, offset);
@@ -170,7 +168,7 @@ internal sealed class TableReader : IAsyncDisposable
         return blocks;
     }
 
-    // False: the version looked for may be in the next block.
+    // Returns false if the wanted version may be in the next block.
     private bool Decides(TableBlock block, int index, ReadOnlySpan<byte> key, ulong sequence, out TableLookup lookup)
     {
         if (block.TryFind(key, sequence, out TableEntry entry, out bool atEnd))
@@ -179,7 +177,7 @@ internal sealed class TableReader : IAsyncDisposable
             return true;
         }
 
-        // The versions of one key may go on in the next block, and then its separator is that key.
+        // The versions of one key may continue in the next block, whose separator is then that key.
         lookup = default;
         return !atEnd || index + 1 == Index.Count || !Index.KeyOf(index + 1).SequenceEqual(key);
     }

@@ -1,8 +1,8 @@
 namespace SimGraph.Storage.Lsm.Tables;
 
-/// <summary>What a table holds. The manifest keeps it beside the table's number.</summary>
+/// <summary>A summary of a table's contents. The manifest stores it with the table's number.</summary>
 /// <param name="Length">Length of the file.</param>
-/// <param name="Entries">Versions in it, deletes included, range tombstones not.</param>
+/// <param name="Entries">Number of versions, including deletes but not range tombstones.</param>
 /// <param name="Deletes">How many of the versions are deletes.</param>
 /// <param name="SmallestKey">Smallest key of a version, or start of a range tombstone.</param>
 /// <param name="LargestKey">Largest key of a version, or end of a range tombstone (which the tombstone itself does not cover).</param>
@@ -10,7 +10,7 @@ namespace SimGraph.Storage.Lsm.Tables;
 /// <param name="LargestSequence">Largest sequence of a version or range tombstone.</param>
 /// <param name="RawKeyBytes">Bytes of all keys of versions, before prefix compression.</param>
 /// <param name="RawValueBytes">Bytes of all values.</param>
-/// <param name="RangeTombstones">Range tombstones in it.</param>
+/// <param name="RangeTombstones">Number of range tombstones.</param>
 internal sealed record TableSummary(
     long Length,
     long Entries,

@@ -1,7 +1,7 @@
 namespace SimGraph.Storage.Lsm.Tables;
 
 /// <summary>
-/// One pass over all versions of a table: their order, what separates their blocks, the filter and the counts. Not thread-safe.
+/// Verifies a table in one pass: the order of its versions, the block separators, the filter and the counts. Not thread-safe.
 /// </summary>
 internal sealed class TableVerification(string path, TableParts parts)
 {
@@ -15,8 +15,8 @@ internal sealed class TableVerification(string path, TableParts parts)
     private ulong _smallestSequence = ulong.MaxValue;
     private ulong _largestSequence;
 
-    /// <summary>Takes the next block.</summary>
-    /// <exception cref="LsmCorruptException">Something in it does not hold.</exception>
+    /// <summary>Verifies the next block.</summary>
+    /// <exception cref="LsmCorruptException">The block is inconsistent.</exception>
     public void Add(int index, TableBlock block)
     {
         int restart = 0;
@@ -33,7 +33,7 @@ internal sealed class TableVerification(string path, TableParts parts)
             byte[] key = [.. _key.AsSpan(0, entry.Shared), .. block.Array.AsSpan(entry.KeyOffset, entry.Unshared)];
             Check(
                 isRestart || entry.Shared == _key.AsSpan().CommonPrefixLength(key), block,
-                "an entry shares more with the one before than it says");
+                "an entry shares a longer prefix with the previous key than it records");
             if (position == block.Start)
             {
                 CheckSeparator(index, block, key, entry.Sequence);
@@ -41,7 +41,7 @@ internal sealed class TableVerification(string path, TableParts parts)
 
             Check(
                 _entries == 0 || InternalOrder.Compare(_key, _sequence, key, entry.Sequence) < 0, block, "its versions are out of order");
-            Check(parts.Filter.MayContain(BloomFilter.HashOf(key)), block, "the filter denies one of its keys");
+            Check(parts.Filter.MayContain(BloomFilter.HashOf(key)), block, "the filter rejects one of its keys");
             Count(key, entry);
             keyLengthBefore = key.Length;
             position = entry.Next;
@@ -50,8 +50,8 @@ internal sealed class TableVerification(string path, TableParts parts)
         Check(restart == block.RestartCount, block, "a restart point is not an entry");
     }
 
-    /// <summary>All blocks were taken.</summary>
-    /// <exception cref="LsmCorruptException">The counts are not those of the properties.</exception>
+    /// <summary>Verifies the totals after the last block.</summary>
+    /// <exception cref="LsmCorruptException">The counts do not match the properties.</exception>
     public void End()
     {
         byte[] smallest = _firstKey;
@@ -73,7 +73,7 @@ internal sealed class TableVerification(string path, TableParts parts)
             && summary.SmallestKey.Span.SequenceEqual(smallest) && summary.LargestKey.Span.SequenceEqual(largest);
         if (!fits)
         {
-            throw new LsmCorruptException(path, summary.Length, "the properties are not those of what the table holds");
+            throw new LsmCorruptException(path, summary.Length, "the properties do not match the table's contents");
         }
     }
 

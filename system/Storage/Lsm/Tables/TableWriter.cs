@@ -1,7 +1,7 @@
-// Writes a table front to back, in large positional writes, and flushes it once at the end. Memory: the output buffer, the index and eight
-// bytes for each key (for the filter), all bounded by the size of a table.
-// Faults: any failed disk call leaves a file of no use. The writer says so by the exception, takes nothing more, and its owner abandons
-// it, deletes the file and writes another under another number; nothing refers to a table before it is finished.
+// Writes a table sequentially, in large positional writes, and flushes it once at the end. Memory: the output buffer, the index and eight
+// bytes per key (for the filter), all bounded by the size of a table.
+// Faults: any failed disk call leaves an unusable file. The writer throws and accepts nothing more; its owner abandons it, deletes the file
+// and writes a new one under a new number. Nothing refers to a table before it is finished.
 
 using K4os.Compression.LZ4;
 using SimGraph.Runtime;
@@ -45,18 +45,19 @@ internal sealed class TableWriter
         _block = new DataBlockBuilder(_buffer, options.RestartInterval);
     }
 
-    /// <summary>Bytes of the file so far, what is still buffered included.</summary>
+    /// <summary>Length of the file so far, including buffered bytes.</summary>
     public long BytesWritten => _fileOffset + _buffer.Length;
 
     private ReadOnlySpan<byte> LastKey => _lastKey.AsSpan(0, _lastKeyLength);
 
-    /// <summary>Creates the file; there must be none.</summary>
-    /// <param name="disk">Where.</param>
+    /// <summary>Creates the file, which must not exist.</summary>
+    /// <param name="disk">The disk to write to.</param>
     /// <param name="path">Path of the file.</param>
-    /// <param name="number">The table's number: it goes into every checksum and into the filter, so that no table can pass for
-    /// another.</param>
-    /// <param name="options">How to write it.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="number">
+    /// The table's number. It is mixed into every checksum and the filter, so that no table can be mistaken for another.
+    /// </param>
+    /// <param name="options">The format options.</param>
+    /// <param name="cancellationToken">Cancels the creation.</param>
     public static async Task<TableWriter> CreateAsync(
         IDisk disk, string path, ulong number, TableOptions options, CancellationToken cancellationToken)
     {
@@ -64,7 +65,7 @@ internal sealed class TableWriter
         return new TableWriter(await disk.OpenAsync(path, FileOpenMode.CreateNew, cancellationToken), number, options);
     }
 
-    /// <summary>Adds a version, behind the one before in internal order.</summary>
+    /// <summary>Adds a version, which must follow the previous one in internal order.</summary>
     public ValueTask AddAsync(
         ReadOnlyMemory<byte> key, ulong sequence, EntryKind kind, ReadOnlyMemory<byte> value, CancellationToken cancellationToken)
     {
@@ -83,8 +84,8 @@ internal sealed class TableWriter
         NoteSequence(tombstone.Sequence);
     }
 
-    /// <summary>Writes what is left, flushes the file and closes it. The caller flushes the folder.</summary>
-    /// <exception cref="DiskException">The table is of no use: abandon it.</exception>
+    /// <summary>Writes the remaining data, flushes the file and closes it. The caller flushes the folder.</summary>
+    /// <exception cref="DiskException">The table is unusable; abandon it.</exception>
     public async Task<TableSummary> FinishAsync(CancellationToken cancellationToken)
     {
         Invariant.Check(_isUsable, "a table is written to after it failed or ended");
@@ -97,9 +98,7 @@ internal sealed class TableWriter
         return summary;
     }
 
-    /// <summary>
-    /// Closes the file, which is of no use; the caller deletes it. Idempotent, and harmless after <see cref="FinishAsync"/>.
-    /// </summary>
+    /// <summary>Closes the unfinished file; the caller deletes it. Idempotent, and harmless after <see cref="FinishAsync"/>.</summary>
     public async Task AbandonAsync()
     {
         _isUsable = false;
@@ -270,8 +269,8 @@ internal sealed class TableWriter
         await writing;
         if (isWritten)
         {
-            // The kernel took the bytes at once, as it does until its cache is full. Without this, a compaction would keep a thread of the
-            // pool for hundreds of milliseconds, and requests would wait for it.
+            // The write completed synchronously, as writes do until the page cache is full. Without this yield, a compaction would occupy a
+            // pool thread for hundreds of milliseconds and delay requests.
             await Task.Yield();
         }
 

@@ -20,7 +20,7 @@ internal static class Varint
         return length;
     }
 
-    /// <summary>Reads a number and moves the position behind it; false if none is there.</summary>
+    /// <summary>Reads a number and advances the position past it; returns false if there is no valid number.</summary>
     public static bool TryRead32(ReadOnlySpan<byte> source, ref int position, out uint value)
     {
         if ((uint)position < (uint)source.Length && (value = source[position]) < 0x80)
@@ -34,7 +34,7 @@ internal static class Varint
         return read;
     }
 
-    /// <summary>Reads a number and moves the position behind it; false if none is there.</summary>
+    /// <summary>Reads a number and advances the position past it; returns false if there is no valid number.</summary>
     public static bool TryRead64(ReadOnlySpan<byte> source, ref int position, out ulong value)
     {
         value = 0;

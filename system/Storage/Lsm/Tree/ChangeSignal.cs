@@ -1,18 +1,17 @@
-// One condition variable for everyone who waits for the tree to change: writers without room, flushes that are waited for, workers without
-// work. Whoever waits notes the count first, looks at the state, and then waits for the count to be passed: no change can fall in between.
+// One condition variable for all tasks that wait for the tree to change: stalled writers, callers awaiting a flush, and idle workers. A
+// waiter reads the count first, inspects the state, and then waits for the count to increase, so it cannot miss a change.
 
 using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Storage.Lsm.Tree;
 
-/// <summary>Counts changes and wakes all who wait for one. Thread-safe.</summary>
+/// <summary>Counts changes and wakes all waiters. Thread-safe.</summary>
 internal sealed class ChangeSignal
 {
     private readonly object _gate = new();
     private readonly List<TaskCompletionSource> _waiters = [];
     private long _count;
 
-    /// <summary>Changes so far.</summary>
     public long Count => Volatile.Read(ref _count);
 
     public void Raise()
@@ -36,7 +35,7 @@ internal sealed class ChangeSignal
         }
     }
 
-    /// <summary>Waits until there were more than so many changes.</summary>
+    /// <summary>Waits until the count exceeds <paramref name="seen"/>.</summary>
     public async Task WaitBeyondAsync(long seen, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();

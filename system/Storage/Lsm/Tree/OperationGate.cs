@@ -1,9 +1,9 @@
-// Counts the reads that use open tables, so that a stop closes the files behind the last of them. One integer: the count, plus a large
-// number once the gate is closed.
+// Counts the reads that use open tables, so that a stop closes the files only after the last read ends. The state is one integer: the
+// count, plus a large number once the gate is closed.
 
 namespace SimGraph.Storage.Lsm.Tree;
 
-/// <summary>Lets operations in until it is closed, and tells when all have left. Thread-safe.</summary>
+/// <summary>Admits operations until it is closed, and signals when all have exited. Thread-safe.</summary>
 internal sealed class OperationGate
 {
     private const int ClosedMark = 1 << 30;
@@ -31,7 +31,7 @@ internal sealed class OperationGate
         }
     }
 
-    /// <summary>Lets nobody in any more, and ends when all have left.</summary>
+    /// <summary>Refuses new operations, and completes when all admitted ones have exited.</summary>
     public async Task CloseAsync()
     {
         if (Interlocked.Exchange(ref _closing, 1) == 0 && Interlocked.Add(ref _state, ClosedMark) == ClosedMark)

@@ -1,13 +1,13 @@
-// What all parts of a tree share: the present state, sequences, snapshots, the condition they wait on, and whether it is stopped or has
-// failed.
+// The state shared by all parts of a tree: the current memtables and version, the sequences, the snapshots, the change signal, and whether
+// the tree has stopped or failed.
 //
-// Concurrency: State and the sequences are read without locks. Changes of State, snapshots and references to versions are made under one
-// lock, in which nothing is called out to and nothing else is locked. A writer and a rotation exclude each other by a second lock, which
-// is always taken before the first one.
+// Concurrency: State and the sequences are read without locks. State, the snapshots and the version references change under one lock, whose
+// holder makes no outside calls and takes no other lock. A second lock, always taken before the first, makes writes and rotations mutually
+// exclusive.
 //
-// How a reader without a snapshot gets a consistent pair of state and sequence: it reads the state, then the sequence, then the state
-// again. If the state is still the same, it held everything up to that sequence when the sequence was read, and no compaction has dropped
-// what it can see.
+// A reader without a snapshot gets a consistent state and sequence by reading the state, then the sequence, then the state again. If the
+// state is unchanged, it held everything up to that sequence when the sequence was read, and no compaction has dropped a version that the
+// reader can see.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -70,23 +70,21 @@ internal sealed partial class TreeCore
     /// <summary>Sequence of the last batch that is visible.</summary>
     public ulong LastSequence => Volatile.Read(ref _lastSequence);
 
-    /// <summary>Tables hold everything up to it.</summary>
+    /// <summary>The tables hold all batches up to this sequence.</summary>
     public ulong DurableSequence => Volatile.Read(ref _durableSequence);
 
-    /// <summary>
-    /// Sequence of the last replacement of the whole content; snapshots from before it see nothing any more. 0 if there was none.
-    /// </summary>
+    /// <summary>Sequence of the last replacement of the entire content, which invalidates earlier snapshots; 0 if there was none.</summary>
     public ulong ReplacedAt => Volatile.Read(ref _replacedAt);
 
     public bool IsClosed => Volatile.Read(ref _closed);
 
-    /// <summary>Why nothing more is accepted; null while the tree works.</summary>
+    /// <summary>The failure that makes the tree refuse writes; null while the tree is healthy.</summary>
     public LsmException? Failure => Volatile.Read(ref _failure);
 
-    /// <summary>The first file number that is unused.</summary>
+    /// <summary>The first unused file number.</summary>
     public ulong NextNumber => (ulong)Interlocked.Read(ref _nextNumber);
 
-    /// <summary>A file number that nobody else gets, now or after a restart.</summary>
+    /// <summary>Allocates a file number that is never reused, even after a restart.</summary>
     public ulong TakeNumber() => (ulong)(Interlocked.Increment(ref _nextNumber) - 1);
 
     public void ThrowIfClosed()
@@ -106,14 +104,14 @@ internal sealed partial class TreeCore
         }
     }
 
-    /// <summary>Nothing is accepted any more. Idempotent.</summary>
+    /// <summary>Makes the tree refuse further calls. Idempotent.</summary>
     public void Close()
     {
         Volatile.Write(ref _closed, true);
         Changes.Raise();
     }
 
-    /// <summary>What the disk holds is unknown: nothing is accepted any more.</summary>
+    /// <summary>Poisons the tree: the disk's content is unknown, so no more writes are accepted.</summary>
     public LsmFailedException Fail(Exception cause)
     {
         var failure = new LsmFailedException(
@@ -130,17 +128,18 @@ internal sealed partial class TreeCore
         return failure;
     }
 
-    /// <summary>Why flushes do not get on; null while they do.</summary>
+    /// <summary>Why flushes are failing; null while they succeed.</summary>
     public string? FlushTrouble => Volatile.Read(ref _flushTrouble);
 
-    /// <summary>Notes why flushes do not get on; null when they do again.</summary>
+    /// <summary>Records why flushes are failing; pass null once they succeed again.</summary>
     public void NoteFlushTrouble(string? reason) => Volatile.Write(ref _flushTrouble, reason);
 
-    /// <summary>Notes why compactions do not get on; null when they do again.</summary>
+    /// <summary>Records why compactions are failing; pass null once they succeed again.</summary>
     public void NoteCompactionTrouble(string? reason) => Volatile.Write(ref _compactionTrouble, reason);
 
     /// <summary>
-    /// Why there is no room; null if there is room for a batch of this size without closing the memtable or after having closed it.
+    /// Makes room for a batch of this size, closing the active memtable if necessary. Returns null on success, otherwise the reason why
+    /// there is no room.
     /// </summary>
     public string? TryMakeRoom(long batchBytes)
     {
@@ -176,7 +175,10 @@ internal sealed partial class TreeCore
         return null;
     }
 
-    /// <summary>Closes the active memtable if something that is to be flushed is in it and there is room for another closed one.</summary>
+    /// <summary>
+    /// Closes the active memtable if it holds data that must be flushed to reach the sequence, and there is room for another closed
+    /// memtable.
+    /// </summary>
     public void RotateFor(ulong sequence)
     {
         lock (_writeGate)
@@ -194,7 +196,7 @@ internal sealed partial class TreeCore
         Changes.Raise();
     }
 
-    /// <summary>Inserts a batch and makes it visible as a whole. One caller at a time.</summary>
+    /// <summary>Inserts a batch and makes it visible atomically. One caller at a time.</summary>
     public void Insert(WriteBatch batch, ulong sequence)
     {
         lock (_writeGate)
@@ -204,7 +206,7 @@ internal sealed partial class TreeCore
         }
     }
 
-    /// <summary>A state and a sequence that belong together.</summary>
+    /// <summary>Returns a consistent state and sequence.</summary>
     public TreeState ReadState(out ulong sequence)
     {
         while (true)
@@ -218,7 +220,7 @@ internal sealed partial class TreeCore
         }
     }
 
-    /// <summary>The same, with the version held; release it.</summary>
+    /// <summary>Returns a consistent state and sequence, and holds the state's version; the caller must release it.</summary>
     public TreeState HoldState(out ulong sequence)
     {
         lock (_gate)
@@ -229,7 +231,7 @@ internal sealed partial class TreeCore
         }
     }
 
-    /// <summary>Lets a version go that was held.</summary>
+    /// <summary>Releases a held version.</summary>
     public void Release(TreeVersion version)
     {
         lock (_gate)
@@ -240,7 +242,7 @@ internal sealed partial class TreeCore
         Changes.Raise();
     }
 
-    /// <summary>Takes over a version that is durable in the manifest; with a memtable, that one is flushed now.</summary>
+    /// <summary>Installs a version that is durable in the manifest, and drops the flushed memtable, if one is given.</summary>
     public void Publish(TreeVersion version, Memtable? flushed, ulong durableSequence)
     {
         lock (_gate)
@@ -257,7 +259,7 @@ internal sealed partial class TreeCore
         Changes.Raise();
     }
 
-    /// <summary>Takes over a version, durable in the manifest, that is the whole content from now on.</summary>
+    /// <summary>Installs a version that is durable in the manifest and replaces the entire content.</summary>
     public void PublishReplaced(TreeVersion version, ulong sequence)
     {
         lock (_writeGate)
@@ -267,7 +269,8 @@ internal sealed partial class TreeCore
                 TreeState before = _state;
                 Hold(version);
 
-                // A reader that still sees the old state sees all of it at the new sequence; the other way round it would see nothing.
+                // Publish the sequence before the state: the old state is fully visible at the new sequence, but the new state would appear
+                // empty at the old one.
                 Volatile.Write(ref _lastSequence, sequence);
                 Volatile.Write(ref _durableSequence, sequence);
                 Volatile.Write(ref _replacedAt, sequence);
@@ -279,7 +282,7 @@ internal sealed partial class TreeCore
         Changes.Raise();
     }
 
-    /// <summary>A table that no version refers to any more.</summary>
+    /// <summary>Takes a table that no version refers to any more.</summary>
     public bool TryTakeUnused(out LsmTable? table)
     {
         lock (_gate)
@@ -288,7 +291,7 @@ internal sealed partial class TreeCore
         }
     }
 
-    /// <summary>Puts one back that is still being read.</summary>
+    /// <summary>Requeues an unused table that is still being read.</summary>
     public void PutBackUnused(LsmTable table)
     {
         lock (_gate)
@@ -313,7 +316,7 @@ internal sealed partial class TreeCore
             || active.Tombstones.Count >= RangeTombstonesMax
             || (active.Bytes > Options.MemtableBytes / 4 && Platform.Probes.Buggify("lsm.rotate-early")));
 
-    // Under the write lock: nobody inserts.
+    // Called under the write lock, so no insert is in progress.
     private void Rotate()
     {
         lock (_gate)

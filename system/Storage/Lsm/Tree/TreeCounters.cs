@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Lsm.Tree;
 
-/// <summary>What a tree has done since it was opened. Thread-safe.</summary>
+/// <summary>Counts a tree's activity since it was opened. Thread-safe.</summary>
 internal sealed class TreeCounters
 {
     private const int Buckets = 18;

@@ -1,6 +1,6 @@
-// The folder of a tree at open, and its flushes. After a flush of it has failed nobody knows which names are durable: the tree is
-// poisoned. Flushes take turns, because one that fails also forgets the names that another has just made: its own success afterwards would
-// mean nothing.
+// Reads a tree's folder at open, and flushes it. After a failed folder flush it is unknown which names are durable, so the tree is
+// poisoned. Flushes are serialised, because a failed flush also loses the names that another task has just created, which would make that
+// task's later successful flush meaningless.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
@@ -9,11 +9,11 @@ using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Tree;
 
-/// <summary>Reads what is there, and removes what nothing refers to.</summary>
+/// <summary>Reads and flushes a tree's folder, and removes unreferenced files.</summary>
 internal static class TreeFolder
 {
-    /// <summary>Makes all names durable that were made before the call. Cancelled, it has not begun.</summary>
-    /// <exception cref="LsmFailedException">The tree is poisoned, by this flush or before it.</exception>
+    /// <summary>Makes all names created before the call durable. If the call is cancelled, the flush has not started.</summary>
+    /// <exception cref="LsmFailedException">The tree is poisoned, by this flush or by an earlier failure.</exception>
     public static async Task FlushAsync(TreeCore core, CancellationToken cancellationToken)
     {
         using AsyncLock.Holder turn = await core.FolderTurn.EnterAsync(cancellationToken);
@@ -53,7 +53,7 @@ internal static class TreeFolder
 
         if (!hasManifest && numbers.Count > 0)
         {
-            throw new LsmCorruptException(path, 0, $"it is missing, and there are {numbers.Count} tables");
+            throw new LsmCorruptException(path, 0, $"it is missing, but there are {numbers.Count} tables");
         }
 
         RecoveredManifest recovered = hasManifest
@@ -61,13 +61,13 @@ internal static class TreeFolder
             : RecoveredManifest.Nothing(options.LevelCount);
         List<string> orphans = FindOrphans(options, recovered.Version, numbers);
 
-        // A table that was being written when the process ended may have a number that the manifest has not heard of. It must not be used
-        // again.
+        // A table that was being written when the process ended may have a number that the manifest does not record. That number must not
+        // be reused.
         ulong next = numbers.Count > 0 ? Math.Max(recovered.NextNumber, numbers.Max + 1) : recovered.NextNumber;
         return (recovered with { NextNumber = next }, orphans);
     }
 
-    /// <summary>Deletes files; the manifest that does not name them is durable.</summary>
+    /// <summary>Deletes files. A manifest that does not name them must already be durable.</summary>
     public static async Task DeleteAsync(TreeCore core, IReadOnlyList<string> paths, CancellationToken cancellationToken)
     {
         for (int i = 0; i < paths.Count; i++)

@@ -1,4 +1,4 @@
-// Deletes the files of tables that no version refers to, and at the end closes everything: behind the workers, and behind the last read.
+// Deletes the files of tables that no version refers to. At shutdown it closes all files, after the workers and the last read have ended.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
@@ -33,7 +33,7 @@ internal sealed class TreeMaintenance(
             await operations.CloseAsync();
             if (core.Failure is null)
             {
-                // Nobody reads any more: what was still being read can go now, and nothing is left to the next open.
+                // No readers remain, so the tables that were still being read can be deleted now instead of at the next open.
                 await DeleteUnusedAsync();
             }
 
@@ -55,7 +55,7 @@ internal sealed class TreeMaintenance(
             }
             catch (DiskException exception)
             {
-                // It is an orphan now, which the next open removes.
+                // The file is now an orphan, which the next open removes.
                 LsmEvents.LogDeleteFailed(core.Logger, exception, openTables.PathOf(table!.Number));
             }
         }

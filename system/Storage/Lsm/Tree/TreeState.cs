@@ -3,13 +3,15 @@ using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Tree;
 
-/// <summary>Everything a reader needs, as of one moment. Immutable but for the active memtable, which grows.</summary>
-/// <param name="Active">Takes the writes.</param>
+/// <summary>
+/// The memtables and tables that a reader needs, as of one moment. Immutable except for the active memtable, which grows.
+/// </summary>
+/// <param name="Active">The memtable that receives writes.</param>
 /// <param name="Immutable">Closed memtables that are not flushed yet, newest first.</param>
 /// <param name="Version">The tables.</param>
 internal sealed record TreeState(Memtable Active, Memtable[] Immutable, TreeVersion Version)
 {
-    /// <summary>False: what the edit takes away, or the memtable that it flushes, was replaced meanwhile.</summary>
+    /// <summary>Returns false if a table that the edit removes, or the memtable that it flushes, has since been replaced.</summary>
     public bool Allows(VersionEdit edit, Memtable? flushed)
     {
         foreach ((int level, ulong number) in edit.Removed)

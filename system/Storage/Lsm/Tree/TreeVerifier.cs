@@ -4,7 +4,7 @@ using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Tree;
 
-/// <summary>Reads every table of a version that is held, and compares it with the manifest.</summary>
+/// <summary>Reads every table of a held version, and compares it with the manifest.</summary>
 internal static class TreeVerifier
 {
     public static async Task<LsmVerification> VerifyAsync(OpenTables openTables, TreeVersion version, CancellationToken cancellationToken)
@@ -45,7 +45,7 @@ internal static class TreeVerifier
             {
                 await reader.VerifyAsync(cancellationToken);
                 return AreEqual(reader.Summary, table.Summary) ? null
-                    : $"{openTables.PathOf(table.Number)}: the manifest says something else of it";
+                    : $"{openTables.PathOf(table.Number)}: its summary differs from the one in the manifest";
             }
             finally
             {

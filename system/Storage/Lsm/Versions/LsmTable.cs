@@ -1,14 +1,14 @@
-// A table of some version. Its file is opened when it is first read, may be closed when others are needed more, and is deleted when no
-// version refers to the table any more.
+// A table of some version. Its file is opened on first read, may be closed to make room for other tables, and is deleted when no version
+// refers to the table any more.
 //
-// Concurrency: the lease count decides everything, by compare and exchange. Who holds a lease may use the reader; only an idle one (count
-// 0) can be closed, and the one who takes it from 0 closes it. The number of versions that refer to it is guarded by the tree's lock.
+// Concurrency: all transitions go through the lease count, by compare-and-exchange. A lease holder may use the reader. Only an idle table
+// (count 0) can be closed, and the caller that swaps out the 0 closes it. The number of referring versions is guarded by the tree's lock.
 
 using SimGraph.Storage.Lsm.Tables;
 
 namespace SimGraph.Storage.Lsm.Versions;
 
-/// <summary>A table, open or not.</summary>
+/// <summary>A table, which may be open or closed.</summary>
 internal sealed class LsmTable(ulong number, TableSummary summary)
 {
     private const int NotOpen = -1;
@@ -19,31 +19,30 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
     private RangeTombstoneSet _tombstones = RangeTombstoneSet.Empty;
     private bool _used;
 
-    /// <summary>Its number: part of its name and of its content, never used twice.</summary>
+    /// <summary>The table's number: part of its name and its content, and never reused.</summary>
     public ulong Number { get; } = number;
 
-    /// <summary>What it holds.</summary>
     public TableSummary Summary { get; } = summary;
 
-    /// <summary>Versions that refer to it. Guarded by the tree's lock.</summary>
+    /// <summary>Number of versions that refer to the table. Guarded by the tree's lock.</summary>
     public int Versions { get; set; }
 
-    /// <summary>Its range tombstones; known once it was open.</summary>
+    /// <summary>The range tombstones; available once the table has been opened.</summary>
     public RangeTombstoneSet Tombstones => Volatile.Read(ref _tombstones);
 
-    /// <summary>True if <see cref="End"/> met leases that have not all been given back since.</summary>
+    /// <summary>True if leases were outstanding at <see cref="End"/> and have not all been returned since.</summary>
     public bool IsLeasedAfterEnd => _leasesAtEnd > Gone - Volatile.Read(ref _leases);
 
-    /// <summary>True if it will never be read again.</summary>
+    /// <summary>True if the table will never be read again.</summary>
     public bool IsGone => Volatile.Read(ref _leases) < NotOpen;
 
     /// <summary>
-    /// True if it may hold something about the keys of the range. Bounds count as held, so that a range delete's end is no special case.
+    /// True if the table may hold keys in the range. Bounds are inclusive, so that a range delete's end needs no special case.
     /// </summary>
     public bool Overlaps(ReadOnlySpan<byte> smallest, ReadOnlySpan<byte> largest) =>
         Summary.SmallestKey.Span.SequenceCompareTo(largest) <= 0 && smallest.SequenceCompareTo(Summary.LargestKey.Span) <= 0;
 
-    /// <summary>The reader, if the table is open. Give the lease back.</summary>
+    /// <summary>Leases the reader if the table is open. The caller must return the lease.</summary>
     public bool TryLease(out TableReader reader)
     {
         int leases = Volatile.Read(ref _leases);
@@ -68,10 +67,10 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
         return false;
     }
 
-    /// <summary>Gives a lease back. True if it was the last one.</summary>
+    /// <summary>Returns a lease. True if it was the last one.</summary>
     public bool Return() => Interlocked.Decrement(ref _leases) == 0;
 
-    /// <summary>Opens a table that is not open, with one lease. False if it is gone.</summary>
+    /// <summary>Marks a closed table as open, with one lease. False if the table is gone.</summary>
     public bool TryOpen(TableReader reader, RangeTombstoneSet tombstones)
     {
         _reader = reader;
@@ -80,7 +79,7 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
     }
 
     /// <summary>
-    /// Closes an idle table that was not used since the last call; the caller disposes the reader. It can be opened again.
+    /// Closes an idle table that was not used since the last call; the caller disposes the reader. The table can be reopened.
     /// </summary>
     public bool TryCloseUnused(out TableReader? reader)
     {
@@ -94,7 +93,9 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
         return Interlocked.CompareExchange(ref _leases, NotOpen, 0) == 0;
     }
 
-    /// <summary>Ends an idle table for good; the caller disposes the reader, if there is one. False while it is in use.</summary>
+    /// <summary>
+    /// Retires an idle table permanently; the caller disposes the reader, if there is one. False while the table is in use.
+    /// </summary>
     public bool TryEnd(out TableReader? reader)
     {
         reader = null;
@@ -112,6 +113,8 @@ internal sealed class LsmTable(ulong number, TableSummary summary)
         return true;
     }
 
-    /// <summary>Ends the table whoever has leases; nobody may be reading. The caller disposes the reader, if there is one.</summary>
+    /// <summary>
+    /// Retires the table regardless of leases; no read may be in progress. The caller disposes the reader, if there is one.
+    /// </summary>
     public TableReader? End() => (_leasesAtEnd = Interlocked.Exchange(ref _leases, Gone)) >= 0 ? _reader : null;
 }

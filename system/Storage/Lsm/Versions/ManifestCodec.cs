@@ -1,5 +1,5 @@
-// Bytes of the manifest (docs/formats.md). Strict: what is not exactly what the encoder writes is refused, and no length is believed
-// before it is compared with the bytes that are there.
+// The manifest's encoding (docs/formats.md). Decoding is strict: input that the encoder would not write is refused, and every length is
+// checked against the remaining bytes before it is used.
 
 using System.Buffers.Binary;
 using SimGraph.Storage.Lsm.Tables;
@@ -25,7 +25,7 @@ internal static class ManifestCodec
         return head;
     }
 
-    /// <summary>Null if the head is good; else what is wrong with it.</summary>
+    /// <summary>Returns null if the head is valid, otherwise the reason why it is not.</summary>
     public static string? ReadHead(ReadOnlySpan<byte> file, out ulong generation)
     {
         generation = 0;
@@ -36,7 +36,7 @@ internal static class ManifestCodec
 
         if (!file[..8].SequenceEqual(Magic))
         {
-            return "it does not begin as a manifest does";
+            return "it does not begin with the manifest signature";
         }
 
         if (BinaryPrimitives.ReadUInt32LittleEndian(file[20..]) != Crc32C.Compute(file[..20]))
@@ -61,7 +61,7 @@ internal static class ManifestCodec
         return record;
     }
 
-    /// <summary>True if a whole record of this generation begins at the start of the bytes.</summary>
+    /// <summary>True if the bytes begin with an intact record of this generation.</summary>
     public static bool TryReadRecord(ReadOnlySpan<byte> bytes, ulong generation, out ulong ordinal, out ReadOnlySpan<byte> payload)
     {
         ordinal = 0;
@@ -89,7 +89,7 @@ internal static class ManifestCodec
     }
 
     /// <summary>Decodes the payload of a record.</summary>
-    /// <exception cref="FormatException">It is not one; the message says why.</exception>
+    /// <exception cref="FormatException">The payload is not a valid edit; the message gives the reason.</exception>
     public static VersionEdit DecodeEdit(ReadOnlySpan<byte> payload)
     {
         var reader = new ManifestReader(payload);

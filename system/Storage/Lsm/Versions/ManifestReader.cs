@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Lsm.Versions;
 
-/// <summary>Reads the fields of a manifest's record, none behind its end.</summary>
+/// <summary>Reads the fields of a manifest record, with bounds checks.</summary>
 internal ref struct ManifestReader(ReadOnlySpan<byte> bytes)
 {
     private readonly ReadOnlySpan<byte> _bytes = bytes;
@@ -26,7 +26,7 @@ internal ref struct ManifestReader(ReadOnlySpan<byte> bytes)
 
     public byte[] ReadBytes() => Take(ReadInt32()).ToArray();
 
-    /// <summary>A number of items, each of which has at least so many bytes.</summary>
+    /// <summary>Reads a count of items that take at least the given number of bytes each.</summary>
     public int ReadCount(int itemBytesMin)
     {
         int count = ReadInt32();
@@ -47,7 +47,7 @@ internal ref struct ManifestReader(ReadOnlySpan<byte> bytes)
     {
         if (count > _bytes.Length - _at)
         {
-            throw new FormatException($"a field of {count} bytes at offset {_at} reaches behind the end of a record");
+            throw new FormatException($"a field of {count} bytes at offset {_at} extends past the end of a record");
         }
 
         ReadOnlySpan<byte> taken = _bytes.Slice(_at, count);

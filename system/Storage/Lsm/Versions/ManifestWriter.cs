@@ -1,9 +1,8 @@
-// The open manifest. Commits take turns.
+// The open manifest. Commits are serialised.
 //
-// Faults: a write that fails may have left a part of the record, so nothing is appended behind it; the manifest is written anew, and until
-// that has succeeded nobody knows whether the edit will be found by a restart. So a commit either succeeds, or the process restarts, or
-// the tree is poisoned: it is never given up, and the files it names are never deleted. A flush, a rename or a flush of the folder that
-// fails poisons.
+// Faults: a failed write may leave a partial record, so nothing is appended after it. The manifest is rewritten instead, and until that
+// succeeds it is unknown whether a restart will find the edit. A commit is therefore never abandoned, and the files it names are never
+// deleted: it succeeds, or the process restarts, or the tree is poisoned. A failed file flush, rename or folder flush poisons the tree.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
@@ -13,12 +12,12 @@ using SimGraph.Storage.Lsm.Tree;
 
 namespace SimGraph.Storage.Lsm.Versions;
 
-/// <summary>Makes versions durable and then the present ones. Thread-safe.</summary>
+/// <summary>Makes versions durable and then publishes them. Thread-safe.</summary>
 internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMemory<byte>[] pointers)
 {
     private readonly AsyncLock _turn = new();
     private readonly object _gate = new();
-    private readonly List<Action<DiskException>> _troubled = [];
+    private readonly List<Action<DiskException>> _failureHandlers = [];
     private readonly string _path = DiskPath.Join(core.Options.Folder, TreeFiles.Manifest);
     private readonly string _nextPath = DiskPath.Join(core.Options.Folder, TreeFiles.NextManifest);
     private IFile? _file;
@@ -28,16 +27,16 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
     private long _firstLength;
     private bool _damaged;
 
-    /// <summary>Where the next compaction of a level goes on; read between commits by the one who compacts.</summary>
+    /// <summary>The key after which the level's next compaction starts; read between commits by the compaction task.</summary>
     public ReadOnlyMemory<byte> PointerOf(int level) => pointers[level];
 
-    /// <summary>Writes the present version as a new manifest.</summary>
+    /// <summary>Writes the current version as a new manifest.</summary>
     /// <exception cref="DiskException">The disk failed; the old manifest may or may not be replaced.</exception>
     public async Task BeginAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await WriteNextAsync(Whole(core.State.Version, core.DurableSequence), cancellationToken);
+            await WriteNextAsync(FullEditOf(core.State.Version, core.DurableSequence), cancellationToken);
             await ReplaceAsync(cancellationToken);
         }
         catch
@@ -48,21 +47,23 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
     }
 
     /// <summary>
-    /// Makes an edit durable and the version after it the present one. Cancelled, it leaves unknown whether a restart finds the edit:
-    /// files that it names must stay.
+    /// Makes an edit durable and publishes the resulting version. After cancellation it is unknown whether a restart will find the edit, so
+    /// the files that it names must be kept.
     /// </summary>
-    /// <returns>False: nothing was done, because a replacement of the whole content came first, or the tree is stopped.</returns>
-    /// <param name="edit">Its numbers and sequence are filled in here.</param>
-    /// <param name="flushed">The memtable that the edit makes durable, if it is one of a flush.</param>
-    /// <param name="troubled">Told each time the disk refuses, this edit or the one whose turn it is, before the next try.</param>
-    /// <param name="cancellationToken">Ends waiting for a disk that has no room.</param>
+    /// <returns>False if nothing was done, because the entire content was replaced first or the tree is stopped.</returns>
+    /// <param name="edit">The edit; its next file number and durable sequence are filled in here.</param>
+    /// <param name="flushed">The memtable that the edit makes durable, if the edit is from a flush.</param>
+    /// <param name="onFailure">
+    /// Called before each retry when the disk fails to write this edit, or another edit that it is queued after.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the wait for a full disk.</param>
     /// <exception cref="LsmFailedException">The tree is poisoned.</exception>
     public async Task<bool> CommitAsync(
-        VersionEdit edit, Memtable? flushed, Action<DiskException> troubled, CancellationToken cancellationToken)
+        VersionEdit edit, Memtable? flushed, Action<DiskException> onFailure, CancellationToken cancellationToken)
     {
         lock (_gate)
         {
-            _troubled.Add(troubled);
+            _failureHandlers.Add(onFailure);
         }
 
         try
@@ -73,14 +74,14 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
         {
             lock (_gate)
             {
-                _troubled.Remove(troubled);
+                _failureHandlers.Remove(onFailure);
             }
         }
     }
 
     private async Task<bool> CommitInTurnAsync(VersionEdit edit, Memtable? flushed, CancellationToken cancellationToken)
     {
-        // Not the token: a stop makes whoever has the turn end, and who comes behind it must learn that nothing was written.
+        // Not cancellable: a stop ends the current lock holder anyway, and the next caller must learn that nothing was written.
         using AsyncLock.Holder holder = await _turn.EnterAsync(CancellationToken.None);
         if (core.IsClosed || !core.State.Allows(edit, flushed))
         {
@@ -103,7 +104,7 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
     }
 
     /// <summary>
-    /// Puts tables in the place of everything that the tree holds, memtables included. Cancelled, it leaves unknown what a restart finds.
+    /// Replaces the tree's entire content, including memtables, with the tables. After cancellation it is unknown what a restart finds.
     /// </summary>
     /// <exception cref="LsmFailedException">The tree is poisoned.</exception>
     public async Task ReplaceContentAsync(IReadOnlyList<LsmTable> tables, ulong sequence, CancellationToken cancellationToken)
@@ -149,26 +150,26 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
         {
             core.Counters.AddFailure();
             LsmEvents.LogManifestFailed(core.Logger, trouble, _path, core.Options.RetryDelay);
-            TellOf(trouble);
+            ReportFailure(trouble);
             await core.Platform.Clock.DelayAsync(core.Options.RetryDelay, cancellationToken);
         }
     }
 
-    private void TellOf(DiskException trouble)
+    private void ReportFailure(DiskException trouble)
     {
-        Action<DiskException>[] troubled;
+        Action<DiskException>[] onFailure;
         lock (_gate)
         {
-            troubled = [.. _troubled];
+            onFailure = [.. _failureHandlers];
         }
 
-        foreach (Action<DiskException> tell in troubled)
+        foreach (Action<DiskException> handler in onFailure)
         {
-            tell(trouble);
+            handler(trouble);
         }
     }
 
-    // Null when it is written; else what the disk said.
+    // Returns null if the edit was written, otherwise the disk's exception.
     private async Task<DiskException?> TryWriteAsync(
         VersionEdit edit, TreeVersion version, ulong durable, CancellationToken cancellationToken)
     {
@@ -184,7 +185,7 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
                 return null;
             }
 
-            await WriteNextAsync(Whole(version, durable), cancellationToken);
+            await WriteNextAsync(FullEditOf(version, durable), cancellationToken);
         }
         catch (DiskException exception)
         {
@@ -193,7 +194,7 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
 
         try
         {
-            // Not the token: what is named now is made durable, or nobody knows what is there.
+            // Not cancellable: the rename must be made durable, or it would be unknown which manifest is on disk.
             await ReplaceAsync(CancellationToken.None);
             return null;
         }
@@ -218,7 +219,7 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
         _ordinal++;
     }
 
-    private VersionEdit Whole(TreeVersion version, ulong durable)
+    private VersionEdit FullEditOf(TreeVersion version, ulong durable)
     {
         var added = new List<(int, LsmTable)>();
         var places = new List<(int, ReadOnlyMemory<byte>)>();
@@ -238,14 +239,14 @@ internal sealed class ManifestWriter(TreeCore core, ulong generation, ReadOnlyMe
         return new VersionEdit { NextNumber = core.NextNumber, DurableSequence = durable, Added = added, Pointers = places };
     }
 
-    // Until it is renamed nothing refers to it, so that whatever goes wrong here may be tried again with a new file.
-    private async Task WriteNextAsync(VersionEdit whole, CancellationToken cancellationToken)
+    // Nothing refers to the new file until it is renamed, so any failure here can be retried with a fresh file.
+    private async Task WriteNextAsync(VersionEdit fullEdit, CancellationToken cancellationToken)
     {
         IDisk disk = core.Platform.Disk;
         await disk.DeleteAsync(_nextPath, cancellationToken);
         ulong generation = _generation + 1;
         byte[] head = ManifestCodec.EncodeHead(generation);
-        byte[] record = ManifestCodec.EncodeRecord(generation, 0, whole);
+        byte[] record = ManifestCodec.EncodeRecord(generation, 0, fullEdit);
         IFile file = await disk.OpenAsync(_nextPath, FileOpenMode.CreateNew, cancellationToken);
         try
         {

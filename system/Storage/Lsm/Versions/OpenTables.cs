@@ -1,8 +1,7 @@
-// Opens tables when they are first read and closes those that were not used for longest (second chance) when too many are open.
+// Opens tables on first read, and closes the least recently used ones (second chance) when too many are open.
 //
-// Concurrency: readers of open tables pass without a lock (LsmTable). Opening and closing take turns under one AsyncLock. A table that was
-// ended because no version refers to it any more is reported as gone: whoever asked has an old version, and asks again with the present
-// one.
+// Concurrency: readers of open tables take no lock (LsmTable). Opening and closing are serialised by one AsyncLock. A table that was
+// retired because no version refers to it is reported as gone: the caller has an old version, and retries with the current one.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
@@ -22,22 +21,23 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
 
     public BlockCache Cache { get; } = new(options.BlockCacheBytes);
 
-    /// <summary>Tables that were closed under a lease which is still not given back.</summary>
+    /// <summary>Number of tables that were closed while leased, and whose leases are still outstanding.</summary>
     public int LeasedAfterClose => _closedTables.Count(static table => table.IsLeasedAfterEnd);
 
     public string PathOf(ulong number) => DiskPath.Join(options.Folder, TreeFiles.TableOf(number));
 
     /// <summary>
-    /// The reader of a table, opened if need be; null if the table is gone. Give the lease back with <see cref="LsmTable.Return"/>.
+    /// Leases the reader of a table, opening it if necessary; returns null if the table is gone. Return the lease with <see
+    /// cref="LsmTable.Return"/>.
     /// </summary>
     /// <exception cref="LsmCorruptException">The table is damaged or missing.</exception>
-    /// <exception cref="DiskException">It could not be read.</exception>
+    /// <exception cref="DiskException">The table could not be read.</exception>
     public async ValueTask<TableReader?> LeaseAsync(LsmTable table, CancellationToken cancellationToken) =>
         table.TryLease(out TableReader reader) ? reader
         : table.IsGone ? null
         : await OpenAsync(table, cancellationToken);
 
-    /// <summary>Ends a table that no version refers to, and deletes its file. False while somebody still reads it.</summary>
+    /// <summary>Retires a table that no version refers to, and deletes its file. Returns false while a reader still holds it.</summary>
     public async Task<bool> TryDeleteAsync(LsmTable table)
     {
         using AsyncLock.Holder holder = await _turn.EnterAsync(CancellationToken.None);
@@ -56,7 +56,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
         return true;
     }
 
-    /// <summary>Closes all files. Nobody may be reading, and nothing can be opened afterwards.</summary>
+    /// <summary>Closes all files. No read may be in progress, and no table can be opened afterwards.</summary>
     public async Task CloseAsync()
     {
         using AsyncLock.Holder holder = await _turn.EnterAsync(CancellationToken.None);
@@ -104,7 +104,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
 
         reader.YieldsBeforeReads = options.YieldBeforeReads;
         bool opened = table.TryOpen(reader, RangeTombstoneSet.Of(reader.RangeTombstones));
-        Invariant.Check(opened, "tables are opened and ended in turns");
+        Invariant.Check(opened, "tables are never opened and ended concurrently");
         _open.Add(table);
         await CloseUnusedAsync();
         return reader;
@@ -112,7 +112,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
 
     private async ValueTask CloseUnusedAsync()
     {
-        // Two rounds: the first takes the marks away.
+        // Two rounds, because the first may only clear the marks.
         for (int tries = _open.Count * 2; tries > 0 && _open.Count > options.TablesOpenMax; tries--)
         {
             _hand = _hand >= _open.Count ? 0 : _hand;

@@ -1,16 +1,16 @@
-// Reads a manifest back. A record is written only after the one before it is durable, so only the last one can be torn: a bad record with
-// a whole one behind it, or one that is whole but impossible, means damage, and the tree is not opened.
+// Reads a manifest. A record is written only after the previous one is durable, so only the last record can be torn. A bad record followed
+// by an intact one, or an intact record with impossible content, is corruption, and the tree is not opened.
 
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Lsm.Versions;
 
-/// <summary>What a manifest says.</summary>
+/// <summary>The state recovered from a manifest.</summary>
 /// <param name="Generation">The generation of the file; 0 if there is none.</param>
 /// <param name="Version">The tables.</param>
 /// <param name="NextNumber">The first unused file number.</param>
-/// <param name="DurableSequence">Tables hold everything up to it.</param>
-/// <param name="Pointers">Where the next compaction of each level goes on.</param>
+/// <param name="DurableSequence">The tables hold all batches up to this sequence.</param>
+/// <param name="Pointers">The key after which each level's next compaction starts.</param>
 /// <param name="BytesCut">Bytes of a torn last record, never acknowledged.</param>
 internal sealed record RecoveredManifest(
     ulong Generation,
@@ -24,7 +24,7 @@ internal sealed record RecoveredManifest(
         new(0, TreeVersion.Empty(levels), 1, 0, new ReadOnlyMemory<byte>[levels], 0);
 
     /// <exception cref="LsmCorruptException">The file is damaged.</exception>
-    /// <exception cref="DiskException">It could not be read.</exception>
+    /// <exception cref="DiskException">The file could not be read.</exception>
     public static async Task<RecoveredManifest> ReadAsync(IDisk disk, string path, int levels, CancellationToken cancellationToken)
     {
         await using IFile file = await disk.OpenAsync(path, FileOpenMode.Existing, cancellationToken);
@@ -52,7 +52,7 @@ internal sealed record RecoveredManifest(
         {
             if (own != ordinal)
             {
-                throw new LsmCorruptException(path, at, $"record {own} stands where record {ordinal} belongs");
+                throw new LsmCorruptException(path, at, $"found record {own} where record {ordinal} belongs");
             }
 
             recovered = recovered.After(path, at, payload);
@@ -66,11 +66,11 @@ internal sealed record RecoveredManifest(
             throw new LsmCorruptException(path, at, "its first record is damaged");
         }
 
-        for (int behind = at + 1; behind < bytes.Length; behind++)
+        for (int later = at + 1; later < bytes.Length; later++)
         {
-            if (ManifestCodec.TryReadRecord(bytes[behind..], generation, out _, out _))
+            if (ManifestCodec.TryReadRecord(bytes[later..], generation, out _, out _))
             {
-                throw new LsmCorruptException(path, at, $"a record is damaged, and a whole one follows at offset {behind}");
+                throw new LsmCorruptException(path, at, $"a record is damaged, and an intact one follows at offset {later}");
             }
         }
 
@@ -139,7 +139,7 @@ internal sealed record RecoveredManifest(
         {
             if (level >= Version.Levels.Length)
             {
-                return $"a table lies in level {level}, and there are {Version.Levels.Length} (LsmOptions.LevelCount)";
+                return $"a table lies in level {level}, but the level count is {Version.Levels.Length} (LsmOptions.LevelCount)";
             }
 
             if (table.Number >= edit.NextNumber || !numbers.Add(table.Number))
@@ -152,7 +152,7 @@ internal sealed record RecoveredManifest(
         {
             if (level >= Version.Levels.Length)
             {
-                return $"a pointer belongs to level {level}, and there are {Version.Levels.Length} (LsmOptions.LevelCount)";
+                return $"a pointer belongs to level {level}, but the level count is {Version.Levels.Length} (LsmOptions.LevelCount)";
             }
         }
 

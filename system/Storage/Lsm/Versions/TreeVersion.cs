@@ -1,7 +1,8 @@
-// Which tables make up the tree. Immutable; a change makes a new version, and readers keep the one they began with. Level 0 holds flushed
-// memtables, which overlap, newest first; in each level below, the tables are in key order and no key lies in two of them.
+// The tables that make up the tree. Immutable: a change creates a new version, and readers keep the one they began with. Level 0 holds
+// flushed memtables, which overlap, newest first. In each lower level the tables are in key order, and no key lies in two of them.
 //
-// What a newer level says about a key is newer than what an older one says: tables move down only together with everything they overlap.
+// A key's versions in an upper level are newer than those in a lower level, because tables move down only together with all the tables they
+// overlap.
 
 namespace SimGraph.Storage.Lsm.Versions;
 
@@ -19,10 +20,10 @@ internal sealed class TreeVersion
         Levels = copies;
     }
 
-    /// <summary>Tables of each level: the first newest first, the others in key order.</summary>
+    /// <summary>The tables of each level: newest first in level 0, and in key order in the others.</summary>
     public LsmTable[][] Levels { get; }
 
-    /// <summary>Who uses it. Guarded by the tree's lock.</summary>
+    /// <summary>Reference count. Guarded by the tree's lock.</summary>
     public int References { get; set; }
 
     public static TreeVersion Empty(int levels)
@@ -58,7 +59,8 @@ internal sealed class TreeVersion
     }
 
     /// <summary>
-    /// Index of the first table of a level below the first whose largest key is not below the key; the level's length if there is none.
+    /// For a level other than 0, returns the index of the first table whose largest key is not below the key, or the level's length if
+    /// there is none.
     /// </summary>
     public static int FirstReaching(LsmTable[] tables, ReadOnlySpan<byte> key)
     {
@@ -92,7 +94,7 @@ internal sealed class TreeVersion
         }
     }
 
-    /// <summary>True if a level from <paramref name="firstLevel"/> on may hold something about the keys.</summary>
+    /// <summary>True if <paramref name="firstLevel"/> or a lower level may hold keys in the range.</summary>
     public bool AnyOverlapping(int firstLevel, ReadOnlySpan<byte> smallest, ReadOnlySpan<byte> largest)
     {
         for (int level = firstLevel; level < Levels.Length; level++)
@@ -140,7 +142,7 @@ internal sealed class TreeVersion
         return new TreeVersion(levels);
     }
 
-    /// <summary>What is wrong with the order of a level's tables; null if nothing is.</summary>
+    /// <summary>Describes an ordering violation among a level's tables; null if there is none.</summary>
     public string? DisorderOf(int level)
     {
         LsmTable[] tables = Levels[level];
