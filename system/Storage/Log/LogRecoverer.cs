@@ -32,20 +32,20 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
     {
         await disk.CreateDirectoryAsync(options.Directory, cancellationToken);
         List<ulong> sequences = await ListSegmentsAsync(cancellationToken);
-        int firstAfterGap = LeftoverSegments.CountIn(sequences);
-        for (int i = firstAfterGap; i < sequences.Count; i++)
+        int afterGap = LeftoverSegments.CountIn(sequences);
+        for (int i = afterGap; i < sequences.Count; i++)
         {
             await ReplaySegmentAsync(sequences[i], isLast: i == sequences.Count - 1, cancellationToken);
         }
 
         string? reason = _replay.Finish();
-        if (firstAfterGap > 0)
+        if (afterGap > 0)
         {
-            var leftovers = new LeftoverSegments(disk, options, sequences[..firstAfterGap]);
+            var leftovers = new LeftoverSegments(disk, options, sequences[..afterGap]);
             if (reason is not null || !await leftovers.AreCoveredAsync(_replay, cancellationToken))
             {
-                ulong missing = sequences[firstAfterGap - 1] + 1;
-                throw new LogCorruptException(options.Directory, 0, $"segment {missing} is missing before segment {sequences[firstAfterGap]}");
+                ulong missing = sequences[afterGap - 1] + 1;
+                throw new LogCorruptException(options.Directory, 0, $"segment {missing} is missing before segment {sequences[afterGap]}");
             }
 
             await leftovers.RemoveAsync(probes, logger, cancellationToken);
