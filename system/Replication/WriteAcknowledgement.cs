@@ -1,26 +1,28 @@
 namespace SimGraph.Replication;
 
 /// <summary>
-/// When a client is told that its write is done. It changes what the client knows, never what becomes of the write: the log and the state
-/// machine are the same in all of them.
+/// When a write is acknowledged to the client. The level affects only what the client knows, never the fate of the write: the log and the
+/// state machine behave the same for all levels.
 /// </summary>
 public enum WriteAcknowledgement : byte
 {
-    /// <summary>As the cluster is configured.</summary>
+    /// <summary>The level that the cluster is configured with.</summary>
     ClusterDefault = 0,
 
     /// <summary>
-    /// When the leader's own disk has it. The answer says where in the log it stands and nothing about its result. It is lost if the
-    /// leader is replaced before a quorum has it, and a read may not see it yet.
+    /// When the write is durable on the leader. The response gives its log position, but not its result. The write is lost if the leader is
+    /// replaced before a quorum has it, and a read may not see it yet.
     /// </summary>
     Asynchronous = 1,
 
-    /// <summary>When a quorum has it durably and the leader has applied it: it is never lost, and every later read sees it.</summary>
+    /// <summary>
+    /// When the write is durable on a quorum and the leader has applied it. It is never lost, and every later read sees it.
+    /// </summary>
     Quorum = 2,
 
     /// <summary>
-    /// As for a quorum, and every voter and learner of the configuration has it durably. As long as one of them is away, the outcome is
-    /// unknown.
+    /// Like <see cref="Quorum"/>, but the write must also be durable on every voter and learner. While one of them is unavailable, the
+    /// outcome is reported as unknown.
     /// </summary>
     All = 3,
 }

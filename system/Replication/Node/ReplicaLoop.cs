@@ -1,9 +1,8 @@
-// The one task that owns the consensus core and the pending requests of a node. A turn drains everything that is queued, then does what
-// the core has ready: it sends what promises nothing, makes the log durable, sends votes and acknowledgements, and hands committed entries
-// to the StateWorker, which does not hold it up. Batching comes from the turn itself, as everything that arrived during one flush shares
-// the next.
+// The single task that owns a node's consensus core and pending requests. A turn drains the queue, then does the core's ready work: it
+// sends the messages that promise nothing, makes the log durable, sends votes and acknowledgements, and hands committed entries to the
+// StateWorker without waiting for it. Batching follows from the turn itself: everything that arrives during one flush shares the next.
 //
-// Fault model: any failure of log or tree, and any broken invariant, ends the loop: nothing is sent or acknowledged after it.
+// Fault model: any failure of the log or the tree, or any broken invariant, ends the loop; nothing is sent or acknowledged afterwards.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Peers;
@@ -17,7 +16,7 @@ namespace SimGraph.Replication.Node;
 /// <summary>The event loop of a node.</summary>
 internal sealed class ReplicaLoop
 {
-    // Events of one turn: ready work must not wait without bound behind a flood of requests.
+    // Bounds the events per turn, so that a flood of requests cannot starve the ready work.
     private const int TurnEventsMax = 1024;
 
     private readonly ReplicaParts _parts;
@@ -58,13 +57,13 @@ internal sealed class ReplicaLoop
         _shownTerm = parts.Core.Term;
     }
 
-    /// <summary>Runs until the inbox is closed, then answers those who wait. <see cref="EndAsync"/> must follow.</summary>
+    /// <summary>Runs until the inbox is closed, then answers the pending requests. <see cref="EndAsync"/> must follow.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         _observer?.Started(_restored!.Hard, _core.Last, _machine);
         _observer?.LogPersisted(_restored!.Start, _restored.Entries);
 
-        // Otherwise the recovered entries stay in memory after the log is cut.
+        // Otherwise the recovered entries would stay in memory after the log is compacted.
         _restored = null;
         FollowMembership();
         do
@@ -102,14 +101,14 @@ internal sealed class ReplicaLoop
         _requests.Close();
     }
 
-    /// <summary>Waits until nothing runs that the loop has begun, whatever became of it.</summary>
+    /// <summary>Drops queued work and waits for the running operations that the loop started.</summary>
     public async Task EndAsync()
     {
         await _queries.EndAsync();
         await _state.EndAsync();
     }
 
-    /// <summary>Waits until nothing runs beside the loop that it has begun.</summary>
+    /// <summary>Completes all queued state work and queries.</summary>
     private async Task SettleAsync(CancellationToken cancellationToken)
     {
         await _state.SettleAsync(cancellationToken);
@@ -124,7 +123,7 @@ internal sealed class ReplicaLoop
             switch (occurred.Kind)
             {
                 case ReplicaEventKind.Message:
-                    // Ready tells by position which snapshot to install, so each is worked off before the next is looked at.
+                    // Ready identifies the snapshot to install by position, so each one is handled before the next event is read.
                     _received = occurred.Snapshot;
                     if (_received is null || !_parts.Probes.Buggify("repl.lose-snapshot"))
                     {
@@ -140,7 +139,7 @@ internal sealed class ReplicaLoop
                     _requests.CollectRead(occurred);
                     break;
                 case ReplicaEventKind.Inspection when !stopping:
-                    Look(occurred.Inspection!);
+                    Inspect(occurred.Inspection!);
                     break;
                 case ReplicaEventKind.LeaseQuery when !stopping:
                     _requests.CollectLeaseRead(occurred);
@@ -159,14 +158,14 @@ internal sealed class ReplicaLoop
 
         if (_requests.WantsLease)
         {
-            // Read after the queries came, or a lease that ran out before could pass for one that holds.
+            // Read the clock after the queries arrived, or an expired lease could appear valid.
             ObserveClock();
         }
 
         _requests.SubmitReads();
     }
 
-    private void Look(ReplicaInspection inspection)
+    private void Inspect(ReplicaInspection inspection)
     {
         if (!inspection.LookAtLog(_core, _state.Applied))
         {
@@ -213,13 +212,13 @@ internal sealed class ReplicaLoop
     {
         if (ready.Snapshot is { } position)
         {
-            // Who installs a state follows: what it has to say are answers.
+            // A node that installs a snapshot is a follower, so it sends only responses, which must wait for the installation.
             await InstallAsync(ready, position, cancellationToken);
             FollowMembership();
         }
         else
         {
-            // Followers write while this node does.
+            // Send first, so that followers write concurrently with this node.
             FollowMembership();
             SendAll(ready.Messages, promises: false);
             await PersistAsync(ready, cancellationToken);
@@ -239,15 +238,15 @@ internal sealed class ReplicaLoop
     {
         if (ready.Hard is not null || ready.Entries.Count > 0)
         {
-            // The cast matters: a bare null would become empty memory, a state that nobody meant.
+            // The cast matters: a bare null would convert to empty memory, which would be written as a state.
             ReadOnlyMemory<byte>? state = ready.Hard is { } hard ? hard.Encode() : (ReadOnlyMemory<byte>?)null;
             await _parts.Log.AppendAsync(new LogBatch { State = state, Entries = ready.Entries }, cancellationToken);
             _observer?.LogPersisted(start: null, ready.Entries);
         }
     }
 
-    // The term before the state: a crash in between must not leave a state of a term that this node has not heard of. The log's start
-    // last: recovery finds a state that is newer than the log, and cuts the log itself.
+    // The term is written before the state, so that a crash in between cannot leave a state from a term that this node has not recorded.
+    // The log's start is written last: recovery detects a state that is newer than the log, and moves the start itself.
     private async Task InstallAsync(Ready ready, LogPosition position, CancellationToken cancellationToken)
     {
         Invariant.Check(
@@ -275,7 +274,7 @@ internal sealed class ReplicaLoop
         _observer?.SnapshotInstalled(position, _machine);
     }
 
-    // The core had no use for it.
+    // Abandons a received snapshot that the core did not need.
     private async Task AbandonReceivedAsync()
     {
         if (_received is { } refused)
@@ -292,7 +291,7 @@ internal sealed class ReplicaLoop
             ConsensusMessage message = messages[i];
             if (message.IsPromise != promises || _parts.Peers.SenderTo(message.To) is not { } sender)
             {
-                // A stranger of whom nobody said where it is, or this node stops: lost, as messages may be.
+                // The receiver's address is unknown, or this node is stopping. Raft tolerates the lost message.
                 continue;
             }
 
@@ -338,7 +337,7 @@ internal sealed class ReplicaLoop
         _parts.Ticks.Rest(_core.IsLogCrowded || _requests.WaitingRequests > 0 ? 0 : _core.QuietTicks);
     }
 
-    // Once in the life of a folder: when an applied entry says to which cluster it belongs.
+    // Runs once per data folder, when an applied entry establishes the cluster UID.
     private async ValueTask JoinClusterAsync(ulong applied)
     {
         ClusterUid cluster = _core.Membership.Cluster;
@@ -366,11 +365,11 @@ internal sealed class ReplicaLoop
             AnnouncedRole.Of(_shownRole), _shownTerm, _core.Membership.Find(_parts.Options.Self)?.Priority ?? 0);
     }
 
-    // The log is cut at the flush before the one just made: the entries between the two let a slow follower catch up without a snapshot.
-    // Not where the log is crowded: then it is cut as far as it can be.
+    // The log is compacted up to the previous flush, not the latest, so that a slow follower can catch up without a snapshot. A crowded log
+    // is compacted as far as possible.
     private async Task CutLogAsync(CancellationToken cancellationToken)
     {
-        // Segments are deleted in the background. A failure of that ends the loop in its next turn.
+        // Segments are deleted in the background. A failed deletion ends the loop in its next turn.
         await (_truncating.IsCompleted ? _truncating : Task.CompletedTask);
         LogPosition cut = default;
         if (_parts.Flusher.TakeFlushed() is { } flushed && flushed.Index > _durable.Index)

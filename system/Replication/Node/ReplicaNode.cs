@@ -1,12 +1,12 @@
 // One node of a cluster, from opening its files to closing them.
 //
-// Lifecycle: Start once, Stop any number of times from anywhere, also before or during Start; a stopped node stays stopped. Both run under
-// one lock; Stop cancels a Start in progress first. What Start opened is held in one object, so that a Start that fails half-way and a
-// Stop close the same things in the same order: requests are refused, the loop ends and answers who waits, clients take their answers,
-// peers are cut off, the log is flushed last.
+// Lifecycle: Start once, Stop any number of times from anywhere, even before or during Start; a stopped node stays stopped. Both run under
+// one lock, and Stop first cancels a Start in progress. One object holds everything that Start opened, so that a failed Start and a Stop
+// close the same things in the same order: new requests are refused, the loop ends and answers pending ones, clients receive their
+// responses, peers are disconnected, and the log is flushed last.
 //
-// Fault model: see ReplicaLoop for what ends a node from within. Then nothing is acknowledged any more, Completion faults, and StopAsync
-// is still to be called to release what is left.
+// Fault model: ReplicaLoop lists the internal failures that end a node. After one, nothing more is acknowledged, Completion faults, and
+// StopAsync must still be called to release the remaining resources.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Discovery;
@@ -20,7 +20,7 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Replication.Node;
 
 /// <summary>A replica: consensus, log, state machine, peers and clients. Thread-safe.</summary>
-#pragma warning disable CA1001 // StopAsync is the end of it; the token source holds no timer and no handle.
+#pragma warning disable CA1001 // StopAsync ends its lifetime; the token source holds no timer and no handle.
 public sealed class ReplicaNode
 #pragma warning restore CA1001
 {
@@ -36,10 +36,10 @@ public sealed class ReplicaNode
     private DataFolder? _folder;
     private bool _started;
 
-    /// <param name="platform">Everything outside.</param>
+    /// <param name="platform">Clock, disk, network and tasks.</param>
     /// <param name="options">Validated here.</param>
-    /// <param name="observer">Sees what the node decides.</param>
-    /// <exception cref="ArgumentException">The options make no sense.</exception>
+    /// <param name="observer">Observes the node's decisions.</param>
+    /// <exception cref="ArgumentException">The options are invalid.</exception>
     public ReplicaNode(IPlatform platform, ReplicaOptions options, IReplicaObserver? observer = null)
     {
         ArgumentNullException.ThrowIfNull(platform);
@@ -51,10 +51,10 @@ public sealed class ReplicaNode
         _logger = platform.Logging.CreateLogger("SimGraph.Replication");
     }
 
-    /// <summary>Ends when the node has stopped; faults, at once, with the error that ended it from within.</summary>
+    /// <summary>Completes when the node has stopped; faults at once if an internal error ends it.</summary>
     public Task Completion => _completion.Task;
 
-    /// <summary>What the node looks like now; all zero before it runs.</summary>
+    /// <summary>The node's current status; default values before it runs.</summary>
     public ReplicaStatus Status
     {
         get
@@ -67,8 +67,8 @@ public sealed class ReplicaNode
     }
 
     /// <summary>
-    /// The graph as this node has applied it, to be read from snapshots of it; it may lag behind the cluster. Null before it runs. Ask
-    /// anew for each snapshot: a state that a leader sends takes its place.
+    /// The graph as this node has applied it, to be read through snapshots; it may lag the cluster. Null before the node runs. Read this
+    /// property again for each snapshot, because a state received from a leader replaces the graph.
     /// </summary>
     public GraphStore? Graph
     {
@@ -82,8 +82,8 @@ public sealed class ReplicaNode
     }
 
     /// <summary>
-    /// Who discovery has found, and who of them lives, as this node sees it; null without discovery, or before it has started. For tools:
-    /// no safety rests on it.
+    /// The members that discovery has found, and their liveness as this node sees it; null without discovery, or before it has started. For
+    /// tools only: safety does not depend on it.
     /// </summary>
     public MemberSnapshot? Found
     {
@@ -97,25 +97,25 @@ public sealed class ReplicaNode
     }
 
     /// <summary>
-    /// Takes the data folder: nobody else can use it until this node has stopped. <see cref="StartAsync"/> does it too; a host that keeps
-    /// files of its own in the folder does it first.
+    /// Locks the data folder until this node has stopped. <see cref="StartAsync"/> also does this; a host that keeps its own files in the
+    /// folder calls this method first.
     /// </summary>
-    /// <exception cref="InvalidOperationException">The folder was taken before.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled, or the node was stopped, before or meanwhile.</exception>
+    /// <exception cref="InvalidOperationException">The folder was already taken.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled, or the node was stopped before or during the call.</exception>
     /// <exception cref="DataFolderException">The folder is in use, or belongs to another node or cluster.</exception>
-    /// <exception cref="RecoveryException">A restore made the folder for another cluster, or did not complete.</exception>
+    /// <exception cref="RecoveryException">The folder was restored for another cluster, or its restore did not complete.</exception>
     public async Task TakeFolderAsync(CancellationToken cancellationToken)
     {
         using var linked = new LinkedCancellation(cancellationToken, _stopRequested.Token);
         using AsyncLock.Holder turn = await _lifecycle.EnterAsync(linked.Token);
         linked.Token.ThrowIfCancellationRequested();
         _folder = _folder is null ? await OpenFolderAsync(linked.Token)
-            : throw new InvalidOperationException($"node {_options.Self.Value} has taken its data folder before");
+            : throw new InvalidOperationException($"node {_options.Self.Value} has already taken its data folder");
     }
 
     /// <summary>Recovers and begins to take part. Leaves nothing open when it fails.</summary>
-    /// <exception cref="InvalidOperationException">Started before.</exception>
-    /// <exception cref="OperationCanceledException">The token was cancelled, or the node was stopped, before or meanwhile.</exception>
+    /// <exception cref="InvalidOperationException">The node was already started.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled, or the node was stopped before or during the call.</exception>
     /// <exception cref="Storage.Log.LogCorruptException">The log is damaged.</exception>
     /// <exception cref="Storage.Log.WriteAheadLogException">The disk failed.</exception>
     /// <exception cref="DataFolderException">The folder is in use, belongs to another node or cluster, or has lost a part of its
@@ -123,7 +123,7 @@ public sealed class ReplicaNode
     /// <exception cref="RecoveryException">Log and state do not belong together, or a restore made the folder for another cluster or did
     /// not complete.</exception>
     /// <exception cref="BootCounterException">Discovery's boot counter is damaged.</exception>
-    /// <exception cref="Runtime.Network.NetworkException">The address cannot be listened at.</exception>
+    /// <exception cref="Runtime.Network.NetworkException">The node cannot listen on the address.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (_stopRequested.IsCancellationRequested)
@@ -157,7 +157,7 @@ public sealed class ReplicaNode
         }
         catch (Exception exception)
         {
-            // To be told to stop is no error: then it ends as any stop does.
+            // Cancellation is not an error, so the node ends as it does for any stop.
             if (exception is not OperationCanceledException)
             {
                 Fault(exception);
@@ -180,11 +180,12 @@ public sealed class ReplicaNode
     }
 
     /// <summary>
-    /// Stops: refuses requests, answers those who wait, ends every task, flushes the log and closes every handle. Idempotent, safe from
-    /// anywhere at any time but from the node's own observer. All callers wait for the same end.
+    /// Refuses new requests, answers pending ones, ends every task, flushes the log and closes every handle. Idempotent, and safe to call
+    /// at any time from anywhere except the node's own observer. All callers wait for the same shutdown.
     /// </summary>
-    /// <exception cref="StopTimeoutException">Something did not end within <see cref="ReplicaOptions.StopBound"/>; a later call waits
-    /// again.</exception>
+    /// <exception cref="StopTimeoutException">
+    /// The shutdown did not finish within <see cref="ReplicaOptions.StopBound"/>; a later call waits again.
+    /// </exception>
     public async Task StopAsync()
     {
         _stopRequested.Cancel();
@@ -206,7 +207,9 @@ public sealed class ReplicaNode
         _completion.TrySetResult();
     }
 
-    /// <summary>Lets somebody look at log and state. False when the node does not run: there will be no look.</summary>
+    /// <summary>
+    /// Queues an inspection of the log and the state. False if the node is not running, in which case the inspection never runs.
+    /// </summary>
     internal async Task<bool> InspectAsync(ReplicaInspection inspection, CancellationToken cancellationToken)
     {
         RunningReplica? running;
@@ -241,7 +244,7 @@ public sealed class ReplicaNode
     {
         if (_completion.TrySetException(exception))
         {
-            // Seen here, so that nobody has to look at it.
+            // Mark the exception as observed, so that callers need not await Completion.
             _ = _completion.Task.Exception;
         }
     }

@@ -8,169 +8,170 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>How a node of a cluster runs. <see cref="Validate"/> says what is wrong with it.</summary>
+/// <summary>Options for a node of a cluster, checked by <see cref="Validate"/>.</summary>
 public sealed record ReplicaOptions
 {
-    /// <summary>This node.</summary>
     public required NodeId Self { get; init; }
 
     /// <summary>
-    /// The voters of a cluster that never ran, each with the address at which the others and clients reach it; this node among them. Of a
-    /// cluster that ran, its log says who belongs to it. Empty for a node that is to be added to a running cluster.
+    /// The voters of a new cluster, including this node, each with its address for peers and clients. Once the cluster has run, its log
+    /// defines the membership. Empty for a node that will be added to a running cluster.
     /// </summary>
     public required ImmutableSortedDictionary<NodeId, NetworkAddress> Members { get; init; }
 
     /// <summary>
-    /// Priorities of <see cref="Members"/>; 0 for those that are not named. The one with the highest is to lead, if its log is as good as
-    /// the others'.
+    /// Priorities of <see cref="Members"/>; 0 for those not listed. The member with the highest priority should lead, if its log is up to
+    /// date.
     /// </summary>
     public ImmutableSortedDictionary<NodeId, byte> Priorities { get; init; } = ImmutableSortedDictionary<NodeId, byte>.Empty;
 
     /// <summary>
-    /// Further voters of a cluster that never ran, of whom only the number is known: <see cref="Discovery"/> finds their addresses. The
-    /// same on every node, as <see cref="Members"/> are; this node may be among them, with an <see cref="AdvertisedAddress"/>.
+    /// Additional voters of a new cluster, known only by id; <see cref="Discovery"/> finds their addresses. Must be the same on every node,
+    /// like <see cref="Members"/>. May include this node if it has an <see cref="AdvertisedAddress"/>.
     /// </summary>
     public ImmutableSortedSet<NodeId> VotersToFind { get; init; } = [];
 
     /// <summary>
-    /// How this node makes itself known and finds members at other addresses than the membership's; null for not at all.
+    /// How this node announces itself and finds members that are not at their address in the membership; null disables discovery.
     /// </summary>
     public NodeDiscoveryOptions? Discovery { get; init; }
 
     /// <summary>
-    /// Where the others reach this node, if it is not its address among <see cref="Members"/>. Others learn of another one by
-    /// <see cref="Discovery"/>.
+    /// The address at which other nodes reach this one, if it differs from its address in <see cref="Members"/>. Other nodes learn it
+    /// through <see cref="Discovery"/>.
     /// </summary>
     public NetworkAddress? AdvertisedAddress { get; init; }
 
     /// <summary>
-    /// How much faster the monotonic clock of one machine may run than another's, for reads by lease: 0.01 is one percent. The same on
-    /// every member. Null: a read by lease is confirmed by a round of heartbeats, like any other. The clock must count the time in which
-    /// its machine is suspended, as that of a real process does. It cannot where a hypervisor pauses a virtual
-    /// machine whose operating system is not told: leave this null there.
+    /// For lease reads, how much faster one machine's monotonic clock may run than another's: 0.01 is one percent. Must be the same on
+    /// every member. If null, a lease read is confirmed by a round of heartbeats, like any other read. The clock must include the time
+    /// during which its machine is suspended, as the real platform's clock does. It cannot if a hypervisor pauses a virtual machine without
+    /// notifying the guest; leave this null there.
     /// </summary>
     public double? LeaseDriftBound { get; init; }
 
     /// <summary>
-    /// When writes are acknowledged whose clients leave it to the cluster. Quorum. It counts on whoever leads: set it alike on every
-    /// member.
+    /// The acknowledgement for writes whose clients do not choose one. The current leader's setting applies, so use the same value on every
+    /// member. Default Quorum.
     /// </summary>
     public WriteAcknowledgement DefaultAcknowledgement { get; init; } = WriteAcknowledgement.Quorum;
 
     /// <summary>
-    /// How long the leader waits for every member to have an applied write that is to be acknowledged by all, before it says that the
-    /// outcome is unknown. 10 s.
+    /// For a write that all members must acknowledge: how long the leader waits for them after applying it, before it reports an unknown
+    /// outcome. Default 10 s.
     /// </summary>
     public TimeSpan AcknowledgeAllLimit { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// How long a snapshot that broke off is kept, on either side, so that it can go on, and a state that is frozen for a backup whose
-    /// taker is silent. 30 s.
+    /// How long either side keeps an interrupted snapshot for resumption, and how long a state stays frozen for a silent backup client.
+    /// Default 30 s.
     /// </summary>
     public TimeSpan SnapshotKeepLimit { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Name of the cluster: nodes and clients of another one are refused.</summary>
+    /// <summary>Name of the cluster; nodes and clients of other clusters are refused.</summary>
     public string ClusterId { get; init; } = "simgraph";
 
-    /// <summary>Where to listen, if not where the others reach this node.</summary>
+    /// <summary>The address to listen on, if it differs from the address at which other nodes reach this one.</summary>
     public NetworkAddress? ListenAddress { get; init; }
 
     /// <summary>
-    /// Where this node reaches peers that it does not reach at their address in <see cref="Members"/>: behind a translation of addresses,
-    /// a tunnel or a proxy. What clients are told stays the address of the member.
+    /// Addresses to dial for peers that this node cannot reach at their address in <see cref="Members"/>, because of NAT, a tunnel or a
+    /// proxy. Leader hints for clients still use the member's address.
     /// </summary>
     public ImmutableSortedDictionary<NodeId, NetworkAddress> DialAddresses { get; init; } =
         ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty;
 
-    /// <summary>How often a leader shows that it lives. 1 s.</summary>
+    /// <summary>Time between a leader's heartbeats. Default 1 s.</summary>
     public TimeSpan HeartbeatInterval { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a follower bears silence, before a random addition of up to as much again. 5 s.</summary>
+    /// <summary>
+    /// How long a follower waits for its leader before it campaigns, plus random jitter of up to the same length. Default 5 s.
+    /// </summary>
     public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The state is made durable, and the log cut, after this many applied entries. 10,000.</summary>
+    /// <summary>The state is made durable, and the log compacted, after this many applied entries. Default 10,000.</summary>
     public int FlushEntries { get; init; } = 10_000;
 
     /// <summary>
-    /// Bytes of log entries held in memory. The state is made durable, and the log cut, the earlier the more bytes there are; a leader
-    /// that is at the limit all the same answers writes with "busy". 256 MiB.
+    /// Maximum size of the log entries held in memory. The larger the entries, the earlier the state is made durable and the log compacted.
+    /// A leader that still reaches the limit answers writes with "busy". Default 256 MiB.
     /// </summary>
     public long LogBytesMax { get; init; } = 256L * 1024 * 1024;
 
-    /// <summary>Largest snapshot accepted from a peer; it goes to the disk as it arrives. 64 GiB.</summary>
+    /// <summary>Largest snapshot accepted from a peer; it is written to disk as it arrives. Default 64 GiB.</summary>
     public long SnapshotBytesMax { get; init; } = 64L * 1024 * 1024 * 1024;
 
-    /// <summary>Bytes of a snapshot sent with one write. 256 KiB.</summary>
+    /// <summary>Size of one snapshot chunk. Default 256 KiB.</summary>
     public int SnapshotChunkBytes { get; init; } = 256 * 1024;
 
-    /// <summary>Largest command or query of a client, as sent. 1 MiB and 64 KiB.</summary>
+    /// <summary>Largest encoded command or query of a client. Default 1 MiB + 64 KiB.</summary>
     public int RequestBytesMax { get; init; } = (1024 + 64) * 1024;
 
-    /// <summary>Entries' bytes in one message to a follower; one entry always fits. 512 KiB.</summary>
+    /// <summary>Maximum size of the entries in one message to a follower; one entry always fits. Default 512 KiB.</summary>
     public int AppendBytesMax { get; init; } = 512 * 1024;
 
-    /// <summary>Largest payload of a frame. 4 MiB.</summary>
+    /// <summary>Largest payload of a frame. Default 4 MiB.</summary>
     public int FramePayloadMax { get; init; } = FrameFormat.DefaultPayloadMax;
 
-    /// <summary>How long a connection to a peer may take. 5 s.</summary>
+    /// <summary>Timeout for connecting to a peer. Default 5 s.</summary>
     public TimeSpan ConnectLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a handshake may take, on either side. 5 s.</summary>
+    /// <summary>Timeout for a handshake, on either side. Default 5 s.</summary>
     public TimeSpan HandshakeLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long one write, or the answer to a ping, may take before the connection counts as dead. 10 s.</summary>
+    /// <summary>How long one write, or the answer to a ping, may take before the connection counts as dead. Default 10 s.</summary>
     public TimeSpan WriteLimit { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// An accepted connection that says nothing for so long is closed; one to a peer over which nothing was sent for half of it, too. 5
-    /// min.
+    /// Idle time after which an accepted connection is closed. An outgoing connection to a peer is closed after half of it. Default 5 min.
     /// </summary>
     public TimeSpan IdleLimit { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// A connection of a peer or a client is ended, and may be opened anew, before it is older than this: each at an age of its own, of
-    /// three quarters of it at least. 1 h.
+    /// Maximum age of a peer or client connection. Each one is closed at a random age between three quarters of this and this, and may be
+    /// reopened. Default 1 h.
     /// </summary>
     public TimeSpan ConnectionAgeLimit { get; init; } = TimeSpan.FromHours(1);
 
     /// <summary>
-    /// How long a connection that has reached its age may take to answer what it took and to close, before it is aborted. 30 s.
+    /// How long a connection that has reached its maximum age may take to answer its pending requests and close, before it is aborted.
+    /// Default 30 s.
     /// </summary>
     public TimeSpan ConnectionRenewalLimit { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// First pause after a failed connection to a peer; doubles up to <see cref="ReconnectDelayMax"/>, with jitter. 50 ms.
+    /// Delay after the first failed connection to a peer; doubles up to <see cref="ReconnectDelayMax"/>, with jitter. Default 50 ms.
     /// </summary>
     public TimeSpan ReconnectDelayMin { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Longest pause between two attempts to reach a peer. 1 s.</summary>
+    /// <summary>Maximum delay between two attempts to reach a peer. Default 1 s.</summary>
     public TimeSpan ReconnectDelayMax { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a stop waits for the event loop and, in each scope, for tasks to end. 5 s.</summary>
+    /// <summary>How long a stop waits for the event loop and, in each scope, for tasks to end. Default 5 s.</summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a stop waits for clients to take their last answers. 500 ms.</summary>
+    /// <summary>How long a stop waits for clients to read their last responses. Default 500 ms.</summary>
     public TimeSpan DrainLimit { get; init; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Events that wait for the loop before those who post must wait. 1,024.</summary>
+    /// <summary>Maximum number of events queued for the loop; at the limit, producers wait. Default 1,024.</summary>
     public int InboxEventsMax { get; init; } = 1024;
 
-    /// <summary>Bytes of requests and messages that wait for the loop before those who post must wait. 64 MiB.</summary>
+    /// <summary>Maximum size of the requests and messages queued for the loop; at the limit, producers wait. Default 64 MiB.</summary>
     public long InboxBytesMax { get; init; } = 64L * 1024 * 1024;
 
-    /// <summary>Bytes that wait for a peer before messages to it are dropped. 8 MiB.</summary>
+    /// <summary>Maximum bytes queued for one peer; further messages are dropped. Default 8 MiB.</summary>
     public int OutboxBytesMax { get; init; } = 8 * 1024 * 1024;
 
-    /// <summary>Requests of one client connection that wait for answers before no more are read. 256.</summary>
+    /// <summary>Maximum number of unanswered requests per client connection; at the limit, no more are read. Default 256.</summary>
     public int PipelinedRequestsMax { get; init; } = 256;
 
-    /// <summary>Client connections at a time. 1,024.</summary>
+    /// <summary>Maximum number of client connections. Default 1,024.</summary>
     public int ClientConnectionsMax { get; init; } = 1024;
 
-    /// <summary>Accepted connections in their handshake at a time. 64.</summary>
+    /// <summary>Maximum number of accepted connections with a handshake in progress. Default 64.</summary>
     public int PendingHandshakesMax { get; init; } = 64;
 
-    /// <summary>States that are frozen for backups at a time. 2.</summary>
+    /// <summary>Maximum number of states frozen for backups at a time. Default 2.</summary>
     public int BackupsMax { get; init; } = 2;
 
     /// <summary>Folder of the write-ahead log on the platform's disk.</summary>
@@ -183,32 +184,32 @@ public sealed record ReplicaOptions
     public TimeSpan TickInterval => HeartbeatInterval / HeartbeatTicks;
 
     /// <summary>
-    /// Within which time a stop has ended, or has said what is still alive, whatever peers and disk do: it waits for a start, or another
-    /// stop, as long as that may take to close everything. 71 s, or 111 s with discovery.
+    /// Upper bound on the time until a stop completes or reports the tasks that are still alive, whatever the peers and the disk do. It
+    /// includes waiting for a concurrent start or stop to close everything. By default 71 s, or 111 s with discovery.
     /// </summary>
     public TimeSpan StopBound => 2 * CloseBound;
 
     /// <summary>
-    /// The loop, clients, discovery (whose stop takes up to two limits), connections, peers, a state that was being received, log, state
-    /// machine, and what is left, one after the other.
+    /// Covers stopping, in sequence: the loop, clients, discovery (up to two timeouts), connections, peers, a partly received state, the
+    /// log, the state machine, and the remaining tasks.
     /// </summary>
     internal TimeSpan CloseBound => ((Discovery is null ? 7 : 9) * StopLimit) + DrainLimit;
 
     internal const int HeartbeatTicks = 2;
 
-    // Log and tree give up before the node does, so that the node can say which of them it was.
+    // The log and the tree time out before the node does, so that the node can report which of them is stuck.
     internal WriteAheadLogOptions Log => new() { Directory = LogDirectory, StopLimit = StopLimit * 0.8 };
 
     internal StateMachineOptions EffectiveState =>
         State with { Tree = State.Tree with { StopLimit = StopLimit * 0.8, YieldBeforeReads = true } };
 
-    // The log holds what was applied since the flush before the last one, and what is applied during a flush: all of it fits into half of
-    // the log, where nothing is pressing yet.
+    // The log holds the entries applied since the second-to-last flush, plus those applied during a flush. This threshold keeps all of them
+    // within half of the log, so that it is not crowded.
     internal long FlushBytes => Math.Max(1, LogBytesMax / 8);
 
     internal long UncommittedBytesMax => Math.Clamp(LogBytesMax / 2, 1, 64L * 1024 * 1024);
 
-    // Often enough that a dead connection is noticed soon after the limit; each ping costs both sides a read.
+    // Frequent enough to detect a dead connection soon after the timeout, but no more, because each ping costs both sides a read.
     internal TimeSpan PingInterval => HeartbeatInterval > WriteLimit / 4 ? HeartbeatInterval : WriteLimit / 4;
 
     internal int ElectionTimeoutTicks => (int)Math.Ceiling(ElectionTimeout / TickInterval);
@@ -223,8 +224,8 @@ public sealed record ReplicaOptions
                 .Concat(VotersToFind.Select(node => new Member(node, string.Empty, Priorities.GetValueOrDefault(node)))),
             []);
 
-    /// <summary>Throws if the options make no sense.</summary>
-    /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
+    /// <summary>Throws if the options are invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option.</exception>
     public void Validate()
     {
         Require(Self.Value >= 1, $"Self is {Self.Value}; nodes are numbered from 1");
@@ -233,13 +234,13 @@ public sealed record ReplicaOptions
             "VotersToFind names voters without addresses, and there is no Discovery to find them");
         Require(
             !VotersToFind.Contains(Self) || AdvertisedAddress is not null,
-            $"Self, node {Self.Value}, is among VotersToFind and has no AdvertisedAddress: nobody could find it");
+            $"Self, node {Self.Value}, is among VotersToFind and has no AdvertisedAddress: no other node could find it");
         Require(VotersToFind.IsEmpty || VotersToFind[0].Value >= 1, "VotersToFind: nodes are numbered from 1");
         Require(!Members.Keys.Any(VotersToFind.Contains), "a node is among both Members and VotersToFind");
         Require(
             Members.ContainsKey(Self) || VotersToFind.Contains(Self)
                 || (Members.IsEmpty && VotersToFind.IsEmpty && AdvertisedAddress is not null),
-            $"Self, node {Self.Value}, is not among the members: add it with its address, or name nobody and an AdvertisedAddress to join "
+            $"Self, node {Self.Value}, is not among the members: add it with its address, or give only an AdvertisedAddress to join "
                 + "a running cluster");
         Require(Members.Count + VotersToFind.Count <= Membership.VotersMax, $"Members names more than {Membership.VotersMax} voters");
         foreach (KeyValuePair<NodeId, NetworkAddress> member in Members)

@@ -9,7 +9,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>What the event loop of a node drives.</summary>
+/// <summary>The components that a node's event loop drives.</summary>
 internal sealed record ReplicaParts
 {
     public required ReplicaOptions Options { get; init; }
@@ -39,14 +39,13 @@ internal sealed record ReplicaParts
     /// <summary>The data folder that the node has locked.</summary>
     public required DataFolder Folder { get; init; }
 
-    /// <summary>Judges the data folders of others.</summary>
+    /// <summary>Checks the data folders of peers.</summary>
     public required FolderGuard Folders { get; init; }
 
-    /// <summary>Is told what this node does; null without discovery.</summary>
+    /// <summary>Announces this node's role; null without discovery.</summary>
     public required DiscoveryService? Discovery { get; init; }
 
     public required TimeProvider Clock { get; init; }
 
-    /// <summary>Where the loop publishes what it looks like.</summary>
     public required PublishedStatus Status { get; init; }
 }

@@ -1,5 +1,5 @@
-// Brings log and state together after a start. The log is cut only where the state is durable, so the state is never older than the log's
-// start. A crash may have come between any two steps of installing a leader's snapshot (term, state, start of the log), so the state may
+// Reconciles the log and the state at startup. The log is compacted only up to the durable state, so the state is never older than the
+// log's start. A crash may occur between any two steps of installing a leader's snapshot (term, state, start of the log), so the state may
 // be newer than the end of the log.
 
 using SimGraph.Cluster.Consensus;
@@ -7,15 +7,17 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>What a node starts with.</summary>
-/// <param name="State">For the consensus core.</param>
-/// <param name="LogMustStartAtState">The log does not continue the state: mark its start there before anything is appended.</param>
+/// <summary>The result of a node's recovery.</summary>
+/// <param name="State">The input of the consensus core.</param>
+/// <param name="LogMustStartAtState">
+/// True if the log does not continue the state; its start must then be set to the state before anything is appended.
+/// </param>
 internal sealed record ReplicaRecovery(ConsensusState State, bool LogMustStartAtState)
 {
-    /// <param name="log">What the log held.</param>
+    /// <param name="log">The recovered log.</param>
     /// <param name="applied">The last entry that is in the state.</param>
     /// <param name="membership">The membership in the state; null if it never had one.</param>
-    /// <exception cref="RecoveryException">The log starts behind the state, or is not contiguous.</exception>
+    /// <exception cref="RecoveryException">The log starts after the state, or is not contiguous.</exception>
     public static ReplicaRecovery Combine(LogRecovery log, LogPosition applied, Membership? membership)
     {
         HardState hard = log.State is { } state ? HardState.Decode(state.Span) : default;
@@ -23,7 +25,7 @@ internal sealed record ReplicaRecovery(ConsensusState State, bool LogMustStartAt
         {
             throw new RecoveryException(
                 $"the log starts at {log.Start} but the state ends at {applied}: entries between them are missing; restore the state or "
-                    + "let this node join anew");
+                    + "let this node join again");
         }
 
         ulong expected = log.Start.Index + 1;
@@ -31,7 +33,7 @@ internal sealed record ReplicaRecovery(ConsensusState State, bool LogMustStartAt
         {
             if (entry.Index != expected++)
             {
-                throw new RecoveryException($"the log holds entry {entry.Index} where entry {expected - 1} must be");
+                throw new RecoveryException($"the log holds entry {entry.Index} instead of entry {expected - 1}");
             }
         }
 

@@ -4,8 +4,8 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>An observer that cares for some of what a node decides, and passes everything on to another one.</summary>
-/// <param name="inner">The other one; may be null.</param>
+/// <summary>Base class for an observer that handles some of a node's events, and forwards all of them to another observer.</summary>
+/// <param name="inner">The observer to forward to; may be null.</param>
 public abstract class ReplicaTap(IReplicaObserver? inner) : IReplicaObserver
 {
     public virtual void Started(HardState hard, LogPosition last, ReplicatedStateMachine state) => inner?.Started(hard, last, state);

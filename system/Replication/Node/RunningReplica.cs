@@ -17,11 +17,11 @@ using SimGraph.Storage.Lsm;
 namespace SimGraph.Replication.Node;
 
 /// <summary>
-/// What a started node holds, and the order in which it is opened and closed. Opened and closed once, by its <see cref="ReplicaNode"/>.
+/// The resources of a started node, and the order in which they are opened and closed. Used once, by its <see cref="ReplicaNode"/>.
 /// </summary>
 internal sealed class RunningReplica
 {
-    // Looking at every connection at every tick would cost more than it tells.
+    // Checking every connection on every tick would cost more than it is worth.
     private const int TicksPerWatch = 4;
 
     private readonly IPlatform _platform;
@@ -48,13 +48,13 @@ internal sealed class RunningReplica
     private volatile bool _loopIsLate;
     private bool _begun;
 
-    /// <param name="platform">Everything outside.</param>
-    /// <param name="options">Validated.</param>
-    /// <param name="folder">Opened; the caller closes it last.</param>
+    /// <param name="platform">Clock, disk, network and tasks.</param>
+    /// <param name="options">Already validated.</param>
+    /// <param name="folder">Already open; the caller closes it last.</param>
     /// <param name="scope">Owns every task of the node; stopped by <see cref="CloseAsync"/>.</param>
-    /// <param name="observer">Sees what the node decides.</param>
-    /// <param name="logger">For all parts.</param>
-    /// <param name="fail">Called, on the loop, with the error that ends the node from within.</param>
+    /// <param name="observer">Observes the node's decisions.</param>
+    /// <param name="logger">Shared by all components.</param>
+    /// <param name="fail">Called on the loop with the internal error that ends the node.</param>
     public RunningReplica(
         IPlatform platform, ReplicaOptions options, DataFolder folder, TaskScope scope, IReplicaObserver? observer, ILogger logger,
         Action<Exception> fail)
@@ -78,18 +78,17 @@ internal sealed class RunningReplica
         _peers = new PeerDirectory(platform, options, _folders, _discovery, _inbox, _peerScope, logger);
     }
 
-    /// <summary>True once everything is closed.</summary>
     public bool IsClosed { get; private set; }
 
-    /// <summary>Who discovery has found; null without it, or before it has started.</summary>
+    /// <summary>The members that discovery has found; null without discovery, or before it has started.</summary>
     public MemberSnapshot? Found => _discovery?.Members;
 
     /// <summary>The graph that is applied here; null until the node begins.</summary>
     public GraphStore? Graph => _begun ? _machine?.Graph : null;
 
     /// <summary>
-    /// Takes the ports, then recovers the state. Nothing runs yet but discovery, the tasks of log and tree, and one that tells callers
-    /// that the node is starting.
+    /// Opens the ports, then recovers the state. Only discovery, the tasks of the log and the tree, and the accept task run at this point;
+    /// the accept task answers that the node is starting.
     /// </summary>
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
@@ -126,17 +125,16 @@ internal sealed class RunningReplica
         _inbound.Serve(_machine!);
     }
 
-    /// <summary>Lets somebody look at log and state. False when the node stops.</summary>
+    /// <summary>Queues an inspection of the log and the state. False if the node is stopping.</summary>
     public async Task<bool> InspectAsync(ReplicaInspection inspection, CancellationToken cancellationToken) =>
         await _inbox.PostAsync(new ReplicaEvent { Kind = ReplicaEventKind.Inspection, Inspection = inspection }, cancellationToken);
 
-    /// <summary>What the node looks like now.</summary>
     public ReplicaStatus ReadStatus()
     {
         return _status.Read(_inbox.Count, _peers.QueuedBytes, _peers.Refusal, _platform.Clock.Elapsed());
     }
 
-    /// <summary>Ends what runs and closes what is open, each within its limit. May be called again when it failed.</summary>
+    /// <summary>Stops the tasks and closes the resources, each within its timeout. May be called again after a failure.</summary>
     public async Task CloseAsync()
     {
         _inbox.Close();
@@ -150,7 +148,7 @@ internal sealed class RunningReplica
             await _inbound.CloseAsync(_options.DrainLimit);
         }
 
-        // What does not end in time must not keep the rest from being closed.
+        // A part that does not stop in time must not keep the others from being closed.
         StopTimeoutException? late = null;
         if (_discovery is not null)
         {
@@ -181,7 +179,7 @@ internal sealed class RunningReplica
         IsClosed = true;
     }
 
-    // Its votes and entries are gone, though the folder says who it is.
+    // Refuses a folder that has kept its identity but lost its vote and its entries.
     private void RequireContent(ConsensusState restored)
     {
         if (_folder.Cluster.IsKnown && restored is { Hard.Term: 0, Applied.Index: 0, Entries.Count: 0 })
@@ -238,8 +236,8 @@ internal sealed class RunningReplica
         }
         catch (Exception exception) when (_loopIsLate && exception is LogClosedException or LsmClosedException or ScopeStoppedException)
         {
-            // The disk did not answer for so long that the stop went on to close log and state. It answers now, and what the loop was
-            // about to do is refused.
+            // The disk was unresponsive for so long that the stop has already closed the log and the state. Now that the disk has
+            // responded, the loop's next operation is refused.
         }
         catch (Exception exception) when (exception is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
@@ -248,7 +246,7 @@ internal sealed class RunningReplica
             await _inbound!.AbortAsync();
             if (!DeviceFailure.Is(exception))
             {
-                // A device that fails is an event of operation. Anything else is a bug, and whoever hosts the tasks must hear of it.
+                // A device failure is expected in operation. Anything else is a bug, and must reach the task host.
                 throw;
             }
         }
@@ -277,7 +275,7 @@ internal sealed class RunningReplica
         }
     }
 
-    // By a task, because it deletes files: a disk that does not answer is then waited for by the scope's stop, within the limit.
+    // Runs on a task because it deletes files: if the disk hangs, the scope's stop waits for it with a timeout.
     private async Task DiscardInboundAsync()
     {
         if (_inbound is null || _discarded is not null)

@@ -4,7 +4,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>Lets an observer see one thing at a time: the event loop and the work on the state machine both call it.</summary>
+/// <summary>Serializes the calls to an observer, because both the event loop and the state worker call it.</summary>
 internal sealed class SerialObserver(IReplicaObserver inner) : IReplicaObserver
 {
     private readonly object _gate = new();

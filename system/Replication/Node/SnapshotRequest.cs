@@ -5,9 +5,9 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>Freezes the state for a follower that needs all of it.</summary>
-/// <param name="sender">The way to the follower.</param>
-/// <param name="message">What the consensus core says to it.</param>
+/// <summary>Freezes the state for a follower that needs a snapshot.</summary>
+/// <param name="sender">The sender to that follower.</param>
+/// <param name="message">The consensus core's InstallSnapshot message.</param>
 internal sealed class SnapshotRequest(PeerSender sender, ConsensusMessage message) : ReplicaInspection
 {
     public override void LookAtState(ReplicatedStateMachine machine)
@@ -19,6 +19,6 @@ internal sealed class SnapshotRequest(PeerSender sender, ConsensusMessage messag
 
     public override void Refuse()
     {
-        // A message may be lost.
+        // Raft tolerates the lost message.
     }
 }

@@ -1,6 +1,6 @@
-// Lets the log be cut: brings the state into tables on a task of its own, so that the loop goes on meanwhile, one flush at a time; the
-// loop is woken when it is done. A flush that fails harms nothing, the log still holds everything: it is logged, and a later one is the
-// next attempt.
+// Makes log compaction possible: flushes the state to tables on a separate task, one flush at a time, so that the loop continues meanwhile
+// and is woken when the flush is done. A failed flush is harmless, because the log still holds everything; it is logged, and the next flush
+// is the retry.
 
 using System.Runtime.ExceptionServices;
 using Microsoft.Extensions.Logging;
@@ -12,7 +12,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>Makes the state durable now and then. Used by the event loop only.</summary>
+/// <summary>Periodically makes the state durable. Used only by the event loop.</summary>
 internal sealed class StateFlusher(ReplicatedStateMachine machine, TaskScope scope, ReplicaInbox inbox, long bytesMax, ILogger logger)
 {
     private readonly object _gate = new();
@@ -23,20 +23,20 @@ internal sealed class StateFlusher(ReplicatedStateMachine machine, TaskScope sco
     private bool _mayRepeat;
     private Exception? _bug;
 
-    /// <summary>True while a flush runs, or has ended and was not yet taken note of.</summary>
+    /// <summary>True while a flush runs, or has ended and its result has not been taken.</summary>
     public bool IsBusy => _flushing is not null;
 
     /// <summary>Index at which the last flush was begun.</summary>
     public ulong LastAttempt { get; private set; }
 
     /// <summary>
-    /// Whether a flush is to begin: after so many applied entries, or so many bytes, and where the log is crowded as soon as there is
-    /// anything to flush.
+    /// Whether a flush should begin: after a number of applied entries or bytes, or, if the log is crowded, as soon as there is anything to
+    /// flush.
     /// </summary>
-    /// <param name="applied">How far the state is.</param>
+    /// <param name="applied">The progress of the state machine.</param>
     /// <param name="durable">Index up to which the state is durable.</param>
     /// <param name="entriesMax">Applied entries between two flushes.</param>
-    /// <param name="isLogCrowded">Whether the log waits for it.</param>
+    /// <param name="isLogCrowded">Whether the log needs compacting.</param>
     public bool IsDue(in AppliedState applied, ulong durable, int entriesMax, bool isLogCrowded)
     {
         ulong index = applied.Position.Index;
@@ -51,10 +51,10 @@ internal sealed class StateFlusher(ReplicatedStateMachine machine, TaskScope sco
             || (isLogCrowded && (index > last || _mayRepeat));
     }
 
-    /// <summary>Time passes: a flush that failed, and for which a crowded log waits, may be tried again.</summary>
+    /// <summary>Allows a failed flush to be retried for a crowded log.</summary>
     public void Tick() => _mayRepeat = true;
 
-    /// <summary>Begins to flush what is applied.</summary>
+    /// <summary>Starts flushing the applied state.</summary>
     public void Begin(in AppliedState applied)
     {
         Invariant.Check(_flushing is null, "one flush runs at a time");
@@ -65,10 +65,10 @@ internal sealed class StateFlusher(ReplicatedStateMachine machine, TaskScope sco
         _flushing = scope.Run("state.flush", token => FlushAsync(position, token));
     }
 
-    /// <summary>Up to where a flush since the last call made the state durable; null if none did.</summary>
+    /// <summary>The position that a flush has made durable since the last call; null if none has.</summary>
     public LogPosition? TakeFlushed()
     {
-        // Asked in every turn of the loop.
+        // Lock-free fast path, because the loop calls this in every turn.
         if (!_ended)
         {
             return null;
@@ -91,7 +91,7 @@ internal sealed class StateFlusher(ReplicatedStateMachine machine, TaskScope sco
         return flushed;
     }
 
-    /// <summary>Waits for a flush that runs. What it made durable does not count: another state takes its place.</summary>
+    /// <summary>Waits for a running flush and discards its result, because the state is about to be replaced.</summary>
     public async Task SettleAsync()
     {
         if (_flushing is { } flushing)

@@ -2,5 +2,5 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>One thing to do with the state machine: apply an entry, or let somebody look.</summary>
+/// <summary>One unit of work for the state machine: an entry to apply, or an inspection.</summary>
 internal readonly record struct StateWork(LogEntry? Entry, ReplicaInspection? Inspection);

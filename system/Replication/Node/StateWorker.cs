@@ -1,13 +1,13 @@
-// Does everything that needs the state machine, in order: applies committed entries, answers the commands that stood there, and freezes
-// states. The event loop calls it in each turn. As long as the state machine answers at once, the work is done within that turn, without a
-// switch of tasks. When it has to wait, for a read of the disk or for room in the tree, the loop goes on and the work continues beside it:
-// a node must send heartbeats and give votes, however long its state takes (docs/decisions/0022).
+// Does all work on the state machine, in order: applies committed entries, answers their commands, and freezes states. The event loop calls
+// it in each turn. While the state machine completes synchronously, the work is done within that turn, without a task switch. When it has
+// to wait, for a disk read or for room in the tree, the work continues concurrently with the loop, because a node must send heartbeats and
+// grant votes however slow its state is (docs/decisions/0022).
 //
-// Entries that wait here are in the log of the consensus core too, because that is cut only where the state is durable. So the limits of
-// the log bound this queue. Inspections are bounded by those who wait for them.
+// Queued entries are also in the log of the consensus core, which is compacted only up to the durable state, so the log's limits bound this
+// queue. Inspections are bounded by the number of callers that await them.
 //
-// Concurrency model: the loop adds work, runs and settles; one operation at a time touches the state machine. Its owner is the loop, which
-// does not end before it.
+// Concurrency model: the loop calls Add, Run and SettleAsync; one operation at a time accesses the state machine. The loop owns that
+// operation and does not end before it.
 
 using System.Runtime.ExceptionServices;
 using SimGraph.Replication.StateMachine;
@@ -16,7 +16,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
 
-/// <summary>The work on the state machine of a node. Its members are for the event loop, unless they say otherwise.</summary>
+/// <summary>Runs the work on a node's state machine. Called only by the event loop, unless noted otherwise.</summary>
 internal sealed class StateWorker
 {
     private readonly object _gate = new();
@@ -43,7 +43,7 @@ internal sealed class StateWorker
         Publish();
     }
 
-    /// <summary>How far it is. For any task.</summary>
+    /// <summary>The progress of the state machine. Readable from any task.</summary>
     public AppliedState Applied
     {
         get
@@ -55,7 +55,7 @@ internal sealed class StateWorker
         }
     }
 
-    /// <summary>True while something waits for the state beside the loop.</summary>
+    /// <summary>True while an operation on the state runs concurrently with the loop.</summary>
     public bool IsBusy
     {
         get
@@ -94,9 +94,9 @@ internal sealed class StateWorker
     }
 
     /// <summary>
-    /// Does what waits, or leaves it to the operation that runs. Returns when everything is done, or as soon as something has to wait.
+    /// Does the queued work, or leaves it to the running operation. Returns when all of it is done, or as soon as it has to wait.
     /// </summary>
-    /// <exception cref="Exception">Why the state machine failed, now or since the last call.</exception>
+    /// <exception cref="Exception">The state machine failed, now or since the last call.</exception>
     public void Run(CancellationToken cancellationToken)
     {
         if (TryBegin())
@@ -112,8 +112,8 @@ internal sealed class StateWorker
         }
     }
 
-    /// <summary>Does everything that waits, however long it takes: afterwards the state machine is the loop's.</summary>
-    /// <exception cref="Exception">As <see cref="Run"/>.</exception>
+    /// <summary>Completes all queued work, however long it takes. The loop then has exclusive access to the state machine.</summary>
+    /// <exception cref="Exception">The same failures as in <see cref="Run"/>.</exception>
     public async Task SettleAsync(CancellationToken cancellationToken)
     {
         await _running;
@@ -122,13 +122,13 @@ internal sealed class StateWorker
         ThrowIfFailed();
     }
 
-    /// <summary>Gives up what waits, and waits until nothing runs.</summary>
-    /// <exception cref="Exception">A defect: nobody else may have seen it.</exception>
+    /// <summary>Drops the queued work, and waits for the running operation.</summary>
+    /// <exception cref="Exception">A bug, rethrown because it may not have been reported elsewhere.</exception>
     public async Task EndAsync()
     {
-        while (TryTake(out StateWork given))
+        while (TryTake(out StateWork dropped))
         {
-            given.Inspection?.Refuse();
+            dropped.Inspection?.Refuse();
         }
 
         await _running;
@@ -138,7 +138,7 @@ internal sealed class StateWorker
         }
     }
 
-    /// <summary>The loop has replaced the state.</summary>
+    /// <summary>Called after the loop has replaced the state.</summary>
     public void Replaced() => Publish();
 
     /// <summary>Whether this entry is applied. If not, the loop is woken when it is.</summary>
@@ -180,7 +180,7 @@ internal sealed class StateWorker
     {
         try
         {
-            // Simulated states are in memory, and would hardly ever be behind the commit index.
+            // Simulated states are in memory, and would otherwise hardly ever lag the commit index.
             if (_parts.Probes.Buggify("repl.slow-state"))
             {
                 await _parts.Clock.DelayAsync(_parts.Options.HeartbeatInterval, cancellationToken);
@@ -198,7 +198,7 @@ internal sealed class StateWorker
                 }
             }
         }
-#pragma warning disable CA1031 // The loop throws it.
+#pragma warning disable CA1031 // Rethrown on the event loop.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
@@ -241,7 +241,7 @@ internal sealed class StateWorker
         }
     }
 
-    /// <summary>From here on the loop does not watch: the operation wakes it when it ends.</summary>
+    /// <summary>The loop stops tracking the operation, which must now wake the loop when it ends.</summary>
     private void Detach()
     {
         lock (_gate)
@@ -250,7 +250,7 @@ internal sealed class StateWorker
         }
     }
 
-    // The loop is woken under the lock, so that it does not look before this operation is over, and nothing is left to do after it.
+    // Wake the loop under the lock, so that it cannot check the state before this operation has ended, and nothing runs after the unlock.
     private void End()
     {
         lock (_gate)

@@ -1,9 +1,9 @@
-// Sends the answers of one client connection. The task that answers also writes, unless the connection is busy or more answers are
-// expected; then a task of the connection does. A client that does not read its answers is disconnected at the bound of its outbox; one
-// that asks faster than it is answered is not read from.
+// Sends the responses of one client connection. The task that responds also writes, unless the connection is busy or more responses are
+// expected; then the connection's own task does. A client that does not read its responses is disconnected when its outbox is full. If a
+// client sends requests faster than they are answered, the node stops reading from it.
 //
-// A link that is retired, because of its connection's age or silence, takes no more requests and says so; once those that it took are
-// answered, it completes the writes, and the client closes.
+// A link that is retired, because its connection is too old or idle, refuses further requests. Once the accepted ones are answered, it
+// completes its writes, and the client closes the connection.
 
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
@@ -32,8 +32,8 @@ internal sealed class ClientLink : ILentConnection
     private long _writeStarted;
 
     /// <param name="connection">The accepted connection.</param>
-    /// <param name="clock">For the watch.</param>
-    /// <param name="pipelinedMax">Requests that may wait for answers.</param>
+    /// <param name="clock">Measures stalls.</param>
+    /// <param name="pipelinedMax">Maximum number of unanswered requests.</param>
     /// <param name="framePayloadMax">Largest answer.</param>
     public ClientLink(IConnection connection, TimeProvider clock, int pipelinedMax, int framePayloadMax)
     {
@@ -45,7 +45,7 @@ internal sealed class ClientLink : ILentConnection
         _outbox = new Outbox(2 * framePayloadMax);
     }
 
-    /// <summary>Waits until one more request may be taken. False when the link is retired: it takes no more.</summary>
+    /// <summary>Waits until another request may be accepted. False if the link is retired.</summary>
     public async ValueTask<bool> AcquireSlotAsync(CancellationToken cancellationToken)
     {
         bool isRetired;
@@ -57,7 +57,7 @@ internal sealed class ClientLink : ILentConnection
         return !isRetired;
     }
 
-    /// <summary>Takes no more requests. False when that is so already.</summary>
+    /// <summary>Stops accepting requests. False if the link was already retired.</summary>
     public bool TryRetire()
     {
         bool isIdle;
@@ -82,17 +82,17 @@ internal sealed class ClientLink : ILentConnection
         return true;
     }
 
-    /// <summary>Tells the client that a request was not taken, if it can still be told.</summary>
+    /// <summary>Notifies the client that a request was not accepted, if the outbox is still open.</summary>
     public void Refuse(ulong requestId, ReadOnlyMemory<byte> reason) =>
         _outbox.TryAdd(new ClientResponse(requestId, ResponseStatus.Stopping, reason));
 
-    /// <summary>Answers one request. Never fails: an answer that cannot be queued costs the connection.</summary>
+    /// <summary>Answers one request. Never fails: if the response cannot be queued, the connection is aborted.</summary>
     public void Reply(ulong requestId, ResponseStatus status, ReadOnlyMemory<byte> body)
     {
         if (body.Length > _responseBytesMax)
         {
             status = ResponseStatus.Invalid;
-            body = "the answer is larger than a frame: ask for less"u8.ToArray();
+            body = "the answer is larger than a frame: request less data"u8.ToArray();
         }
 
         bool expectsMore = body.Length <= BatchedBytesMax && _slots - Volatile.Read(ref _freeSlots) > 1;
@@ -143,7 +143,7 @@ internal sealed class ClientLink : ILentConnection
 
     public void EndWrite() => Volatile.Write(ref _writeStarted, 0);
 
-    /// <summary>Aborts the connection if a write, or its end after it was retired, takes longer than the limit for it.</summary>
+    /// <summary>Aborts the connection if a write, or closing after retirement, exceeds its timeout.</summary>
     public void AbortIfStalled(TimeSpan writeLimit, TimeSpan renewalLimit)
     {
         if (IsOlder(Volatile.Read(ref _writeStarted), writeLimit) || IsOlder(Volatile.Read(ref _retiredAt), renewalLimit))
@@ -154,7 +154,7 @@ internal sealed class ClientLink : ILentConnection
 
     private bool IsOlder(long since, TimeSpan limit) => since != 0 && _clock.GetElapsedTime(since) > limit;
 
-    // One that is lost is missed only when all are: then the connection is not read from any more.
+    // A leaked slot would only show once all have leaked and the connection is no longer read.
     private void CheckSlots() =>
         Invariant.Check(_freeSlots >= 0 && _freeSlots <= _slots, "each request takes one slot, and its answer gives back one");
 

@@ -1,5 +1,5 @@
-// The members in a node's configuration are those of a cluster that never ran. Once there is a log, the membership in it counts, and what
-// the configuration says otherwise has no effect, or less than an operator expects.
+// The members in a node's configuration describe a new cluster. Once there is a log, its membership applies, and any difference in the
+// configuration has no effect, or less than an operator expects.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
@@ -8,13 +8,12 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Peers;
 
-/// <summary>Says where the configuration of a node differs from the membership that it has stored.</summary>
+/// <summary>Logs the differences between a node's configuration and its stored membership.</summary>
 internal static partial class ConfigurationReport
 {
-    /// <summary>Writes a line for each difference.</summary>
     public static void Write(ReplicaOptions options, Membership stored, ILogger logger)
     {
-        // A node that has never been a member knows nothing that could differ.
+        // A node that has never been a member has no stored membership to compare.
         if (stored.Voters.IsEmpty)
         {
             return;
@@ -48,7 +47,7 @@ internal static partial class ConfigurationReport
 
         foreach (NodeId node in options.DialAddresses.Keys.Where(node => !stored.Contains(node)))
         {
-            DialsNobody(logger, node);
+            DialAddressUnused(logger, node);
         }
 
         NodeId[] configuredVoters = [.. options.Members.Keys, .. options.VotersToFind];
@@ -83,7 +82,7 @@ internal static partial class ConfigurationReport
         EventId = 5304,
         Level = LogLevel.Warning,
         Message = "An address to dial is configured for node {Node}, which has no effect: the stored membership does not contain it")]
-    private static partial void DialsNobody(ILogger logger, NodeId node);
+    private static partial void DialAddressUnused(ILogger logger, NodeId node);
 
     [LoggerMessage(
         EventId = 5305,

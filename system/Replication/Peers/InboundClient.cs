@@ -57,7 +57,7 @@ internal sealed class InboundClient(
                     continue;
                 }
 
-                var asked = new ReplicaEvent
+                var input = new ReplicaEvent
                 {
                     Kind = KindOf(request.Request),
                     Client = link,
@@ -65,7 +65,7 @@ internal sealed class InboundClient(
                     Acknowledgement = AcknowledgementOf(request.Request),
                     Body = request.Body,
                 };
-                if (!inbox.TryPost(asked) && !await inbox.PostAsync(asked, cancellationToken))
+                if (!inbox.TryPost(input) && !await inbox.PostAsync(input, cancellationToken))
                 {
                     link.Reply(request.Id, ResponseStatus.Stopping, "the node stops"u8.ToArray());
                 }
@@ -88,7 +88,7 @@ internal sealed class InboundClient(
         RequestKind.AsynchronousCommand => WriteAcknowledgement.Asynchronous,
         RequestKind.AllCommand => WriteAcknowledgement.All,
 
-        // It promises the result, which an asynchronous answer could not hold.
+        // This kind promises the result, which an asynchronous acknowledgement cannot carry.
         RequestKind.Command when byDefault == WriteAcknowledgement.All => WriteAcknowledgement.All,
         _ => WriteAcknowledgement.Quorum,
     };

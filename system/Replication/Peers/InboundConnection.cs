@@ -11,7 +11,6 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
     private long _lastActivity = clock.GetTimestamp();
     private volatile bool _holdsState;
 
-    /// <summary>The connection.</summary>
     public IConnection Connection => connection;
 
     /// <summary>Order of acceptance.</summary>
@@ -23,19 +22,19 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
     /// <summary>The client at the other end, once known to be one.</summary>
     public ClientLink? Client { get; set; }
 
-    /// <summary>Whether a state is frozen for the other end: silence is borne for less long then.</summary>
+    /// <summary>Whether a state is frozen for the other end, which shortens the idle timeout.</summary>
     public bool HoldsState
     {
         get => _holdsState;
         set => _holdsState = value;
     }
 
-    /// <summary>The other end said something.</summary>
+    /// <summary>Records activity from the other end.</summary>
     public void Touch() => Volatile.Write(ref _lastActivity, clock.GetTimestamp());
 
     /// <summary>
-    /// Ends it if it was silent, takes no bytes, or lasts for too long. A client's is ended when its requests are answered; a peer ends
-    /// its own in time, so one that is still here is aborted. True when it was retired now.
+    /// Ends the connection if it is idle, stalled or too old. A client connection ends once its requests are answered. A peer closes its
+    /// own connection in time, so one that is overdue is aborted. Returns true if this call retired the connection.
     /// </summary>
     public bool EndIfDue(ReplicaOptions options)
     {
@@ -50,7 +49,7 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
                 connection.Abort();
             }
 
-            // Who fetches a state would have to begin anew: its connection may grow older.
+            // A client that is fetching a state would have to restart, so its connection may exceed the age limit.
             return (isIdle || age > ageLimit) && !HoldsState && client.TryRetire();
         }
 

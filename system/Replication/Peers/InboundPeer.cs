@@ -6,11 +6,11 @@ using SimGraph.Replication.Wire;
 namespace SimGraph.Replication.Peers;
 
 /// <summary>
-/// Reads one connection of a peer: consensus messages, and the snapshots that some of them speak of; a snapshot that breaks off goes to
-/// the openTables.
+/// Reads one peer connection: consensus messages, and the snapshots that some of them refer to. An interrupted snapshot is kept in <see
+/// cref="PartialSnapshot"/>.
 /// </summary>
 internal sealed class InboundPeer(
-    ReplicaOptions options, ReplicaInbox inbox, ReplicatedStateMachine machine, PartialSnapshot openTables, InboundConnection inbound,
+    ReplicaOptions options, ReplicaInbox inbox, ReplicatedStateMachine machine, PartialSnapshot partials, InboundConnection inbound,
     FrameReader reader, NodeId peer,
     ulong incarnation)
 {
@@ -18,7 +18,7 @@ internal sealed class InboundPeer(
     private StagedState? _staged;
     private ulong _transfer;
 
-    // While a state is being changed: what an exception leaves of it is not to be gone on with.
+    // True while the staged state is being changed. After an exception at that point, it must not be resumed.
     private bool _isStaging;
 
     /// <summary>Reads until the connection or the node ends.</summary>
@@ -26,17 +26,17 @@ internal sealed class InboundPeer(
     {
         try
         {
-            await ConverseAsync(cancellationToken);
+            await ReadFramesAsync(cancellationToken);
         }
         catch (Exception exception) when (DeviceFailure.Is(exception) || exception is FormatException and not ProtocolException)
         {
-            throw new ProtocolException($"a snapshot of node {peer.Value} could not be taken: {exception.Message}");
+            throw new ProtocolException($"a snapshot of node {peer.Value} could not be received: {exception.Message}");
         }
         finally
         {
             if (_staged is { IsComplete: false } incomplete && !_isStaging)
             {
-                await openTables.PutAsync(peer, _transfer, incomplete);
+                await partials.PutAsync(peer, _transfer, incomplete);
             }
             else if (_staged is { } unwanted)
             {
@@ -45,12 +45,12 @@ internal sealed class InboundPeer(
         }
     }
 
-    private async Task ConverseAsync(CancellationToken cancellationToken)
+    private async Task ReadFramesAsync(CancellationToken cancellationToken)
     {
         do
         {
             inbound.Touch();
-            bool isAsked = false;
+            bool isPinged = false;
             while (reader.TryRead(out FrameKind kind, out ReadOnlyMemory<byte> payload))
             {
                 if (kind == FrameKind.Consensus)
@@ -65,7 +65,7 @@ internal sealed class InboundPeer(
                 }
                 else if (kind == FrameKind.Ping)
                 {
-                    isAsked = true;
+                    isPinged = true;
                 }
                 else
                 {
@@ -73,7 +73,7 @@ internal sealed class InboundPeer(
                 }
             }
 
-            if (isAsked)
+            if (isPinged)
             {
                 await AnswerAsync(new EmptyPayload(FrameKind.Pong), cancellationToken);
             }
@@ -93,7 +93,7 @@ internal sealed class InboundPeer(
         {
             snapshot = _staged is { IsComplete: true } && _staged.Position == message.Snapshot
                 ? _staged
-                : throw new ProtocolException($"node {peer.Value} sent InstallSnapshot at {message.Snapshot} without the whole snapshot");
+                : throw new ProtocolException($"node {peer.Value} sent InstallSnapshot at {message.Snapshot} without all of its data");
         }
 
         return new ReplicaEvent { Kind = ReplicaEventKind.Message, Message = message, Incarnation = incarnation, Snapshot = snapshot };
@@ -131,7 +131,7 @@ internal sealed class InboundPeer(
         }
 
         _transfer = header.Transfer;
-        _staged = openTables.TryTake(peer, header) ?? machine.BeginReceive(header.Position, options.SnapshotBytesMax);
+        _staged = partials.TryTake(peer, header) ?? machine.BeginReceive(header.Position, options.SnapshotBytesMax);
         await AnswerAsync(new SnapshotResume(header.Transfer, (ulong)_staged.Length, _staged.Hash), cancellationToken);
     }
 

@@ -20,7 +20,7 @@ internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int cl
     /// <summary>Set when the registry is closed and the last client is gone.</summary>
     public EndSignal ClientsGone { get; } = new();
 
-    /// <summary>Enters a connection whose handshake is to come; null if there are too many of those, or the registry is closed.</summary>
+    /// <summary>Registers a connection before its handshake; null if too many handshakes are pending, or the registry is closed.</summary>
     public InboundConnection? TryAdmit(IConnection connection)
     {
         lock (_gate)
@@ -38,7 +38,7 @@ internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int cl
     }
 
     /// <summary>
-    /// The connection turns out to be a peer's. Returns the older connection of that peer, which it replaces, if there is one.
+    /// Records that a connection belongs to a peer. Returns that peer's older connection, which it replaces, if there is one.
     /// </summary>
     public InboundConnection? BecomePeer(InboundConnection connection, NodeId peer)
     {
@@ -53,7 +53,7 @@ internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int cl
         }
     }
 
-    /// <summary>The connection turns out to be a client's. False if there are too many of those.</summary>
+    /// <summary>Records that a connection belongs to a client. False if there are too many clients.</summary>
     public bool TryBecomeClient(InboundConnection connection, ClientLink link)
     {
         lock (_gate)
@@ -71,7 +71,6 @@ internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int cl
         }
     }
 
-    /// <summary>The connection has ended.</summary>
     public void Remove(InboundConnection connection)
     {
         bool clientsGone;
@@ -93,7 +92,7 @@ internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int cl
         }
     }
 
-    /// <summary>Admits nobody from here on.</summary>
+    /// <summary>Refuses all further connections.</summary>
     public void Close()
     {
         bool clientsGone;
@@ -109,7 +108,7 @@ internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int cl
         }
     }
 
-    /// <summary>Those open now, oldest first.</summary>
+    /// <summary>The open connections, oldest first.</summary>
     public InboundConnection[] ToArray()
     {
         lock (_gate)
@@ -118,8 +117,8 @@ internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int cl
         }
     }
 
-    // A connection that is counted twice, or for ever, takes the place of others until nobody is admitted. Those of peers that were
-    // replaced are not counted any more.
+    // A connection that is counted twice, or forever, takes up a slot, until eventually none is admitted. Replaced peer connections are no
+    // longer counted.
     private void CheckCounts() => Invariant.Check(
         _pending >= 0 && _clients >= 0 && _pending + _clients + _peers.Count <= _all.Count,
         "each connection is counted once, as pending, a client's or a peer's, while it is open");

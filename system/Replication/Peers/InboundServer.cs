@@ -1,8 +1,8 @@
-// Accepts connections of peers and clients, reads what they say and posts it to the event loop.
+// Accepts connections from peers and clients, reads their messages and posts them to the event loop.
 //
-// Concurrency model: one task accepts; one task per connection reads, and one more per client connection writes; all in the scope that is
-// given. Fault model: strangers, garbage, silence, floods, a peer that dials again while its old connection still looks alive. Each costs
-// bounded memory and its own connection, nothing else; silence never holds a stop, because every wait takes the scope's token.
+// Concurrency model: one task accepts, one task per connection reads, and one more per client connection writes, all in the given scope.
+// Fault model: unknown peers, garbage, silence, floods, and a peer that redials while its old connection still looks alive. Each costs
+// bounded memory and only its own connection. Silence never blocks a stop, because every wait takes the scope's token.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
@@ -32,7 +32,7 @@ internal sealed class InboundServer
     private readonly InboundRegistry _registry;
     private readonly IListener _listener;
     private readonly PeerDirectory _directory;
-    private readonly PartialSnapshot _openTables;
+    private readonly PartialSnapshot _partials;
     private readonly BackupSlots _backups;
     private volatile ReplicatedStateMachine? _machine;
 
@@ -47,7 +47,7 @@ internal sealed class InboundServer
         IListener listener)
     {
         _directory = directory;
-        _openTables = new PartialSnapshot(platform.Clock, options.SnapshotKeepLimit);
+        _partials = new PartialSnapshot(platform.Clock, options.SnapshotKeepLimit);
         _backups = new BackupSlots(options.BackupsMax);
         _platform = platform;
         _options = options;
@@ -64,11 +64,11 @@ internal sealed class InboundServer
             platform.Random.Get("repl.connection-age"));
     }
 
-    /// <summary>The address in use.</summary>
+    /// <summary>The address that the server listens on.</summary>
     public NetworkAddress Address => _listener.LocalAddress;
 
-    /// <summary>Takes the port, and tells whoever connects that the node is starting, until <see cref="Serve"/> is called.</summary>
-    /// <exception cref="NetworkException">The address is in use or not of this machine.</exception>
+    /// <summary>Opens the port. Until <see cref="Serve"/> is called, handshakes are answered with "the node is starting".</summary>
+    /// <exception cref="NetworkException">The address is in use, or does not belong to this machine.</exception>
     public static async Task<InboundServer> OpenAsync(
         IPlatform platform,
         ReplicaOptions options,
@@ -85,10 +85,10 @@ internal sealed class InboundServer
         return server;
     }
 
-    /// <summary>The node has recovered: from now on peers and clients are served.</summary>
+    /// <summary>Starts serving peers and clients, once the node has recovered.</summary>
     public void Serve(ReplicatedStateMachine machine) => _machine = machine;
 
-    /// <summary>Ends connections that are silent, stuck or old, and gives up what was kept for too long. Call now and then.</summary>
+    /// <summary>Ends idle, stalled or old connections, and abandons an expired partial snapshot. Call periodically.</summary>
     public async Task WatchAsync()
     {
         foreach (InboundConnection connection in _registry.ToArray())
@@ -99,13 +99,13 @@ internal sealed class InboundServer
             }
         }
 
-        if (_openTables.TakeExpired() is { } expired)
+        if (_partials.TakeExpired() is { } expired)
         {
             await expired.AbandonAsync();
         }
     }
 
-    /// <summary>Closes the port and resets every connection: what the node would say from here on cannot be trusted.</summary>
+    /// <summary>Closes the port and resets every connection, because the node's responses can no longer be trusted.</summary>
     public async Task AbortAsync()
     {
         _registry.Close();
@@ -117,7 +117,9 @@ internal sealed class InboundServer
         await _listener.DisposeAsync();
     }
 
-    /// <summary>Closes the port, lets clients take their last answers within the limit, and resets what is left. Idempotent.</summary>
+    /// <summary>
+    /// Closes the port, lets clients read their last responses within the timeout, and resets the remaining connections. Idempotent.
+    /// </summary>
     public async Task CloseAsync(TimeSpan drainLimit)
     {
         _registry.Close();
@@ -141,8 +143,8 @@ internal sealed class InboundServer
         }
     }
 
-    /// <summary>Gives up what is left of snapshots. Call when no connection is served any more.</summary>
-    public Task DiscardAsync() => _openTables.CloseAsync();
+    /// <summary>Abandons any partial snapshot. Call after all connections have ended.</summary>
+    public Task DiscardAsync() => _partials.CloseAsync();
 
     private async Task AcceptAsync(CancellationToken cancellationToken)
     {
@@ -176,7 +178,7 @@ internal sealed class InboundServer
     {
         if (_registry.TryAdmit(connection) is not { } admitted)
         {
-            ReplicationLog.Refused(_logger, connection.RemoteAddress, "too many connections wait for their handshake, or the node stops");
+            ReplicationLog.Refused(_logger, connection.RemoteAddress, "too many connections wait for their handshake, or it is stopping");
             return false;
         }
 
@@ -198,7 +200,7 @@ internal sealed class InboundServer
         try
         {
             var reader = new FrameReader(inbound.Connection, FrameFormat.HandshakePayloadMax);
-            await ConverseAsync(inbound, reader, cancellationToken);
+            await HandleAsync(inbound, reader, cancellationToken);
             reason = reader.Failure ?? "the other side closed it";
         }
         catch (Exception exception) when (ConnectionFailure.IsExpected(exception))
@@ -215,7 +217,7 @@ internal sealed class InboundServer
         ReplicationLog.InboundEnded(_logger, inbound.Connection.RemoteAddress, reason);
     }
 
-    private async Task ConverseAsync(InboundConnection inbound, FrameReader reader, CancellationToken cancellationToken)
+    private async Task HandleAsync(InboundConnection inbound, FrameReader reader, CancellationToken cancellationToken)
     {
         if (await ShakeHandsAsync(inbound, reader, cancellationToken) is not { } hello)
         {
@@ -227,7 +229,7 @@ internal sealed class InboundServer
         {
             reader.PayloadMax = _options.FramePayloadMax;
             var peer = new InboundPeer(
-                _options, _inbox, _machine!, _openTables, inbound, reader, new NodeId(hello.From), hello.Folder.Incarnation);
+                _options, _inbox, _machine!, _partials, inbound, reader, new NodeId(hello.From), hello.Folder.Incarnation);
             await peer.ReadAsync(cancellationToken);
         }
         else
@@ -239,7 +241,7 @@ internal sealed class InboundServer
         }
     }
 
-    // Null when the other side was refused, or did not speak in time.
+    // Null if the other side was refused, or closed the connection before its handshake.
     private async Task<HandshakeRequest?> ShakeHandsAsync(
         InboundConnection inbound, FrameReader reader, CancellationToken cancellationToken)
     {
@@ -296,7 +298,7 @@ internal sealed class InboundServer
             : throw new ProtocolException($"the first frame is of kind {(byte)kind}, not a handshake");
     }
 
-    // A reset would overtake the refusal: the other side closes first, or the handshake limit ends it.
+    // A reset could overtake the refusal, so wait until the other side closes or the handshake times out.
     private static async Task LingerAsync(IConnection connection, CancellationToken cancellationToken)
     {
         connection.CompleteWrites();
@@ -331,7 +333,7 @@ internal sealed class InboundServer
         return hello.Role == HandshakeRole.Peer ? JudgePeer(inbound, hello) : JudgeClient(inbound);
     }
 
-    // Not only members: a node may be added, or lead, before this one hears of its membership (dissertation 4.1).
+    // Non-members are accepted too: a node may be added, or even lead, before this one learns of its membership (dissertation 4.1).
     private (HandshakeVerdict Verdict, string Reason) JudgePeer(InboundConnection inbound, HandshakeRequest hello)
     {
         var from = new NodeId(hello.From);
@@ -349,12 +351,12 @@ internal sealed class InboundServer
         if (!_directory.TryLearn(from, hello.Address))
         {
             return (HandshakeVerdict.Busy,
-                $"'{hello.Address}' is not an address, or too many nodes that are no members speak to this one");
+                $"'{hello.Address}' is not an address, or too many non-members have contacted this node");
         }
 
         if (_registry.BecomePeer(inbound, from) is { } replaced)
         {
-            // The peer knows best which of its connections lives: the older one may be half open.
+            // Trust the peer's newest connection: the older one may be half open.
             _platform.Probes.Reachable("repl.duplicate-connection-replaced");
             replaced.Connection.Abort();
         }

@@ -1,6 +1,6 @@
-// Keeps what arrived of a snapshot when its connection broke, so that the next connection of the same peer brings the rest only. One at a
-// time and not for long: a state that nobody comes back for is given up, and so is one for which there is no room. It is never mixed with
-// another: who takes it names peer, transfer and position.
+// Keeps the received part of a snapshot when its connection breaks, so that the same peer's next connection sends only the rest. One
+// snapshot is kept at a time, and it is abandoned when it expires or another one replaces it. Transfers are never mixed: resuming requires
+// the same peer, transfer and position.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.StateMachine;
@@ -19,7 +19,7 @@ internal sealed class PartialSnapshot(TimeProvider clock, TimeSpan keepLimit)
     private TimeSpan _until;
     private bool _closed;
 
-    /// <summary>Puts an incomplete state there; gives up the one that was there, or this one if the openTables is closed.</summary>
+    /// <summary>Stores an incomplete state and abandons the previous one. After closing, abandons the given state instead.</summary>
     public async Task PutAsync(NodeId peer, ulong transfer, StagedState staged)
     {
         StagedState? surplus;
@@ -39,7 +39,7 @@ internal sealed class PartialSnapshot(TimeProvider clock, TimeSpan keepLimit)
         }
     }
 
-    /// <summary>Takes what is there of a transfer; null if nothing is.</summary>
+    /// <summary>Takes the stored state if it belongs to this transfer; otherwise null.</summary>
     public StagedState? TryTake(NodeId peer, SnapshotHeader header)
     {
         lock (_gate)
@@ -54,7 +54,7 @@ internal sealed class PartialSnapshot(TimeProvider clock, TimeSpan keepLimit)
         }
     }
 
-    /// <summary>Takes what was there for too long, to be given up.</summary>
+    /// <summary>Takes the stored state if it has expired; the caller abandons it.</summary>
     public StagedState? TakeExpired()
     {
         lock (_gate)
@@ -69,7 +69,7 @@ internal sealed class PartialSnapshot(TimeProvider clock, TimeSpan keepLimit)
         }
     }
 
-    /// <summary>Gives up what is there and what comes.</summary>
+    /// <summary>Abandons the stored state, and any that is stored later.</summary>
     public async Task CloseAsync()
     {
         StagedState? staged;

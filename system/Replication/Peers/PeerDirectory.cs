@@ -1,10 +1,9 @@
-// The ways to other nodes: one sender for each member of the membership in force, and for those that speak to this node and are no members
-// as far as it knows (a leader that added it, a candidate of a newer membership, a server that was removed). What a sender of a former
-// member holds is given up.
+// Holds one sender for each current member, and for each node that contacts this one but is not a known member (a leader that added this
+// node, a candidate of a newer membership, a removed server). A former member's sender discards its queued data.
 //
-// Concurrency model: the event loop alone adds and removes senders, when it follows the membership and when it sends; connections teach
-// addresses; discovery knows those of members that came back elsewhere; the tick watches.
-// A sender that is not wanted any more is retired by a task.
+// Concurrency model: only the event loop adds and removes senders, when the membership changes and when it sends. Inbound connections
+// report addresses, discovery supplies those of members that restarted elsewhere, and the tick task calls Watch. A sender that is no longer
+// needed is retired on a separate task.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
@@ -17,12 +16,12 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Replication.Peers;
 
-/// <summary>Who is where, and how to send there. Thread-safe.</summary>
+/// <summary>The addresses of other nodes, and the senders to them. Thread-safe.</summary>
 internal sealed class PeerDirectory(
     IPlatform platform, ReplicaOptions options, FolderGuard folders, DiscoveryService? discovery, ReplicaInbox inbox, TaskScope scope,
     ILogger logger)
 {
-    // Nodes that are no members: a few of them have a reason to speak to this one at any time.
+    // Limit on known non-members; only a few have a reason to contact this node at any time.
     private const int StrangersMax = 64;
 
     private readonly object _gate = new();
@@ -32,13 +31,12 @@ internal sealed class PeerDirectory(
     private volatile PeerSender[] _senders = [];
     private bool _isReported;
 
-    /// <summary>Those that there are now.</summary>
     public PeerSender[] Senders => _senders;
 
     /// <summary>Why one of the peers refuses this node; null if none does.</summary>
     public string? Refusal => Array.Find(Senders, static sender => sender.Refusal is not null)?.Refusal;
 
-    /// <summary>Bytes that wait to be sent.</summary>
+    /// <summary>Bytes queued for sending.</summary>
     public long QueuedBytes
     {
         get
@@ -53,7 +51,7 @@ internal sealed class PeerDirectory(
         }
     }
 
-    /// <summary>The sender to a node; null if nobody knows where it is, or this node stops.</summary>
+    /// <summary>The sender to a node; null if its address is unknown, or this node is stopping.</summary>
     public PeerSender? SenderTo(NodeId node)
     {
         foreach (PeerSender sender in Senders)
@@ -73,13 +71,13 @@ internal sealed class PeerDirectory(
         return (address ?? ConfiguredOf(node) ?? ClaimedBy(node) ?? DiscoveredOf(node)) is not null ? TryAdd(node, address) : null;
     }
 
-    /// <summary>Where discovery says that a node is now; null if it does not know, or there is none.</summary>
+    /// <summary>A node's address according to discovery; null if it is unknown, or discovery is off.</summary>
     public NetworkAddress? DiscoveredOf(NodeId node) => discovery?.Find(node)?.Address;
 
-    /// <summary>Where this node's own configuration has a node; null if it says nothing.</summary>
+    /// <summary>A node's address in this node's configuration; null if it is not listed.</summary>
     public NetworkAddress? ConfiguredOf(NodeId node) => options.Members.TryGetValue(node, out NetworkAddress address) ? address : null;
 
-    /// <summary>Where a member said that it is, when it dialled this node; null if it did not.</summary>
+    /// <summary>The address that a member reported when it dialled this node; null if it has not.</summary>
     public NetworkAddress? ClaimedBy(NodeId member)
     {
         lock (_gate)
@@ -89,8 +87,8 @@ internal sealed class PeerDirectory(
     }
 
     /// <summary>
-    /// Where clients reach a node; null if nobody knows. What the membership says may be out of date, so it counts only if this node
-    /// has neither reached the other one nor heard of it.
+    /// A node's address for clients; null if it is unknown. The address in the membership may be outdated, so it is used only if this node
+    /// has neither reached that node nor been dialled by it.
     /// </summary>
     public NetworkAddress? AddressForClients(NodeId node)
     {
@@ -111,7 +109,7 @@ internal sealed class PeerDirectory(
         return ClaimedBy(node) ?? address ?? ConfiguredOf(node) ?? DiscoveredOf(node);
     }
 
-    /// <summary>Another membership is in force.</summary>
+    /// <summary>Updates the senders for a new membership.</summary>
     public void Follow(Membership membership)
     {
         if (!_isReported)
@@ -124,7 +122,7 @@ internal sealed class PeerDirectory(
         var retired = new List<PeerSender>();
         lock (_gate)
         {
-            // Who leaves is still to be answered: a leader that removes itself leads until that is committed. The next change ends it.
+            // A removed member still needs responses until the next change: a leader that removes itself leads until that is committed.
             Membership former = _membership;
             List<PeerSender> known = [.. _senders.Where(sender => former.Contains(sender.Peer) || membership.Contains(sender.Peer))];
             _membership = membership;
@@ -135,7 +133,7 @@ internal sealed class PeerDirectory(
                     Remember(sender.Peer, last);
                 }
 
-                // Of a stranger that became a member the address may be another one.
+                // A node that has just become a member may now have another address.
                 (known.Contains(sender) && AddressOfHeld(sender.Peer) == sender.Address ? stay : retired).Add(sender);
             }
 
@@ -169,7 +167,7 @@ internal sealed class PeerDirectory(
         }
     }
 
-    /// <summary>Gives up what senders hold. Call when none of them runs any more.</summary>
+    /// <summary>Discards the senders' queued data. Call after all of them have stopped.</summary>
     public void Discard()
     {
         foreach (PeerSender sender in Senders)
@@ -178,7 +176,7 @@ internal sealed class PeerDirectory(
         }
     }
 
-    /// <summary>A node says where it listens. False when that is no address, or too many strangers have come.</summary>
+    /// <summary>Records the address that a node reports for itself. False if it is invalid, or too many non-members are known.</summary>
     public bool TryLearn(NodeId node, string address)
     {
         NetworkAddress parsed;
@@ -203,7 +201,7 @@ internal sealed class PeerDirectory(
         }
     }
 
-    /// <summary>Looks after every connection. Call now and then.</summary>
+    /// <summary>Checks every connection. Call periodically.</summary>
     public void Watch()
     {
         foreach (PeerSender sender in Senders)
@@ -274,7 +272,7 @@ internal sealed class PeerDirectory(
         }
         catch (ScopeStoppedException)
         {
-            // The stop of the scope ends its tasks as well.
+            // Stopping the scope also ends the sender's tasks.
         }
     }
 }

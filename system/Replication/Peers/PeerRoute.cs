@@ -1,20 +1,18 @@
-// Which address of a peer to dial next. Five may be known: what discovery says now, where the peer was reached last, what the
-// membership says, what this node's own configuration says, and what the
-// peer said itself when it dialled this node.
+// Chooses which address of a peer to dial next. Up to five are known: the one from discovery, the one where the peer was last reached, the
+// one in the membership, the one in this node's configuration, and the one that the peer reported when it dialled this node.
 //
-// Discovery may be late, or lie. So each new address that it announces is tried once, first; when that fails it is the turn of the
-// others, and so on in turns: whatever is announced, and
-// however often, every second attempt at least goes to an address that does not come from it. The membership may hold an address that
-// the peer has left, so the others take turns too. The node that
-// answers must show the peer's number in its handshake.
+// Discovery may be outdated or wrong. So each newly announced address is tried first, once; after a failure, attempts alternate between it
+// and the other addresses. Whatever discovery announces, at least every second attempt uses an address from another source. The membership
+// may hold an address that the peer has left, so those other addresses rotate too. The node that answers must present the peer's id in its
+// handshake.
 
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Peers;
 
 /// <summary>The next address to dial. Not thread-safe.</summary>
-/// <param name="stored">What the membership says; null if it says nothing.</param>
-/// <param name="configured">What this node's own configuration says; null if it says nothing.</param>
+/// <param name="stored">The address in the membership; null if it has none.</param>
+/// <param name="configured">The address in this node's configuration; null if it has none.</param>
 internal sealed class PeerRoute(NetworkAddress? stored, NetworkAddress? configured = null)
 {
     private NetworkAddress? _discovered;
@@ -25,8 +23,8 @@ internal sealed class PeerRoute(NetworkAddress? stored, NetworkAddress? configur
     private int _knownTurn;
 
     /// <summary>The address to dial now; null if there is none.</summary>
-    /// <param name="discovered">What discovery says now; null if it knows nothing.</param>
-    /// <param name="claimed">What the peer said in its own handshake; null if it never came.</param>
+    /// <param name="discovered">The current address from discovery; null if it has none.</param>
+    /// <param name="claimed">The address from the peer's own handshake; null if it has never connected.</param>
     public NetworkAddress? Next(NetworkAddress? discovered, NetworkAddress? claimed = null)
     {
         _discovered = discovered;
@@ -36,7 +34,7 @@ internal sealed class PeerRoute(NetworkAddress? stored, NetworkAddress? configur
         return _isAtDiscovered ? discovered : known;
     }
 
-    /// <summary>The peer answered at the address that was given last.</summary>
+    /// <summary>Records that the peer answered at the address returned last.</summary>
     public void Succeeded(NetworkAddress address)
     {
         _reached = address;
@@ -45,7 +43,7 @@ internal sealed class PeerRoute(NetworkAddress? stored, NetworkAddress? configur
         _knownTurn = 0;
     }
 
-    /// <summary>The peer was not to be reached, or lost, at the address that was given last.</summary>
+    /// <summary>Records that connecting failed, or the connection was lost, at the address returned last.</summary>
     public void Failed()
     {
         _failedAtDiscovered = _isAtDiscovered;

@@ -1,7 +1,7 @@
-// The part of a sender that sends whole states.
+// The part of a sender that sends snapshots.
 //
-// A snapshot that a broken connection interrupted is kept for a while: if the core asks for one again, and it still reaches back to the
-// start of the log, it goes on where the receiver got to.
+// A snapshot interrupted by a broken connection is kept for a while. If the core requests a snapshot again, and the kept one still reaches
+// the start of the log, the transfer resumes where the receiver left off.
 
 using System.Buffers;
 using SimGraph.Cluster.Consensus;
@@ -15,11 +15,11 @@ namespace SimGraph.Replication.Peers;
 
 internal sealed partial class PeerSender
 {
-    /// <summary>Queues a snapshot and the message that speaks of it; replaces one that was not begun yet.</summary>
-    public void SendSnapshot(ConsensusMessage asked, FrozenState state)
+    /// <summary>Queues a snapshot and its InstallSnapshot message; replaces a snapshot that has not been started.</summary>
+    public void SendSnapshot(ConsensusMessage requested, FrozenState state)
     {
         int marksMax = _platform.Probes.Buggify("repl.one-snapshot-mark") ? 1 : SnapshotTransfer.MarksMax;
-        var transfer = new SnapshotTransfer(About(asked, state), state, NextTransferId(), marksMax);
+        var transfer = new SnapshotTransfer(About(requested, state), state, NextTransferId(), marksMax);
         SnapshotTransfer? replaced;
         SnapshotTransfer? kept;
         bool isRetired;
@@ -37,17 +37,17 @@ internal sealed partial class PeerSender
         _outbox.Wake();
     }
 
-    /// <summary>Goes on with an interrupted snapshot, if there is one and it is not older than the one that is asked for.</summary>
-    public bool TryResumeSnapshot(ConsensusMessage asked)
+    /// <summary>Resumes an interrupted snapshot, if there is one and it is not older than the requested one.</summary>
+    public bool TryResumeSnapshot(ConsensusMessage requested)
     {
         lock (_gate)
         {
-            if (_kept is not { } kept || _transfer is not null || kept.State.Position.Index < asked.Snapshot.Index)
+            if (_kept is not { } kept || _transfer is not null || kept.State.Position.Index < requested.Snapshot.Index)
             {
                 return false;
             }
 
-            kept.Message = About(asked, kept.State);
+            kept.Message = About(requested, kept.State);
             _transfer = kept;
             _kept = null;
         }
@@ -88,7 +88,7 @@ internal sealed partial class PeerSender
         }
     }
 
-    // What the receiver holds must be the beginning of this very content, or everything is sent.
+    // The receiver's data must be a prefix of this exact content; otherwise the transfer restarts.
     private async Task<SnapshotMark> AgreeAsync(PeerSession session, SnapshotTransfer transfer, CancellationToken cancellationToken)
     {
         while (true)
@@ -156,7 +156,7 @@ internal sealed partial class PeerSender
             transfer.Note(new SnapshotMark(length, hash, cursor.IsValid ? cursor.Key.ToArray() : null));
             _chunks.Write(new SnapshotChunk(pairs.WrittenMemory));
 
-            // Messages of the core, heartbeats above all, must not wait behind a whole state.
+            // The core's messages, especially heartbeats, must not wait for the entire snapshot.
             if (_outbox.Take() is { } frames)
             {
                 await session.WriteAsync(frames);
@@ -189,12 +189,12 @@ internal sealed partial class PeerSender
 
     private ulong NextTransferId() => 1 + (ulong)_transferIds.NextInt64(long.MaxValue);
 
-    private static ConsensusMessage About(ConsensusMessage asked, FrozenState state) => new()
+    private static ConsensusMessage About(ConsensusMessage requested, FrozenState state) => new()
     {
-        Kind = asked.Kind,
-        From = asked.From,
-        To = asked.To,
-        Term = asked.Term,
+        Kind = requested.Kind,
+        From = requested.From,
+        To = requested.To,
+        Term = requested.Term,
         Snapshot = state.Position,
         SnapshotMembership = state.Membership,
     };

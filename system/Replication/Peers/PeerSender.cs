@@ -1,12 +1,13 @@
-// Sends this node's messages to one peer over a connection that this node dials, when there is something to send. Answers come over the
-// peer's own connection. Raft bears lost messages, so nothing here is retried: what cannot be sent is dropped, and the core is told that
-// the peer was not reachable, whereupon it probes. Where the peer is, PeerRoute says, attempt by attempt.
+// Sends this node's messages to one peer, over a connection that this node dials when it has something to send. Responses arrive over the
+// peer's own connection. Raft tolerates lost messages, so nothing is retried here: a message that cannot be sent is dropped and the peer is
+// reported as unreachable, which makes the core probe it. PeerRoute chooses the address for each attempt.
 //
-// A connection that has reached its age, or that nobody needs, is ended between two frames: this side completes its writes, and dials
-// anew, if there is something to send, once the other has read everything and closed. Nothing is lost and nobody is told.
+// A connection that is too old or idle is closed between two frames: this side completes its writes, waits until the other side has read
+// everything and closed, and dials again if there is more to send. No message is lost, and nothing is reported to the core.
 //
-// Concurrency model: one task dials and writes, a second one reads each connection; the event loop queues messages and collects reports;
-// the watch aborts. Fault model: connections refuse, hang, break in mid-frame, fall silent; the peer is another node than it should be.
+// Concurrency model: one task dials and writes, and a second one reads each connection; the event loop queues messages and collects
+// reports; Watch aborts stalled connections. Fault model: connections may be refused, hang, break in mid-frame or go silent, and the wrong
+// node may answer.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
@@ -20,7 +21,7 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Peers;
 
-/// <summary>The way to one peer. Thread-safe.</summary>
+/// <summary>Sends messages and snapshots to one peer. Thread-safe.</summary>
 internal sealed partial class PeerSender
 {
     private const int SmallOutboxBytes = 2048;
@@ -46,7 +47,8 @@ internal sealed partial class PeerSender
     private TimeSpan _keptUntil;
     private bool _retired;
 
-    // A state that a sender before this one was to deliver is not delivered: the core must hear of it, or the peer waits for it for ever.
+    // Start with a report of an undelivered snapshot: if a previous sender dropped one, the core must learn that, or the peer waits
+    // forever.
     private volatile bool _hasReport = true;
     private bool _unreachable;
     private bool? _delivered = false;
@@ -81,14 +83,13 @@ internal sealed partial class PeerSender
     /// <summary>Why the peer has refused this node; null if it has not, or has accepted it since.</summary>
     public string? Refusal => _refusal;
 
-    /// <summary>Whom it sends to.</summary>
     public NodeId Peer { get; }
 
-    /// <summary>Where it is by the membership, or by its own word; null if neither says.</summary>
+    /// <summary>The peer's address from the membership, or as it reported it; null if neither is known.</summary>
     public NetworkAddress? Address => _address;
 
     /// <summary>
-    /// Where this node reached it last; null if it never did, or only at an address to dial that is of no use to others.
+    /// The address at which this node last reached the peer; null if it never has, or only through a dial address that others cannot use.
     /// </summary>
     public NetworkAddress? ReachedAt
     {
@@ -101,13 +102,12 @@ internal sealed partial class PeerSender
         }
     }
 
-    /// <summary>Bytes that wait.</summary>
     public int QueuedBytes => _outbox.QueuedBytes;
 
-    /// <summary>Starts its task in the scope it was given.</summary>
+    /// <summary>Starts the sender's task in its scope.</summary>
     public void Start() => _scope.Run("send", RunAsync);
 
-    /// <summary>Queues a message, or drops it and remembers to report that.</summary>
+    /// <summary>Queues a message, or drops it and reports the peer as unreachable.</summary>
     public void Send(ConsensusMessage message)
     {
         if (!_outbox.TryAdd(new ConsensusPayload(message)))
@@ -117,14 +117,14 @@ internal sealed partial class PeerSender
         }
     }
 
-    /// <summary>Ends its tasks and gives up what it holds.</summary>
+    /// <summary>Ends the sender's tasks and discards its snapshots.</summary>
     public async Task RetireAsync()
     {
         await _scope.StopAsync(_options.StopLimit);
         Discard();
     }
 
-    /// <summary>Gives up what it holds. Call when its tasks have ended.</summary>
+    /// <summary>Discards the sender's snapshots. Call after its tasks have ended.</summary>
     public void Discard()
     {
         SnapshotTransfer? transfer;
@@ -141,10 +141,10 @@ internal sealed partial class PeerSender
         kept?.Dispose();
     }
 
-    /// <summary>Takes what happened since the last call.</summary>
+    /// <summary>Returns and clears the report accumulated since the last call.</summary>
     public PeerReport TakeReport()
     {
-        // Asked in every turn of the loop.
+        // Lock-free fast path, because the loop calls this in every turn.
         if (!_hasReport)
         {
             return default;
@@ -160,7 +160,7 @@ internal sealed partial class PeerSender
         }
     }
 
-    /// <summary>Aborts a connection that takes no bytes or gives no pongs, and ends one that is old or idle. Call now and then.</summary>
+    /// <summary>Aborts a connection whose writes or pings stall, and retires one that is old or idle. Call periodically.</summary>
     public void Watch()
     {
         PeerSession? session;
@@ -178,7 +178,7 @@ internal sealed partial class PeerSender
         expired?.Dispose();
         session?.AbortIfStalled(_options.WriteLimit);
 
-        // In time before the other side takes it for dead.
+        // Close well before the other side's idle timeout.
         session?.RetireIfDue(_options.IdleLimit / 2);
     }
 
@@ -207,11 +207,11 @@ internal sealed partial class PeerSender
             }
             catch (Exception exception) when (ConnectionFailure.IsExpected(exception) || DeviceFailure.Is(exception))
             {
-                // A state that could not be read costs the connection: the peer must not wait for the rest of it.
+                // If a state cannot be read, drop the connection, so that the peer does not wait for the rest.
                 reason = exception.Message;
                 if (exception is HandshakeRefusedException { IsFinal: true } && reason != _refusal)
                 {
-                    // Once, and not with each attempt: nothing changes before an operator does something.
+                    // Log once, not on each attempt: nothing changes until an operator intervenes.
                     _refusal = reason;
                     ReplicationLog.RefusedByPeer(_logger, Peer, reason);
                 }
@@ -232,12 +232,12 @@ internal sealed partial class PeerSender
         }
     }
 
-    // True when the connection was ended as planned, and nothing of what was sent can be lost.
+    // True if the connection was closed in an orderly way, so no sent message can have been lost.
     private async Task<bool> ServeConnectionAsync(NetworkAddress? dialAddress, CancellationToken cancellationToken)
     {
         if (dialAddress is not { } address)
         {
-            throw new NetworkException(NetworkError.Unreachable, "nobody knows any more where it is");
+            throw new NetworkException(NetworkError.Unreachable, "its address is no longer known");
         }
 
         var hello = new HandshakeRequest(
@@ -332,7 +332,7 @@ internal sealed partial class PeerSender
         }
     }
 
-    // What waited is stale by the time the peer answers again: the core sends anew once it is told.
+    // Queued messages are stale by the time the peer is reachable again; the core resends after the report.
     private void Abandon()
     {
         _outbox.Take()?.Clear();

@@ -8,14 +8,14 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Replication.Peers;
 
 /// <summary>
-/// One connection to a peer, and what tells whether it is alive. The sender writes; the reader task and the watch only look and abort.
+/// One connection to a peer, and its liveness checks. The sender writes; the reader task and the watchdog only observe and abort.
 /// </summary>
-/// <param name="dialled">Its handshake is done.</param>
-/// <param name="clock">For the watch.</param>
-/// <param name="outbox">Woken when there is something to look at.</param>
-/// <param name="ageLimit">How old it may become.</param>
+/// <param name="dialled">A connection that has completed its handshake.</param>
+/// <param name="clock">Measures stalls and age.</param>
+/// <param name="outbox">Woken when the session's state changes.</param>
+/// <param name="ageLimit">The connection's maximum age.</param>
 /// <param name="pingInterval">Time between two pings.</param>
-/// <param name="ended">Ends its writes.</param>
+/// <param name="ended">Cancels the session's writes.</param>
 internal sealed class PeerSession(
     DialledConnection dialled, TimeProvider clock, Outbox outbox, TimeSpan ageLimit, TimeSpan pingInterval, CancellationToken ended)
     : ILentConnection
@@ -33,16 +33,15 @@ internal sealed class PeerSession(
     private volatile bool _retired;
     private volatile bool _stalled;
 
-    /// <summary>True once the connection is known to be of no use.</summary>
+    /// <summary>True once the connection is known to be unusable.</summary>
     public bool IsBroken => _broken;
 
-    /// <summary>True once it is to be ended between two frames.</summary>
+    /// <summary>True once the connection should be closed between two frames.</summary>
     public bool IsRetired => _retired;
 
-    /// <summary>The connection.</summary>
     public IConnection Connection => dialled.Connection;
 
-    /// <summary>Writes, visibly to the watch.</summary>
+    /// <summary>Writes frames, with the start time recorded for the watchdog.</summary>
     public async Task WriteAsync(FrameWriter frames)
     {
         await BeginAsync(frames);
@@ -61,7 +60,7 @@ internal sealed class PeerSession(
         Volatile.Write(ref _lastWrite, clock.GetTimestamp());
     }
 
-    /// <summary>Adds a ping to the frames if the last one is answered and long ago.</summary>
+    /// <summary>Adds a ping to the frames if the last one was answered and the ping interval has passed.</summary>
     public void AddPing(FrameWriter frames)
     {
         if (Volatile.Read(ref _pingSent) == 0 && clock.GetElapsedTime(_lastPing) >= pingInterval)
@@ -72,10 +71,10 @@ internal sealed class PeerSession(
         }
     }
 
-    /// <summary>A snapshot header was written: the watch expects the answer to it.</summary>
+    /// <summary>Starts the timeout for the response to a snapshot header.</summary>
     public void ExpectResume() => Volatile.Write(ref _resumeAsked, Now());
 
-    /// <summary>Takes the answer to a snapshot header if it has come.</summary>
+    /// <summary>Takes the response to a snapshot header, if it has arrived.</summary>
     public SnapshotResume? TakeResume()
     {
         lock (_gate)
@@ -87,8 +86,8 @@ internal sealed class PeerSession(
     }
 
     /// <summary>
-    /// Reads until the connection ends: only pongs and answers to snapshot headers may come. It notices a peer that is gone before the
-    /// next message is lost on it.
+    /// Reads until the connection ends; only pongs and responses to snapshot headers are valid. Reading detects a vanished peer before the
+    /// next message is lost.
     /// </summary>
     public async Task ReadAsync(CancellationToken cancellationToken)
     {
@@ -104,7 +103,7 @@ internal sealed class PeerSession(
         }
         catch (Exception exception) when (ConnectionFailure.IsExpected(exception))
         {
-            // The sender says so when it meets the broken session.
+            // The sender reports the failure when it finds the session broken.
         }
         finally
         {
@@ -112,7 +111,7 @@ internal sealed class PeerSession(
         }
     }
 
-    /// <summary>Retires it if it is too old, or if nothing was sent for too long.</summary>
+    /// <summary>Retires the connection if it is too old, or has been idle for too long.</summary>
     public void RetireIfDue(TimeSpan idleLimit)
     {
         if (!_retired && (clock.GetElapsedTime(_opened) > ageLimit || clock.GetElapsedTime(Volatile.Read(ref _lastWrite)) > idleLimit))
@@ -168,7 +167,7 @@ internal sealed class PeerSession(
         }
         else
         {
-            throw new ProtocolException($"{Connection.RemoteAddress} sent a frame of kind {(byte)kind}, which nobody asked for");
+            throw new ProtocolException($"{Connection.RemoteAddress} sent a frame of kind {(byte)kind}, which was not requested");
         }
     }
 
@@ -180,11 +179,11 @@ internal sealed class PeerSession(
         outbox.Wake();
     }
 
-    // What a write that failed has left behind is no place to go on from, or to end in order: the other side may have a part of a frame.
+    // After a failed write, the other side may have a partial frame, so the connection can neither continue nor close in an orderly way.
     private void CheckBetweenFrames() => Invariant.Check(
-        Volatile.Read(ref _writeStarted) == 0, "one write to a peer is under way at a time, and none follows one that failed");
+        Volatile.Read(ref _writeStarted) == 0, "one write to a peer is in progress at a time, and none follows one that failed");
 
-    // Zero means "none", so a clock that begins there is shifted by one.
+    // Zero means "none", so timestamps are shifted by one.
     private long Now() => clock.GetTimestamp() + 1;
 
     private bool IsOlder(long since, TimeSpan limit) => since != 0 && clock.GetElapsedTime(since) > limit;

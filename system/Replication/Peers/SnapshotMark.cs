@@ -1,9 +1,9 @@
 namespace SimGraph.Replication.Peers;
 
-/// <summary>A division between two chunks of a snapshot.</summary>
-/// <param name="Length">Bytes of all chunks before it.</param>
-/// <param name="Hash">Their hash.</param>
-/// <param name="Next">The first key behind it; null if there is none.</param>
+/// <summary>A boundary between two chunks of a snapshot.</summary>
+/// <param name="Length">Total size of the chunks before the boundary.</param>
+/// <param name="Hash">Hash of those chunks.</param>
+/// <param name="Next">The first key after the boundary; null if there is none.</param>
 internal sealed record SnapshotMark(long Length, ulong Hash, byte[]? Next)
 {
     /// <summary>Before the first chunk.</summary>

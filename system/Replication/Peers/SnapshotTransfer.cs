@@ -4,27 +4,26 @@ using SimGraph.Replication.StateMachine;
 namespace SimGraph.Replication.Peers;
 
 /// <summary>
-/// A snapshot on its way to a peer: the state first, then the message. It remembers the latest divisions between its chunks, so that it
-/// can go on where the receiver got to when a connection broke; more of them than a connection holds under way are of no use. Used by one
-/// task at a time.
+/// A snapshot being sent to a peer: the state first, then the message. It remembers the latest chunk boundaries, so that it can resume
+/// where the receiver left off after a broken connection. More boundaries than a connection has chunks in flight would be useless. Used by
+/// one task at a time.
 /// </summary>
 internal sealed class SnapshotTransfer(ConsensusMessage message, FrozenState state, ulong id, int marksMax) : IDisposable
 {
-    /// <summary>The usual number of divisions that are remembered.</summary>
+    /// <summary>The default number of remembered chunk boundaries.</summary>
     public const int MarksMax = 64;
 
     private readonly Queue<SnapshotMark> _marks = new();
 
-    /// <summary>Names the content and its division.</summary>
+    /// <summary>Identifies the content and its division into chunks.</summary>
     public ulong Id { get; private set; } = id;
 
-    /// <summary>What the consensus core says about it.</summary>
+    /// <summary>The InstallSnapshot message to send after the state.</summary>
     public ConsensusMessage Message { get; set; } = message;
 
-    /// <summary>The content.</summary>
     public FrozenState State => state;
 
-    /// <summary>A chunk ended.</summary>
+    /// <summary>Records the end of a chunk.</summary>
     public void Note(SnapshotMark mark)
     {
         if (_marks.Count == marksMax)
@@ -36,7 +35,7 @@ internal sealed class SnapshotTransfer(ConsensusMessage message, FrozenState sta
     }
 
     /// <summary>
-    /// Where to go on for a receiver that holds so much; null when that is not known to be the beginning of this content.
+    /// The boundary to resume from for a receiver with this length and hash; null if its data is not known to be a prefix of this content.
     /// </summary>
     public SnapshotMark? Find(ulong length, ulong hash)
     {
@@ -56,7 +55,7 @@ internal sealed class SnapshotTransfer(ConsensusMessage message, FrozenState sta
         return null;
     }
 
-    /// <summary>Nothing that was received counts any more.</summary>
+    /// <summary>Restarts the transfer under a new id, which invalidates the data received so far.</summary>
     public void BeginAnew(ulong id)
     {
         Id = id;

@@ -22,7 +22,6 @@ public readonly struct ClientCommand
     /// <summary>Opens a session. Its id is the index of the log entry.</summary>
     public static ClientCommand OpenSession { get; } = new(ClientCommandKind.OpenSession, 0, 0, default);
 
-    /// <summary>What it does.</summary>
     public ClientCommandKind Kind { get; }
 
     /// <summary>The session of a write.</summary>
@@ -32,14 +31,14 @@ public readonly struct ClientCommand
     public ulong Request { get; }
 
     /// <summary>
-    /// The encoded <see cref="Storage.Graph.GraphCommand"/> of a write; it is decoded, and may turn out to be garbage, when it is applied.
+    /// The encoded <see cref="Storage.Graph.GraphCommand"/> of a write. It is decoded only when it is applied, and may be malformed.
     /// </summary>
     public ReadOnlyMemory<byte> GraphCommand { get; }
 
     /// <summary>Applies a graph command.</summary>
     /// <param name="session">An open session.</param>
     /// <param name="request">
-    /// From 1, greater than any before in this session. A session has one request under way at a time: a smaller number that arrives later
+    /// Starts at 1 and increases within the session. A session has one request in progress at a time, so a lower number that arrives later
     /// is refused.
     /// </param>
     /// <param name="graphCommand">The encoded command.</param>
@@ -51,7 +50,7 @@ public readonly struct ClientCommand
     }
 
     /// <summary>Reads a command; its graph command is a slice of the source.</summary>
-    /// <exception cref="FormatException">The bytes are not the encoding of one.</exception>
+    /// <exception cref="FormatException">The bytes are not a valid command.</exception>
     public static ClientCommand Decode(ReadOnlyMemory<byte> source)
     {
         CanonicalReader reader = new(source.Span, names: null);
@@ -75,12 +74,11 @@ public readonly struct ClientCommand
 
                 return new ClientCommand(ClientCommandKind.Write, session, request, source[^reader.Remaining..]);
             default:
-                reader.Fail("the client command is of no known kind");
+                reader.Fail("the kind of the client command is unknown");
                 return default;
         }
     }
 
-    /// <summary>Writes the command.</summary>
     public void Encode(IBufferWriter<byte> target)
     {
         CanonicalWriter writer = new(target);

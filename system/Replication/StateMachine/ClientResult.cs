@@ -10,40 +10,37 @@ public sealed record ClientResult
 {
     private ClientResult(ClientResultStatus status) => Status = status;
 
-    /// <summary>What became of the command.</summary>
     public ClientResultStatus Status { get; }
 
     /// <summary>The session that was opened; 0 otherwise.</summary>
     public ulong Session { get; private init; }
 
-    /// <summary>What the graph answered to a write; null otherwise.</summary>
+    /// <summary>The graph's outcome of a write; null otherwise.</summary>
     public GraphOutcome? Outcome { get; private init; }
 
-    /// <summary>A later request of the session was answered before.</summary>
+    /// <summary>A later request of the session was already answered.</summary>
     public static ClientResult StaleRequest { get; } = new(ClientResultStatus.StaleRequest);
 
     /// <summary>There is no such session.</summary>
     public static ClientResult SessionExpired { get; } = new(ClientResultStatus.SessionExpired);
 
-    /// <summary>It was not a command.</summary>
+    /// <summary>The bytes were not a valid command.</summary>
     public static ClientResult Malformed { get; } = new(ClientResultStatus.Malformed);
 
-    /// <summary>The session is open.</summary>
     public static ClientResult SessionOpened(ulong session)
     {
         ArgumentOutOfRangeException.ThrowIfZero(session);
         return new ClientResult(ClientResultStatus.SessionOpened) { Session = session };
     }
 
-    /// <summary>The graph answered.</summary>
     public static ClientResult Answered(GraphOutcome outcome)
     {
         ArgumentNullException.ThrowIfNull(outcome);
         return new ClientResult(ClientResultStatus.Answered) { Outcome = outcome };
     }
 
-    /// <summary>Reads a result.</summary>
-    /// <exception cref="FormatException">The bytes are not the encoding of one.</exception>
+    /// <summary>Decodes a result.</summary>
+    /// <exception cref="FormatException">The bytes are not a valid result.</exception>
     public static ClientResult Decode(ReadOnlySpan<byte> source)
     {
         CanonicalReader reader = new(source, names: null);
@@ -71,7 +68,7 @@ public sealed record ClientResult
                 result = Malformed;
                 break;
             default:
-                reader.Fail("the client result is of no known status");
+                reader.Fail("the status of the client result is unknown");
                 return null!;
         }
 
@@ -79,7 +76,6 @@ public sealed record ClientResult
         return result;
     }
 
-    /// <summary>Writes the result.</summary>
     public void Encode(IBufferWriter<byte> target)
     {
         CanonicalWriter writer = new(target);

@@ -1,19 +1,19 @@
 namespace SimGraph.Replication.StateMachine;
 
-/// <summary>What became of a <see cref="ClientCommand"/>. Values are part of the stored state and of the wire format.</summary>
+/// <summary>The status of a <see cref="ClientCommand"/>'s result. Values are part of the stored state and of the wire format.</summary>
 public enum ClientResultStatus : byte
 {
-    /// <summary>Nothing; never valid.</summary>
+    /// <summary>Never valid.</summary>
     None = 0,
 
     /// <summary>The session is open.</summary>
     SessionOpened = 1,
 
-    /// <summary>The graph answered: <see cref="ClientResult.Outcome"/> says whether it applied or refused the command.</summary>
+    /// <summary>The graph processed the command; <see cref="ClientResult.Outcome"/> shows whether it was applied or refused.</summary>
     Answered = 2,
 
     /// <summary>
-    /// A later request of the session was answered before; this one was not applied now, and its result, if it had one, is forgotten.
+    /// A later request of the session was already answered. This one was not applied now, and any earlier result of it is forgotten.
     /// </summary>
     StaleRequest = 3,
 

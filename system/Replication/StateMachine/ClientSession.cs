@@ -1,9 +1,9 @@
 namespace SimGraph.Replication.StateMachine;
 
-/// <summary>One client session: the last request that was answered, its result, and its place in the order of use.</summary>
+/// <summary>One client session: its last answered request, that request's result, and its place in the LRU order.</summary>
 internal sealed class ClientSession(ulong id)
 {
-    /// <summary>Index of the log entry that opened it.</summary>
+    /// <summary>Index of the log entry that opened the session.</summary>
     public ulong Id { get; } = id;
 
     /// <summary>Number of the last request that was answered; 0 before the first.</summary>
@@ -12,15 +12,15 @@ internal sealed class ClientSession(ulong id)
     /// <summary>Encoded result of that request; empty before the first.</summary>
     public ReadOnlyMemory<byte> LastResult { get; set; }
 
-    /// <summary>Index of the last log entry that named it.</summary>
+    /// <summary>Index of the last log entry that used the session.</summary>
     public ulong LastUsed { get; set; } = id;
 
-    /// <summary>Hash of all of the above, as it is in the digest of the table.</summary>
+    /// <summary>Hash of the properties above: the session's contribution to the table's digest.</summary>
     public UInt128 Digest { get; set; }
 
-    /// <summary>The next one that was used less recently.</summary>
+    /// <summary>The next less recently used session.</summary>
     public ClientSession? Older { get; set; }
 
-    /// <summary>The next one that was used more recently.</summary>
+    /// <summary>The next more recently used session.</summary>
     public ClientSession? Newer { get; set; }
 }

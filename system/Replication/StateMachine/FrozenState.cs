@@ -1,5 +1,5 @@
-// The state as it was after one log entry, for a follower that needs all of it. It pins a sequence number of the tree, so it costs nothing
-// to take and writes go on while it is read.
+// The state as of one log entry, for a follower that needs a snapshot. It pins a sequence number of the tree, so freezing is free and
+// writes continue while it is read.
 //
 // Chunk: pairs in ascending order of their keys; each is the length of the key u32, the length of the value u32, the key, the value. A
 // pair is never split.
@@ -12,24 +12,23 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Replication.StateMachine;
 
-/// <summary>A snapshot of the state, to be streamed. Dispose it, or the tree keeps what it pins.</summary>
+/// <summary>A snapshot of the state, to be streamed. Dispose it, or the tree keeps the data that it pins.</summary>
 internal sealed class FrozenState(LogPosition position, Membership? membership, LsmTree tree, LsmSnapshot pinned) : IDisposable
 {
     /// <summary>Bytes of a pair before its key.</summary>
     public const int PairHeadBytes = 2 * sizeof(uint);
 
-    /// <summary>The last entry that is in it.</summary>
+    /// <summary>The last entry that the state includes.</summary>
     public LogPosition Position => position;
 
-    /// <summary>The membership as of it; null if none was applied.</summary>
+    /// <summary>The membership at that position; null if none was applied.</summary>
     public Membership? Membership => membership;
 
-    /// <summary>Opens a cursor over all of it.</summary>
     public LsmCursor OpenCursor() => tree.OpenCursor(LsmRange.All, pinned);
 
     /// <summary>
-    /// Adds pairs to the buffer, from where the cursor stands, until it holds so many bytes or all is read; at least one pair if there is
-    /// one.
+    /// Copies pairs from the cursor to the buffer until the next one would exceed the given size or all are read; always at least one pair,
+    /// if any is left.
     /// </summary>
     public static async ValueTask ReadChunkAsync(
         LsmCursor cursor, ArrayBufferWriter<byte> into, int bytes, CancellationToken cancellationToken)

@@ -2,7 +2,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Replication.StateMachine;
 
-/// <summary>What a log entry changed in the graph.</summary>
-/// <param name="Command">What was done.</param>
-/// <param name="Outcome">What came of it.</param>
+/// <summary>The change that a log entry made to the graph.</summary>
+/// <param name="Command">The applied command.</param>
+/// <param name="Outcome">The command's outcome.</param>
 public readonly record struct GraphChange(GraphCommand Command, GraphOutcome Outcome);

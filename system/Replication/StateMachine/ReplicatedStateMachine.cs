@@ -1,11 +1,11 @@
-// What the log means: each committed entry is applied here, in order, once, on every replica, with the same result. It owns the tree with
-// the graph and the client sessions. The log of consensus is the tree's log: an entry becomes one batch whose sequence number is the
-// entry's index, and after a restart the node applies again what the tables do not hold yet. A payload that is not a command is answered
-// with the same error everywhere.
+// Applies each committed entry in order, once, with the same result on every replica. Owns the tree that holds the graph and the client
+// sessions. The consensus log doubles as the tree's write-ahead log: each entry becomes one batch whose sequence number is the entry's
+// index, and after a restart the node reapplies the entries that the tables do not hold yet. A payload that is not a command gets the same
+// error on every replica.
 //
-// Concurrency model: one owner applies, freezes and installs, one thing at a time. Meanwhile other tasks ask, read frozen states and stage
-// received ones. Fault model: an exception of the tree out of ApplyAsync or InstallAsync leaves an unknown state in
-// memory, so the process must end.
+// Concurrency model: one owner applies, freezes and installs, one operation at a time. Concurrently, other tasks run queries, read frozen
+// states and stage received ones. Fault model: an exception from the tree in ApplyAsync or InstallAsync leaves the in-memory state unknown,
+// so the process must end.
 
 using System.Buffers;
 using System.Buffers.Binary;
@@ -53,24 +53,21 @@ public sealed class ReplicatedStateMachine
     /// <summary>Index of the last entry that was applied; 0 before the first.</summary>
     public ulong AppliedIndex => _tree.LastSequence;
 
-    /// <summary>Term of that entry.</summary>
+    /// <summary>Term of the last applied entry.</summary>
     public ulong AppliedTerm { get; private set; }
 
-    /// <summary>The last applied entry.</summary>
     public LogPosition Applied => new(AppliedIndex, AppliedTerm);
 
     /// <summary>Payload bytes of all entries that this process has applied.</summary>
     internal long AppliedBytes { get; private set; }
 
-    /// <summary>Index of the last entry that needs no log any more: a restart finds it in the tables.</summary>
+    /// <summary>Index of the last entry that is in the tables, so that a restart does not need the log for it.</summary>
     public ulong DurableIndex => _tree.DurableSequence;
 
-    /// <summary>The graph. Changed through <see cref="ApplyAsync"/> only; <see cref="InstallAsync"/> puts another in its place.</summary>
+    /// <summary>The graph. Changed only by <see cref="ApplyAsync"/>; <see cref="InstallAsync"/> replaces the instance.</summary>
     public GraphStore Graph => _graph;
 
-    /// <summary>
-    /// What the last applied entry changed in the graph; null when it changed nothing, as a request that is repeated does not.
-    /// </summary>
+    /// <summary>The change that the last applied entry made to the graph; null if it made none, as for a duplicate request.</summary>
     public GraphChange? LastChange { get; private set; }
 
     /// <inheritdoc cref="LsmTree.Unreleased"/>
@@ -79,29 +76,28 @@ public sealed class ReplicatedStateMachine
     /// <inheritdoc cref="LsmTree.Statistics"/>
     internal LsmStatistics Statistics => _tree.Statistics;
 
-    /// <summary>Open sessions.</summary>
     public int SessionCount => _sessions.Count;
 
-    /// <summary>Whether a request of a session would be applied, if it came now. For any task.</summary>
+    /// <summary>Whether a session's request would be applied if it arrived now. Callable from any task.</summary>
     internal bool Expects(ulong session, ulong request) => _sessions.Expects(session, request);
 
     /// <summary>The membership of the last applied entry that held one; null before the first.</summary>
     public Membership? Membership { get; private set; }
 
     /// <summary>
-    /// Hash of graph, sessions and membership, free to read: replicas with the same <see cref="AppliedIndex"/> have the same one.
+    /// Hash of the graph, the sessions and the membership; cheap to read. Equal on all replicas with the same <see cref="AppliedIndex"/>.
     /// </summary>
     public UInt128 Digest => unchecked(_graph.Digest + _sessions.Digest + _membershipDigest);
 
-    /// <summary>Opens the state that the disk holds, an empty one at first.</summary>
-    /// <param name="platform">Everything outside.</param>
+    /// <summary>Opens the state on the disk, or creates an empty one.</summary>
+    /// <param name="platform">Disk, clock and probes.</param>
     /// <param name="owner">Owns the tree's tasks.</param>
     /// <param name="options">Validated here.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="ArgumentException">The options are not valid.</exception>
     /// <exception cref="LsmException">The tree is damaged, or the disk failed.</exception>
     /// <exception cref="Runtime.Disk.DiskException">The disk failed while the state was read.</exception>
-    /// <exception cref="FormatException">The tree holds something else.</exception>
+    /// <exception cref="FormatException">The tree does not hold a valid state.</exception>
     public static async Task<ReplicatedStateMachine> OpenAsync(
         IPlatform platform, TaskScope owner, StateMachineOptions options, CancellationToken cancellationToken)
     {
@@ -151,8 +147,8 @@ public sealed class ReplicatedStateMachine
     }
 
     /// <summary>
-    /// Answers an encoded <see cref="GraphQuery"/> from the state as it is; garbage is answered with <see cref="FailedAnswer"/>. For any
-    /// task.
+    /// Answers an encoded <see cref="GraphQuery"/> from the current state; a malformed query gets a <see cref="FailedAnswer"/>. Callable
+    /// from any task.
     /// </summary>
     /// <returns>The encoded <see cref="GraphAnswer"/>.</returns>
     public async ValueTask<ReadOnlyMemory<byte>> AskAsync(ReadOnlyMemory<byte> query, CancellationToken cancellationToken)
@@ -176,50 +172,53 @@ public sealed class ReplicatedStateMachine
     }
 
     /// <summary>
-    /// Brings everything that is applied now into tables: afterwards <see cref="DurableIndex"/> is at least what
-    /// <see cref="AppliedIndex"/> was.
+    /// Flushes all applied entries to tables. Afterwards, <see cref="DurableIndex"/> is at least the <see cref="AppliedIndex"/> at the time
+    /// of the call.
     /// </summary>
     public async Task FlushAsync(CancellationToken cancellationToken) => await _tree.FlushAsync(cancellationToken);
 
-    /// <summary>Throws if the disk under the state has failed for good: only a restart helps.</summary>
-    /// <exception cref="LsmFailedException">What failed.</exception>
+    /// <summary>Throws if the state's disk has failed permanently, which requires a restart.</summary>
+    /// <exception cref="LsmFailedException">The tree has failed.</exception>
     public void ThrowIfFailed() => _tree.ThrowIfFailed();
 
-    /// <summary>Compares the graph with itself and its digest with a scan of everything. Reads the whole state.</summary>
+    /// <summary>Checks the graph's internal consistency, and its digest against a full scan. Reads the entire state.</summary>
     public async Task<GraphVerification> VerifyAsync(CancellationToken cancellationToken) => await _graph.VerifyAsync(cancellationToken);
 
     /// <summary>Ends the tree's work and closes its files; does not flush. Idempotent.</summary>
     public async Task StopAsync() => await _tree.StopAsync();
 
-    /// <summary>The state as it is now, to be sent to a follower.</summary>
+    /// <summary>Pins the current state, to be sent to a follower.</summary>
     internal FrozenState Freeze()
     {
         LsmSnapshot pinned = _tree.TakeSnapshot();
-        Invariant.Check(pinned.Sequence == AppliedIndex, "what is frozen is what is applied");
+        Invariant.Check(pinned.Sequence == AppliedIndex, "the frozen state is the applied state");
         return new FrozenState(Applied, Membership, _tree, pinned);
     }
 
-    /// <summary>Makes room for a state that a leader sends. May be called by any task.</summary>
+    /// <summary>Starts staging a state that a leader sends. Callable from any task.</summary>
     internal StagedState BeginReceive(LogPosition position, long bytesMax)
     {
         _probes.Reachable("repl.snapshot-begun");
         return new StagedState(position, _tree.BeginReplacement(position.Index), bytesMax);
     }
 
-    /// <summary>Replaces the whole state by a received one; durable when it returns.</summary>
-    /// <exception cref="LsmException">The tree failed: which state a restart finds is unknown.</exception>
-    /// <exception cref="Runtime.Disk.DiskException">The disk failed while the new state was read; a restart finds that one.</exception>
-    /// <exception cref="FormatException">It is not a state of this program with these options; a restart finds it all the
-    /// same.</exception>
+    /// <summary>Replaces the entire state with a received one; durable when it returns.</summary>
+    /// <exception cref="LsmException">The tree failed; it is unknown which state a restart will find.</exception>
+    /// <exception cref="Runtime.Disk.DiskException">
+    /// The disk failed while the new state was read; a restart finds the new state.
+    /// </exception>
+    /// <exception cref="FormatException">
+    /// The new state is not valid for this program and these options; a restart still finds it.
+    /// </exception>
     internal async Task InstallAsync(StagedState staged, CancellationToken cancellationToken)
     {
-        Invariant.Check(staged.IsComplete, "only a whole state is installed");
+        Invariant.Check(staged.IsComplete, "only a complete state is installed");
         Invariant.Check(staged.Position.Index > AppliedIndex, "an installed state is newer than what it replaces");
         await _tree.ReplaceAsync(staged.Replacement, cancellationToken);
         _graph = new GraphStore(_tree, _probes);
         LastChange = null;
         await LoadAsync(cancellationToken);
-        Invariant.Check(Applied == staged.Position, "an installed state is of the position that it was announced for");
+        Invariant.Check(Applied == staged.Position, "an installed state has its announced position");
     }
 
     private static async Task AbandonAsync(LsmTree tree)
@@ -230,7 +229,7 @@ public sealed class ReplicatedStateMachine
         }
         catch (StopTimeoutException)
         {
-            // The owner's stop waits for what a disk that hangs holds up; why the state could not be opened says more.
+            // The owner's stop waits for tasks blocked by a hung disk. The reason why opening failed is the more useful error.
         }
     }
 

@@ -1,7 +1,7 @@
-// Client sessions: what makes a retried write happen once (Ongaro, "Consensus: Bridging Theory and Practice", section 6.3). The table is
-// part of the replicated state: which session is evicted and what a duplicate is answered follow from the log alone, never from time. It
-// is held in memory, in the order of use, and each change goes into the batch of the log entry that made it, so that it is in the tree
-// with what the entry did.
+// Client sessions make a retried write take effect once (Ongaro, "Consensus: Bridging Theory and Practice", section 6.3). The table is part
+// of the replicated state: evictions and the answers to duplicates depend only on the log, never on time. It is held in memory in LRU
+// order, and each change goes into the batch of the log entry that caused it, so that it reaches the tree atomically with that entry's
+// effects.
 
 using System.Buffers.Binary;
 using System.IO.Hashing;
@@ -11,7 +11,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Replication.StateMachine;
 
-/// <summary>Bounded table of client sessions. Not thread-safe, but for <see cref="Expects"/>.</summary>
+/// <summary>Bounded table of client sessions. Not thread-safe, except for <see cref="Expects"/>.</summary>
 internal sealed class SessionTable(int sessionsMax)
 {
     private const long SessionSeed = 3;
@@ -30,11 +30,11 @@ internal sealed class SessionTable(int sessionsMax)
 
     public int Count => _sessions.Count;
 
-    /// <summary>Order-independent hash of the table, as in the graph's.</summary>
+    /// <summary>Order-independent hash of the table, computed like the graph's digest.</summary>
     public UInt128 Digest { get; private set; }
 
     /// <summary>Reads the table that a tree holds.</summary>
-    /// <exception cref="FormatException">It is not one that could exist at that index.</exception>
+    /// <exception cref="FormatException">The stored table is not valid at the applied index.</exception>
     public static async Task<SessionTable> LoadAsync(
         LsmTree tree, int sessionsMax, ulong appliedIndex, CancellationToken cancellationToken)
     {
@@ -75,7 +75,7 @@ internal sealed class SessionTable(int sessionsMax)
     /// <summary>The session, or null when it was never opened or is evicted.</summary>
     public ClientSession? Find(ulong id) => _sessions.GetValueOrDefault(id);
 
-    /// <summary>Whether a request of a session would be applied, if it came now.</summary>
+    /// <summary>Whether a session's request would be applied if it arrived now.</summary>
     public bool Expects(ulong session, ulong request)
     {
         lock (_sessions)
@@ -84,7 +84,7 @@ internal sealed class SessionTable(int sessionsMax)
         }
     }
 
-    /// <summary>Opens a session. True when the least recently used one had to go for it.</summary>
+    /// <summary>Opens a session. True if that evicted the least recently used one.</summary>
     public bool Open(ulong id, WriteBatch batch)
     {
         bool evict = _sessions.Count == sessionsMax;
@@ -99,7 +99,7 @@ internal sealed class SessionTable(int sessionsMax)
         return evict;
     }
 
-    /// <summary>The log entry with this index named the session.</summary>
+    /// <summary>Marks the session as used by the log entry with this index.</summary>
     public void Touch(ClientSession session, ulong index, WriteBatch batch)
     {
         Unlink(session);
@@ -109,7 +109,7 @@ internal sealed class SessionTable(int sessionsMax)
         Keep(session, batch);
     }
 
-    /// <summary>The log entry with this index was a request that is answered.</summary>
+    /// <summary>Records a request and its result, for the log entry with this index.</summary>
     public void Record(ClientSession session, ulong index, ulong request, ReadOnlyMemory<byte> result, WriteBatch batch)
     {
         lock (_sessions)
@@ -137,13 +137,13 @@ internal sealed class SessionTable(int sessionsMax)
         ReadOnlySpan<byte> result = value[HeadBytes..];
         if (result.Length > ResultBytesMax || result.IsEmpty != (session.LastRequest == 0))
         {
-            throw new FormatException($"session {id} has a result that no request has");
+            throw new FormatException($"session {id} has a result that does not match its last request");
         }
 
         session.LastResult = result.ToArray();
         if (!result.IsEmpty)
         {
-            // Decoded for the check alone: a duplicate must never be answered with garbage.
+            // Decoded only to validate it: a duplicate must never be answered with garbage.
             ClientResult.Decode(session.LastResult.Span);
         }
 

@@ -1,5 +1,5 @@
-// A leader's snapshot on its way in: it goes into tables of their own as it arrives, so memory stays bounded and the state in use is not
-// touched. Only when it is whole, and the consensus core wants it, does one edit of the tree put it in the place of what was there.
+// An incoming snapshot is written to separate tables as it arrives, so memory stays bounded and the current state is untouched. Only when
+// it is complete, and the consensus core accepts it, does a single edit of the tree replace the current state with it.
 
 using System.Buffers.Binary;
 using System.IO.Hashing;
@@ -13,22 +13,22 @@ internal sealed class StagedState(LogPosition position, LsmReplacement replaceme
 {
     private long _length;
 
-    /// <summary>The last entry that is in it.</summary>
+    /// <summary>The last entry that the state includes.</summary>
     public LogPosition Position => position;
 
-    /// <summary>Bytes that arrived.</summary>
+    /// <summary>Bytes received so far.</summary>
     public long Length => _length;
 
-    /// <summary>Hash of them: of each chunk, seeded with that of the one before.</summary>
+    /// <summary>Chained hash of the received chunks: each chunk is hashed with the previous hash as the seed.</summary>
     public ulong Hash { get; private set; }
 
-    /// <summary>True once <see cref="CompleteAsync"/> found it whole.</summary>
+    /// <summary>True once <see cref="CompleteAsync"/> has verified the state.</summary>
     public bool IsComplete { get; private set; }
 
     internal LsmReplacement Replacement => replacement;
 
     /// <summary>Adds the pairs of a chunk.</summary>
-    /// <exception cref="FormatException">They are none, not in order, or too many.</exception>
+    /// <exception cref="FormatException">The chunk is empty, malformed or out of order, or the state is too large.</exception>
     public async ValueTask AddAsync(ReadOnlyMemory<byte> chunk, CancellationToken cancellationToken)
     {
         _length += chunk.Length;
@@ -48,8 +48,8 @@ internal sealed class StagedState(LogPosition position, LsmReplacement replaceme
         }
     }
 
-    /// <summary>Everything has arrived: makes it durable.</summary>
-    /// <exception cref="FormatException">It is not what was sent.</exception>
+    /// <summary>Verifies the length and the hash, and makes the state durable.</summary>
+    /// <exception cref="FormatException">The received data does not match the data that was sent.</exception>
     public async Task CompleteAsync(ulong length, ulong hash, CancellationToken cancellationToken)
     {
         if ((ulong)_length != length || Hash != hash)
@@ -61,14 +61,14 @@ internal sealed class StagedState(LogPosition position, LsmReplacement replaceme
         IsComplete = true;
     }
 
-    /// <summary>Throws it away. Idempotent.</summary>
+    /// <summary>Discards the state. Idempotent.</summary>
     public async Task AbandonAsync() => await replacement.AbandonAsync();
 
-    /// <summary>The hash of a sequence of chunks, from that of all but the last.</summary>
+    /// <summary>Extends a chained hash by one chunk.</summary>
     public static ulong NextHash(ulong before, ReadOnlySpan<byte> chunk) => XxHash3.HashToUInt64(chunk, unchecked((long)before));
 
-    /// <summary>Lengths of the next pair, which must be in the rest of its chunk as a whole.</summary>
-    /// <exception cref="FormatException">It is not.</exception>
+    /// <summary>The key and value lengths of the next pair.</summary>
+    /// <exception cref="FormatException">The pair does not fit into the rest of its chunk.</exception>
     public static (int Key, int Value) ReadHead(ReadOnlySpan<byte> rest)
     {
         if (rest.Length >= FrozenState.PairHeadBytes)
@@ -81,6 +81,6 @@ internal sealed class StagedState(LogPosition position, LsmReplacement replaceme
             }
         }
 
-        throw new FormatException($"a pair of the state ends behind its chunk, of which {rest.Length} bytes are left");
+        throw new FormatException($"a pair of the state extends past its chunk, of which {rest.Length} bytes are left");
     }
 }

@@ -6,21 +6,21 @@ namespace SimGraph.Replication.StateMachine;
 public sealed record StateMachineOptions
 {
     /// <summary>
-    /// Client sessions that are remembered; the one that was used longest ago goes when there would be more. All members must agree: it
-    /// decides results.
+    /// Maximum number of client sessions; beyond it, the least recently used one is evicted. Must be the same on all members, because it
+    /// affects results.
     /// </summary>
     public int SessionsMax { get; init; } = 10_000;
 
     /// <summary>The tree that holds the state. May differ between members.</summary>
     public LsmOptions Tree { get; init; } = new() { Folder = "state" };
 
-    /// <summary>Throws when a setting makes no sense.</summary>
-    /// <exception cref="ArgumentException">Which one, and what is allowed.</exception>
+    /// <summary>Throws if the options are invalid.</summary>
+    /// <exception cref="ArgumentException">The message names the invalid option and the allowed values.</exception>
     public void Validate()
     {
         if (SessionsMax is < 1 or > 1_000_000)
         {
-            throw new ArgumentException($"{nameof(SessionsMax)} is {SessionsMax}, allowed is 1 to 1000000.");
+            throw new ArgumentException($"{nameof(SessionsMax)} is {SessionsMax}, it must be between 1 and 1000000.");
         }
     }
 }

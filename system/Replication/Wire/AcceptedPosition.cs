@@ -3,10 +3,9 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>Body of a response with status Accepted: where the write stands in the leader's log.</summary>
+/// <summary>Body of a response with status Accepted: the write's position in the leader's log.</summary>
 internal static class AcceptedPosition
 {
-    /// <summary>Encodes.</summary>
     public static byte[] Encode(LogPosition position)
     {
         byte[] body = new byte[2 * sizeof(ulong)];
@@ -15,8 +14,6 @@ internal static class AcceptedPosition
         return body;
     }
 
-    /// <summary>Decodes.</summary>
-    /// <exception cref="ProtocolException">Not a position.</exception>
     public static LogPosition Decode(ReadOnlySpan<byte> body)
     {
         var reader = new WireReader(body, "accepted position");

@@ -4,11 +4,11 @@ using SimGraph.Cluster.Consensus;
 namespace SimGraph.Replication.Wire;
 
 /// <summary>Body of the answer to an <see cref="AdministrationRequest"/>: index u64, encoded membership.</summary>
-/// <param name="Index">Index of the log entry that holds the membership; 0 for the one that the cluster began with.</param>
+/// <param name="Index">Index of the log entry that holds the membership; 0 for the initial membership.</param>
 /// <param name="Membership">The membership that is in force.</param>
 internal sealed record AdministrationAnswer(ulong Index, Membership Membership)
 {
-    /// <exception cref="ProtocolException">Not such an answer.</exception>
+    /// <exception cref="ProtocolException">The body is malformed.</exception>
     public static AdministrationAnswer Decode(ReadOnlySpan<byte> body)
     {
         var reader = new WireReader(body, "administration answer");

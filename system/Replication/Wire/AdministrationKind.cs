@@ -1,23 +1,22 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>What an <see cref="AdministrationRequest"/> asks for. Values are part of the wire format.</summary>
+/// <summary>The operation of an <see cref="AdministrationRequest"/>. Values are part of the wire format.</summary>
 internal enum AdministrationKind : byte
 {
-    /// <summary>Tell the membership in force.</summary>
+    /// <summary>Return the current membership.</summary>
     Describe = 0,
 
     /// <summary>Add a node as learner.</summary>
     AddLearner = 1,
 
-    /// <summary>Give a learner a vote, once it has caught up.</summary>
+    /// <summary>Make a learner a voter, once it has caught up.</summary>
     Promote = 2,
 
-    /// <summary>Remove a member.</summary>
     Remove = 3,
 
-    /// <summary>Let another voter lead.</summary>
+    /// <summary>Transfer the leadership to another voter.</summary>
     TransferLeadership = 4,
 
-    /// <summary>Note another address of a member.</summary>
+    /// <summary>Change a member's address.</summary>
     Move = 5,
 }

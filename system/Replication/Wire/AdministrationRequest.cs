@@ -4,10 +4,10 @@ using SimGraph.Cluster.Consensus;
 namespace SimGraph.Replication.Wire;
 
 /// <summary>Body of a client request of kind Administration: kind u8, node i32, priority u8, address text.</summary>
-/// <param name="Kind">What is to be done.</param>
-/// <param name="Node">To whom; 0 for nobody.</param>
-/// <param name="Priority">Of a new member.</param>
-/// <param name="Address">Of a new member; empty otherwise.</param>
+/// <param name="Kind">The requested operation.</param>
+/// <param name="Node">The affected node; 0 for Describe.</param>
+/// <param name="Priority">The priority of a new member.</param>
+/// <param name="Address">The address of a new or moved member; empty otherwise.</param>
 internal readonly record struct AdministrationRequest(AdministrationKind Kind, int Node, byte Priority = 0, string Address = "")
 {
     /// <exception cref="ProtocolException">Not an administration request.</exception>

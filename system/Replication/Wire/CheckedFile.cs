@@ -2,23 +2,25 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>What small files have in common: 8 bytes that name the kind, a version, the fields, and a checksum of all before.</summary>
+/// <summary>
+/// The common format of small files: an 8-byte magic number, a version, the fields, and a checksum of all preceding bytes.
+/// </summary>
 internal static class CheckedFile
 {
-    private const int LengthLeast = sizeof(ulong) + (2 * sizeof(uint));
+    private const int LengthMin = sizeof(ulong) + (2 * sizeof(uint));
 
-    /// <summary>Checks the frame, and returns a reader of the fields.</summary>
-    /// <exception cref="ProtocolException">Another kind of file, another version, or damaged.</exception>
+    /// <summary>Checks the magic number, checksum and version, and returns a reader for the fields.</summary>
+    /// <exception cref="ProtocolException">The file has another kind or version, or is damaged.</exception>
     public static WireReader Open(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> magic, uint version, string what) =>
         Open(bytes, magic, version, what, out _);
 
-    /// <summary>The same for a file of any version from 1 to <paramref name="newest"/>.</summary>
-    /// <exception cref="ProtocolException">Another kind of file, another version, or damaged.</exception>
+    /// <summary>Opens a file of any version from 1 to <paramref name="newest"/>, and returns that version.</summary>
+    /// <exception cref="ProtocolException">The file has another kind or version, or is damaged.</exception>
     public static WireReader Open(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> magic, uint newest, string what, out uint version)
     {
-        if (bytes.Length < LengthLeast || !bytes.StartsWith(magic))
+        if (bytes.Length < LengthMin || !bytes.StartsWith(magic))
         {
-            throw new ProtocolException($"{what}: not one, or cut off");
+            throw new ProtocolException($"{what}: wrong kind of file, or truncated");
         }
 
         ReadOnlySpan<byte> covered = bytes[..^sizeof(uint)];
@@ -33,7 +35,7 @@ internal static class CheckedFile
             : throw new ProtocolException($"{what}: version {version}; this program reads up to version {newest}");
     }
 
-    /// <summary>Begins such a file; the fields follow.</summary>
+    /// <summary>Writes the magic number and the version; the fields follow.</summary>
     public static FrameWriter Begin(ReadOnlySpan<byte> magic, uint version)
     {
         var writer = new FrameWriter();
@@ -42,7 +44,7 @@ internal static class CheckedFile
         return writer;
     }
 
-    /// <summary>Ends it after its last field.</summary>
+    /// <summary>Appends the checksum after the last field.</summary>
     public static byte[] End(FrameWriter writer)
     {
         writer.WriteUInt32(FrameFormat.Checksum(writer.Written.Span));

@@ -1,12 +1,11 @@
 namespace SimGraph.Replication.Wire;
 
 /// <summary>A client's request.</summary>
-/// <param name="Id">The client's number for it, repeated in the response; unique on its connection.</param>
-/// <param name="Request">What is asked for.</param>
+/// <param name="Id">The client's request number, echoed in the response; unique on its connection.</param>
+/// <param name="Request">The kind of request.</param>
 /// <param name="Body">The encoded command, query or <see cref="AdministrationRequest"/>.</param>
 internal readonly record struct ClientRequest(ulong Id, RequestKind Request, ReadOnlyMemory<byte> Body) : IFramePayload
 {
-    /// <summary>Bytes in front of the body.</summary>
     public const int HeaderLength = sizeof(ulong) + 1;
 
     public FrameKind Kind => FrameKind.ClientRequest;

@@ -2,11 +2,10 @@ namespace SimGraph.Replication.Wire;
 
 /// <summary>The answer to one request.</summary>
 /// <param name="Id">The request's number.</param>
-/// <param name="Status">How it ended.</param>
+/// <param name="Status">The outcome of the request.</param>
 /// <param name="Body">See <see cref="ResponseStatus"/>.</param>
 internal readonly record struct ClientResponse(ulong Id, ResponseStatus Status, ReadOnlyMemory<byte> Body) : IFramePayload
 {
-    /// <summary>Bytes in front of the body.</summary>
     public const int HeaderLength = sizeof(ulong) + 1;
 
     public FrameKind Kind => FrameKind.ClientResponse;

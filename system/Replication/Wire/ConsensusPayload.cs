@@ -17,7 +17,7 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
     /// <summary>Bytes of an entry without its payload.</summary>
     public const int EntryOverhead = sizeof(ulong) + 1 + sizeof(int);
 
-    // Larger arrays go to the large object heap, whose growth starts full garbage collections.
+    // Larger arrays go to the large object heap, whose growth triggers full garbage collections.
     private const int SharedBytesMax = 64 * 1024;
 
     public FrameKind Kind => FrameKind.Consensus;
@@ -37,7 +37,7 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
         }
     }
 
-    /// <summary>Decodes; payloads of entries share copies of the bytes.</summary>
+    /// <summary>Decodes a message. Entry payloads are copied into shared buffers.</summary>
     /// <exception cref="ProtocolException">Not a consensus message.</exception>
     public static ConsensusMessage Decode(ReadOnlySpan<byte> payload)
     {
@@ -166,7 +166,7 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
             ReadOnlySpan<byte> content = rest.ReadBytes(payloadLength);
             if (kind == (byte)LogEntryKind.Membership)
             {
-                // The core takes it for granted that an entry of this kind holds one.
+                // Validate it here, because the core assumes that such an entry holds a valid membership.
                 DecodeMembership(content);
             }
 

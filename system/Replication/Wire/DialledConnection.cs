@@ -11,15 +11,15 @@ namespace SimGraph.Replication.Wire;
 /// <param name="Folder">Its data folder; the default value if this side is a client.</param>
 internal sealed record DialledConnection(IConnection Connection, FrameReader Reader, int Node, FolderClaim Folder)
 {
-    /// <summary>Connects and shakes hands; leaves nothing open when it fails.</summary>
+    /// <summary>Connects and performs the handshake; leaves nothing open when it fails.</summary>
     /// <param name="platform">Clock and network.</param>
-    /// <param name="address">Whom to call.</param>
-    /// <param name="hello">What to say.</param>
-    /// <param name="limits">How long to wait for the connection and for the answer, and the largest payload to accept afterwards.</param>
+    /// <param name="address">The address to dial.</param>
+    /// <param name="hello">The handshake request to send.</param>
+    /// <param name="limits">The timeouts, and the largest payload to accept afterwards.</param>
     /// <param name="cancellationToken">Ends the attempt.</param>
     /// <exception cref="NetworkException">No connection, or it broke.</exception>
-    /// <exception cref="TimeoutException">A limit passed.</exception>
-    /// <exception cref="HandshakeRefusedException">The other side said no.</exception>
+    /// <exception cref="TimeoutException">Connecting or the handshake timed out.</exception>
+    /// <exception cref="HandshakeRefusedException">The other side refused the handshake.</exception>
     /// <exception cref="ProtocolException">The other side does not speak this protocol.</exception>
     public static async Task<DialledConnection> DialAsync(
         IPlatform platform, NetworkAddress address, HandshakeRequest hello, DialLimits limits, CancellationToken cancellationToken)

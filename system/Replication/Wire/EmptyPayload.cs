@@ -1,6 +1,6 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>A frame that is its kind only.</summary>
+/// <summary>A frame with a kind and no payload.</summary>
 internal readonly record struct EmptyPayload(FrameKind Kind) : IFramePayload
 {
     public int Length => 0;

@@ -4,11 +4,10 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Wire;
 
 /// <summary>
-/// Entries whose indexes follow each other without a gap: number u16; of each the term u64, the kind u8, the length u32, the payload.
+/// Encodes contiguous entries: the count u16, then for each entry the term u64, the kind u8, the length u32 and the payload.
 /// </summary>
 internal static class EntryRun
 {
-    /// <summary>Most entries of a run.</summary>
     public const int EntriesMax = 1024;
 
     private const int EntryHeadBytes = sizeof(ulong) + 1 + sizeof(uint);
@@ -25,7 +24,6 @@ internal static class EntryRun
         return length;
     }
 
-    /// <summary>Writes them.</summary>
     public static void Write(Span<byte> target, IReadOnlyList<LogEntry> entries)
     {
         BinaryPrimitives.WriteUInt16LittleEndian(target, checked((ushort)entries.Count));
@@ -41,17 +39,17 @@ internal static class EntryRun
         }
     }
 
-    /// <summary>Reads them to the end of the payload, of which they are slices.</summary>
-    /// <param name="reader">Stands at the number.</param>
-    /// <param name="payload">What the reader reads.</param>
+    /// <summary>Reads entries up to the end of the payload. Their payloads are slices of it.</summary>
+    /// <param name="reader">Positioned at the count.</param>
+    /// <param name="payload">The buffer that the reader reads from.</param>
     /// <param name="first">Index of the first entry.</param>
-    /// <exception cref="ProtocolException">Not such entries.</exception>
+    /// <exception cref="ProtocolException">The entries are malformed.</exception>
     public static LogEntry[] Read(ref WireReader reader, ReadOnlyMemory<byte> payload, ulong first)
     {
         int count = reader.ReadUInt16();
         if (first == 0 || first > ulong.MaxValue - EntriesMax || count > EntriesMax)
         {
-            throw new ProtocolException($"entries: {count} of them from {first} on");
+            throw new ProtocolException($"entries: invalid run of {count} starting at {first}");
         }
 
         var entries = new LogEntry[count];

@@ -2,11 +2,11 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>What a node says of its data folder in a handshake with another node.</summary>
-/// <param name="Cluster">The cluster that the folder belongs to; the default value while no committed entry has said it.</param>
-/// <param name="Incarnation">Number of the folder.</param>
+/// <summary>A node's description of its data folder, sent in a peer handshake.</summary>
+/// <param name="Cluster">The cluster that the folder belongs to; the default value until a committed entry has established it.</param>
+/// <param name="Incarnation">Identifies the folder.</param>
 /// <param name="RecordedAt">Index of the membership in force if it records this folder as the node's, else 0.</param>
-/// <param name="PredatesUid">Whether the log has a membership, and that one has no cluster UID.</param>
+/// <param name="PredatesUid">Whether the log has a membership without a cluster UID.</param>
 internal readonly record struct FolderClaim(ClusterUid Cluster, ulong Incarnation, ulong RecordedAt, bool PredatesUid)
 {
     /// <summary>Encoded length.</summary>

@@ -8,10 +8,8 @@ namespace SimGraph.Replication.Wire;
 /// <summary>Sizes and checksum of a frame.</summary>
 internal static class FrameFormat
 {
-    /// <summary>Bytes in front of the payload.</summary>
     public const int HeaderLength = 5;
 
-    /// <summary>Bytes behind the payload.</summary>
     public const int TrailerLength = 4;
 
     /// <summary>Bytes of a frame that are not payload.</summary>
@@ -20,7 +18,7 @@ internal static class FrameFormat
     /// <summary>Largest payload unless configured otherwise: 4 MiB.</summary>
     public const int DefaultPayloadMax = 4 * 1024 * 1024;
 
-    /// <summary>Largest payload of a handshake: nothing larger is read from a stranger.</summary>
+    /// <summary>Largest payload of a handshake; nothing larger is read from an unknown peer.</summary>
     public const int HandshakePayloadMax = 1024;
 
     /// <summary>CRC-32C (Castagnoli) of the bytes.</summary>

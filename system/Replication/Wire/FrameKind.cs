@@ -1,6 +1,6 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>What a frame carries. Values are part of the wire format.</summary>
+/// <summary>The content of a frame. Values are part of the wire format.</summary>
 internal enum FrameKind : byte
 {
     /// <summary>First frame of the side that dialled: <see cref="HandshakeRequest"/>.</summary>
@@ -18,13 +18,12 @@ internal enum FrameKind : byte
     /// <summary>The next bytes of the announced snapshot.</summary>
     SnapshotChunk = 5,
 
-    /// <summary>A client's question or command.</summary>
     ClientRequest = 6,
 
     /// <summary>The answer to one <see cref="ClientRequest"/>.</summary>
     ClientResponse = 7,
 
-    /// <summary>Asks the other end of a peer connection for a <see cref="Pong"/>.</summary>
+    /// <summary>Requests a <see cref="Pong"/> from the other end of a peer connection.</summary>
     Ping = 8,
 
     /// <summary>Answers a <see cref="Ping"/>.</summary>
@@ -36,7 +35,6 @@ internal enum FrameKind : byte
     /// <summary>Answers a <see cref="SnapshotHeader"/>: <see cref="SnapshotResume"/>.</summary>
     SnapshotResume = 11,
 
-    /// <summary>A question of discovery.</summary>
     DiscoveryRequest = 32,
 
     /// <summary>The answer to one <see cref="DiscoveryRequest"/>.</summary>

@@ -1,12 +1,12 @@
-// Cuts a byte stream into frames. Fault model: the stream may end or fail anywhere, deliver any number of bytes at a time, and hold
-// garbage. Memory grows with bytes that did arrive, never with a length that a frame claims.
+// Splits a byte stream into frames. Fault model: the stream may end or fail anywhere, deliver any number of bytes at a time, and contain
+// garbage. Memory grows with the bytes received, never with the length that a frame claims.
 
 using System.Buffers.Binary;
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>Reads frames from a connection; one read may bring several. Not thread-safe.</summary>
+/// <summary>Reads frames from a connection; one read may yield several. Not thread-safe.</summary>
 internal sealed class FrameReader
 {
     private const int InitialCapacity = 4096;
@@ -29,11 +29,11 @@ internal sealed class FrameReader
     /// <summary>Largest payload accepted from here on.</summary>
     public int PayloadMax { get; set; }
 
-    /// <summary>How the connection broke; null while it has not, or when the other side ended it in order.</summary>
+    /// <summary>The reason why the connection broke; null if it has not, or if the other side closed it cleanly.</summary>
     public string? Failure { get; private set; }
 
-    /// <summary>Takes the next frame, if it is here as a whole. The payload is valid until the next <see cref="FillAsync"/>.</summary>
-    /// <exception cref="ProtocolException">Too long, or the checksum does not match.</exception>
+    /// <summary>Takes the next frame if it is complete. The payload is valid until the next <see cref="FillAsync"/>.</summary>
+    /// <exception cref="ProtocolException">The frame is too long, or its checksum does not match.</exception>
     public bool TryRead(out FrameKind kind, out ReadOnlyMemory<byte> payload)
     {
         kind = default;
@@ -80,8 +80,8 @@ internal sealed class FrameReader
     }
 
     /// <summary>
-    /// Waits for more bytes, for a side to which it is ordinary that the other one goes away. False when no more come;
-    /// <see cref="Failure"/> says why.
+    /// Waits for more bytes, for callers that expect the other side to disconnect at any time. False at the end of the stream or after a
+    /// network failure, which is recorded in <see cref="Failure"/>.
     /// </summary>
     /// <exception cref="ProtocolException">The stream ended inside a frame.</exception>
     public async ValueTask<bool> TryFillAsync(CancellationToken cancellationToken)
@@ -93,7 +93,8 @@ internal sealed class FrameReader
         }
         catch (NetworkException exception)
         {
-            // Caught here and not by whoever serves: an exception costs its price again in every method that awaits the one it passes.
+            // Caught here rather than in the caller, because an exception is rethrown, at a cost, by every async method that it passes
+            // through.
             Failure = exception.Message;
             return false;
         }

@@ -5,25 +5,24 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>Gathers frames in one buffer, so that any number of them goes out with one write. Not thread-safe.</summary>
+/// <summary>Collects frames in one buffer, so that any number of them can be sent with one write. Not thread-safe.</summary>
 internal sealed class FrameWriter : IBufferWriter<byte>
 {
     private const int InitialCapacity = 1024;
 
-    // A buffer that once grew for a large frame is given back, or every connection would keep its largest for ever.
+    // A buffer that grew beyond this is released, or every connection would keep its largest buffer forever.
     private const int RetainedCapacityMax = 1024 * 1024;
 
     private byte[] _buffer = new byte[InitialCapacity];
     private int _length;
     private int _frameStart = -1;
 
-    /// <summary>Bytes gathered.</summary>
     public int Length => _length;
 
-    /// <summary>Complete frames gathered.</summary>
+    /// <summary>Number of complete frames in the buffer.</summary>
     public int Frames { get; private set; }
 
-    /// <summary>The gathered frames; valid until the next change.</summary>
+    /// <summary>The buffered frames; valid until the next change.</summary>
     public ReadOnlyMemory<byte> Written
     {
         get
@@ -33,7 +32,6 @@ internal sealed class FrameWriter : IBufferWriter<byte>
         }
     }
 
-    /// <summary>Adds one frame.</summary>
     public void Write<TPayload>(in TPayload payload)
         where TPayload : struct, IFramePayload
     {
@@ -43,7 +41,6 @@ internal sealed class FrameWriter : IBufferWriter<byte>
         End(length);
     }
 
-    /// <summary>Forgets what was gathered.</summary>
     public void Clear()
     {
         _length = 0;
@@ -108,7 +105,7 @@ internal sealed class FrameWriter : IBufferWriter<byte>
     private void End(int payloadLength)
     {
         int bodyLength = FrameFormat.HeaderLength + payloadLength;
-        Invariant.Check(_length - _frameStart == bodyLength, "a payload is as long as it said");
+        Invariant.Check(_length - _frameStart == bodyLength, "a payload has its declared length");
         uint checksum = FrameFormat.Checksum(_buffer.AsSpan(_frameStart, bodyLength));
         WriteUInt32(checksum);
         _frameStart = -1;

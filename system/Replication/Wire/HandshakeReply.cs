@@ -2,10 +2,10 @@ using System.Text;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>What the accepting side answers to a <see cref="HandshakeRequest"/>.</summary>
-/// <param name="Version">The acceptor's protocol version; for a client the client's own.</param>
+/// <summary>The accepting side's response to a <see cref="HandshakeRequest"/>.</summary>
+/// <param name="Version">The acceptor's protocol version; in a reply to a client, the client's version.</param>
 /// <param name="Node">The acceptor.</param>
-/// <param name="Verdict">Unless it is accepted, the connection ends here.</param>
+/// <param name="Verdict">The connection ends unless this is Accepted.</param>
 /// <param name="Reason">Why it was refused; empty when accepted.</param>
 /// <param name="Folder">The acceptor's data folder, for a peer; null for a client.</param>
 internal readonly record struct HandshakeReply(

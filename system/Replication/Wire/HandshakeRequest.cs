@@ -3,26 +3,26 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>What the dialling side says first.</summary>
-/// <param name="Version">Protocol version; the acceptor refuses any but its own.</param>
+/// <summary>The first frame that the dialling side sends.</summary>
+/// <param name="Version">Protocol version; the acceptor refuses versions that it does not support.</param>
 /// <param name="Role">Peer or client.</param>
 /// <param name="From">The dialling node; 0 for a client.</param>
-/// <param name="To">The node that is meant, so that a wrong address is noticed; 0 for "whoever you are".</param>
-/// <param name="ClusterId">Must be the acceptor's own.</param>
-/// <param name="Address">Where the dialling node listens, so that one that does not know it as a member yet can answer; empty for a
-/// client.</param>
+/// <param name="To">The intended node, so that a wrong address is detected; 0 for any node.</param>
+/// <param name="ClusterId">Must match the acceptor's cluster.</param>
+/// <param name="Address">
+/// The dialling node's listen address, so that an acceptor that does not know it as a member yet can respond; empty for a client.
+/// </param>
 /// <param name="Folder">The dialling node's data folder; the default value for a client.</param>
 internal readonly record struct HandshakeRequest(
     ushort Version, HandshakeRole Role, int From, int To, string ClusterId, string Address = "",
     FolderClaim Folder = default) : IFramePayload
 {
-    /// <summary>The version of this code.</summary>
     public const ushort CurrentVersion = 5;
 
     /// <summary>The oldest version whose clients are served; nodes need the current one.</summary>
     public const ushort ClientVersionMin = 4;
 
-    /// <summary>Both handshakes of a peer hold its <see cref="FolderClaim"/> from this version on.</summary>
+    /// <summary>From this version on, both handshake frames between peers carry a <see cref="FolderClaim"/>.</summary>
     public const ushort FolderVersion = 5;
 
     /// <summary>First four bytes of both handshakes: "SGR1".</summary>
@@ -31,7 +31,7 @@ internal readonly record struct HandshakeRequest(
     /// <summary>Longest cluster id in UTF-8 bytes.</summary>
     public const int ClusterIdBytesMax = 128;
 
-    // Older versions are read to be refused with a reason.
+    // Older versions are still decoded, so that they can be refused with a reason.
     private const ushort AddressVersion = 3;
 
     private const int FixedLength = sizeof(uint) + sizeof(ushort) + 1 + sizeof(int) + sizeof(int) + sizeof(ushort);

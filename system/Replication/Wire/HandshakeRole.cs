@@ -1,6 +1,6 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>Who dials. Values are part of the wire format.</summary>
+/// <summary>The role of the dialling side. Values are part of the wire format.</summary>
 internal enum HandshakeRole : byte
 {
     /// <summary>A member that will send consensus messages.</summary>

@@ -1,14 +1,13 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>What the accepting side makes of a handshake. The values are on the wire.</summary>
+/// <summary>The accepting side's decision about a handshake. Values are part of the wire format.</summary>
 internal enum HandshakeVerdict : byte
 {
-    /// <summary>Never: what the request says is wrong here.</summary>
+    /// <summary>Refused permanently: the request is not valid for this node.</summary>
     Refused = 0,
 
-    /// <summary>The connection is of use.</summary>
     Accepted = 1,
 
-    /// <summary>Not now: there is no room. The same request may be accepted later.</summary>
+    /// <summary>Refused temporarily; the same request may be accepted later.</summary>
     Busy = 2,
 }

@@ -1,14 +1,12 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>Something that is sent as the payload of one frame. Implemented by structs, so that sending costs no allocation.</summary>
+/// <summary>The payload of one frame. Implemented by structs, so that sending does not allocate.</summary>
 internal interface IFramePayload
 {
-    /// <summary>The frame's kind.</summary>
     FrameKind Kind { get; }
 
     /// <summary>Bytes that <see cref="WriteTo"/> writes.</summary>
     int Length { get; }
 
-    /// <summary>Writes the payload.</summary>
     void WriteTo(FrameWriter writer);
 }

@@ -1,14 +1,14 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>A connection that its sender lends to those who add frames to its <see cref="Outbox"/>.</summary>
+/// <summary>A connection that its sender lends to the tasks that add frames to its <see cref="Outbox"/>.</summary>
 internal interface ILentConnection
 {
     /// <summary>
-    /// Begins to write. Must not await anything itself: a write that does not end at once is awaited by the sender, and not by the task
-    /// that began it, which may end first.
+    /// Starts a write. Must not await anything itself: a write that does not complete synchronously is awaited by the sender, because the
+    /// task that started it may end first.
     /// </summary>
     ValueTask BeginWriteAsync(FrameWriter frames);
 
-    /// <summary>The write has succeeded.</summary>
+    /// <summary>Called after a successful write.</summary>
     void EndWrite();
 }

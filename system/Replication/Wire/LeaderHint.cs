@@ -3,15 +3,15 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>Where the leader was last seen, for a client that asked another node.</summary>
+/// <summary>The leader's last known address, for a client that contacted another node.</summary>
 internal static class LeaderHint
 {
     private const int AddressBytesMax = 300;
 
-    /// <summary>Encodes; empty for "unknown".</summary>
+    /// <summary>An unknown leader is encoded as an empty body.</summary>
     public static byte[] Encode(NetworkAddress? leader) => leader is { } address ? Encoding.UTF8.GetBytes(address.ToString()) : [];
 
-    /// <summary>Decodes.</summary>
+    /// <summary>Returns null if the leader is unknown.</summary>
     /// <exception cref="ProtocolException">Not an address.</exception>
     public static NetworkAddress? Decode(ReadOnlySpan<byte> body)
     {

@@ -1,9 +1,9 @@
-// What waits to be sent on one connection: frames, already encoded, in two buffers. Writers add to one while the other is on its way, so
-// everything that came in during a write goes out with the next one.
+// The encoded frames queued for one connection, in two buffers. Producers fill one while the other is being sent, so everything that
+// arrives during a write goes out with the next one.
 //
-// Concurrency model: any task adds; one task, the sender, takes, sends and waits. The buffer that was taken belongs to the taker until its
-// next take. While the sender waits it may lend its connection: then the task that adds a frame writes it, because that takes less time
-// than waking the sender. A write that does not end at once goes back to the sender, with the connection.
+// Concurrency model: any task may add frames; one task, the sender, takes, sends and waits. A taken buffer belongs to the taker until its
+// next take. While the sender waits, it may lend its connection: the task that adds a frame then writes it, which is faster than waking the
+// sender. A write that does not complete synchronously is handed back to the sender, with the connection.
 
 using SimGraph.Runtime.Concurrency;
 
@@ -24,14 +24,14 @@ internal sealed class Outbox
     private FrameWriter _sending = new();
     private bool _closed;
 
-    /// <param name="bytesMax">Most bytes that wait; one frame always fits into an empty outbox.</param>
+    /// <param name="bytesMax">Maximum queued bytes; one frame always fits into an empty outbox.</param>
     public Outbox(int bytesMax)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(bytesMax, 1);
         _bytesMax = bytesMax;
     }
 
-    /// <summary>Bytes that wait, without those being sent.</summary>
+    /// <summary>Queued bytes, excluding those being sent.</summary>
     public int QueuedBytes
     {
         get
@@ -43,7 +43,6 @@ internal sealed class Outbox
         }
     }
 
-    /// <summary>True once <see cref="Close"/> was called.</summary>
     public bool IsClosed
     {
         get
@@ -55,9 +54,9 @@ internal sealed class Outbox
         }
     }
 
-    /// <summary>Encodes and queues one frame. False when full or closed: it was not taken.</summary>
+    /// <summary>Encodes and queues one frame. False if the outbox is full or closed.</summary>
     /// <param name="payload">The frame.</param>
-    /// <param name="expectsMore">Leaves the write to the sender, so that frames which are added until it runs go out together.</param>
+    /// <param name="expectsMore">Leaves the write to the sender, so that the frames added before it runs are sent together.</param>
     public bool TryAdd<TPayload>(in TPayload payload, bool expectsMore = false)
         where TPayload : struct, IFramePayload
     {
@@ -90,7 +89,7 @@ internal sealed class Outbox
         return true;
     }
 
-    /// <summary>Takes everything that waits; null if nothing does.</summary>
+    /// <summary>Takes all queued frames; null if there are none.</summary>
     public FrameWriter? Take()
     {
         lock (_gate)
@@ -105,11 +104,11 @@ internal sealed class Outbox
         }
     }
 
-    /// <summary>Waits until there may be something to take, or somebody called <see cref="Wake"/> or <see cref="Close"/>.</summary>
+    /// <summary>Waits until there may be frames to take, or <see cref="Wake"/> or <see cref="Close"/> is called.</summary>
     public Task WaitAsync(CancellationToken cancellationToken) => _ready.WaitAsync(cancellationToken);
 
-    /// <summary>The same, and lends the connection meanwhile.</summary>
-    /// <param name="connection">The same token must end its writes.</param>
+    /// <summary>Waits for frames, a wake or a close, and lends the connection in the meantime.</summary>
+    /// <param name="connection">Its writes must be cancelled by the same token.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="Exception">A write failed.</exception>
     public async Task WaitAsync(ILentConnection connection, CancellationToken cancellationToken)
@@ -132,7 +131,7 @@ internal sealed class Outbox
         {
             while (!TryTakeBack())
             {
-                // Whoever writes is about to end, or to give back what it cannot end.
+                // The borrower is about to finish, or to hand back its unfinished write.
                 await _ready.WaitAsync(CancellationToken.None);
             }
 
@@ -153,7 +152,7 @@ internal sealed class Outbox
         {
             if (_expectsMore)
             {
-                // Tasks that are about to add a frame run first.
+                // Let tasks that are about to add a frame run first.
                 await Task.Yield();
             }
 
@@ -175,10 +174,10 @@ internal sealed class Outbox
         }
     }
 
-    /// <summary>Makes the consumer look around.</summary>
+    /// <summary>Wakes the consumer, so that it rechecks its state.</summary>
     public void Wake() => _ready.Set();
 
-    /// <summary>Refuses new frames; those inside can still be taken. Idempotent.</summary>
+    /// <summary>Refuses new frames; queued ones can still be taken. Idempotent.</summary>
     public void Close()
     {
         lock (_gate)
@@ -189,7 +188,7 @@ internal sealed class Outbox
         _ready.Set();
     }
 
-    // By the task that has added a frame: what waits, and what others add meanwhile.
+    // Runs on the task that added a frame: writes the queued frames, and any that other tasks add meanwhile.
     private void WriteAll()
     {
         while (TryTakeNext() is { } connection)

@@ -1,4 +1,4 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>Bytes from a connection break the protocol. The connection they came from is closed; nothing else is harmed.</summary>
+/// <summary>Data from a connection violates the protocol. Only that connection is closed.</summary>
 public sealed class ProtocolException(string message) : FormatException(message);

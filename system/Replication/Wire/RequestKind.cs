@@ -1,6 +1,6 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>What a client asks for. Values are part of the wire format.</summary>
+/// <summary>The kind of a client request. Values are part of the wire format.</summary>
 internal enum RequestKind : byte
 {
     /// <summary>
@@ -12,16 +12,18 @@ internal enum RequestKind : byte
     /// <summary>Answer a query, linearizably.</summary>
     Query = 2,
 
-    /// <summary>Answer a query, linearizably as long as clocks keep to the stated bound: by the leader's lease if it has one.</summary>
+    /// <summary>
+    /// Answer a query using the leader's lease, if it has one. Linearizable as long as the clocks stay within the drift bound.
+    /// </summary>
     LeaseQuery = 3,
 
-    /// <summary>Change the membership or the leader, or tell them: <see cref="AdministrationRequest"/>.</summary>
+    /// <summary>Describe or change the membership, or transfer the leadership: <see cref="AdministrationRequest"/>.</summary>
     Administration = 4,
 
     /// <summary>A command, acknowledged as the cluster is configured.</summary>
     DefaultCommand = 5,
 
-    /// <summary>A command, acknowledged when the leader's own disk has it.</summary>
+    /// <summary>A command, acknowledged when it is durable on the leader.</summary>
     AsynchronousCommand = 6,
 
     /// <summary>A command, acknowledged when it is applied.</summary>
@@ -30,8 +32,6 @@ internal enum RequestKind : byte
     /// <summary>A command, acknowledged when it is applied and every member has it durably.</summary>
     AllCommand = 8,
 
-    /// <summary>
-    /// Give a part of the state or of the log to somebody who takes a backup; any member does: <see cref="Backup.Wire.BackupRequest"/>.
-    /// </summary>
+    /// <summary>Read part of the state or the log for a backup; any member serves it: <see cref="Backup.Wire.BackupRequest"/>.</summary>
     Backup = 9,
 }

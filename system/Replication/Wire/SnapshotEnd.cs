@@ -1,9 +1,10 @@
 namespace SimGraph.Replication.Wire;
 
-/// <summary>Ends a snapshot: what its chunks must have been, all together.</summary>
+/// <summary>Ends a snapshot, with the expected length and hash of all its chunks.</summary>
 /// <param name="DataLength">Bytes in all chunks.</param>
-/// <param name="DataHash">XxHash3 of each, seeded with that of the one before (0 at first): a chunk that is missing, or of another
-/// transfer, must not go unnoticed.</param>
+/// <param name="DataHash">
+/// Chained XxHash3 of the chunks, each seeded with the previous hash (initially 0). Detects a missing chunk, or one from another transfer.
+/// </param>
 internal readonly record struct SnapshotEnd(ulong DataLength, ulong DataHash) : IFramePayload
 {
     public FrameKind Kind => FrameKind.SnapshotEnd;

@@ -3,12 +3,14 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Wire;
 
 /// <summary>
-/// Announces a snapshot. The receiver answers with a <see cref="SnapshotResume"/>; then the chunks that it lacks follow in order, then its
-/// <see cref="SnapshotEnd"/>, then the InstallSnapshot message of the core.
+/// Announces a snapshot. The receiver answers with a <see cref="SnapshotResume"/>. The sender then sends the missing chunks in order, a
+/// <see cref="SnapshotEnd"/>, and the core's InstallSnapshot message.
 /// </summary>
-/// <param name="Position">What the snapshot covers.</param>
-/// <param name="Transfer">Names this very content and its division: who holds a part of it may keep that when the transfer begins again.
-/// Never 0.</param>
+/// <param name="Position">The last entry that the snapshot covers.</param>
+/// <param name="Transfer">
+/// Identifies this exact content and its division into chunks, so that a receiver can keep a partial copy when the transfer resumes. Never
+/// 0.
+/// </param>
 internal readonly record struct SnapshotHeader(LogPosition Position, ulong Transfer) : IFramePayload
 {
     public FrameKind Kind => FrameKind.SnapshotHeader;

@@ -1,10 +1,10 @@
 namespace SimGraph.Replication.Wire;
 
 /// <summary>
-/// What the receiver of a <see cref="SnapshotHeader"/> holds of that transfer already: nothing, or what an earlier connection brought.
+/// The response to a <see cref="SnapshotHeader"/>: how much of that transfer the receiver already has from an earlier connection.
 /// </summary>
 /// <param name="Transfer">The transfer that the header named.</param>
-/// <param name="DataLength">Bytes of the chunks that it holds.</param>
+/// <param name="DataLength">Total size of the chunks that the receiver has.</param>
 /// <param name="DataHash">Their hash, as in <see cref="SnapshotEnd"/>.</param>
 internal readonly record struct SnapshotResume(ulong Transfer, ulong DataLength, ulong DataHash) : IFramePayload
 {

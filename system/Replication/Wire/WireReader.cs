@@ -5,7 +5,7 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Wire;
 
 /// <summary>
-/// Takes fields off a payload, in order. Every shortage, excess or value out of range is a <see cref="ProtocolException"/>.
+/// Reads the fields of a payload in order. Missing bytes, excess bytes and out-of-range values throw a <see cref="ProtocolException"/>.
 /// </summary>
 internal ref struct WireReader(ReadOnlySpan<byte> payload, string what)
 {
@@ -14,7 +14,6 @@ internal ref struct WireReader(ReadOnlySpan<byte> payload, string what)
     private readonly string _what = what;
     private ReadOnlySpan<byte> _rest = payload;
 
-    /// <summary>Bytes not yet taken.</summary>
     public readonly int Remaining => _rest.Length;
 
     public byte ReadByte() => Take(1)[0];
@@ -22,7 +21,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> payload, string what)
     public bool ReadBool()
     {
         byte value = ReadByte();
-        return value <= 1 ? value == 1 : throw new ProtocolException($"{_what}: {value} where 0 or 1 must be");
+        return value <= 1 ? value == 1 : throw new ProtocolException($"{_what}: {value} instead of 0 or 1");
     }
 
     public ushort ReadUInt16() => BinaryPrimitives.ReadUInt16LittleEndian(Take(sizeof(ushort)));
@@ -39,11 +38,12 @@ internal ref struct WireReader(ReadOnlySpan<byte> payload, string what)
 
     public UInt128 ReadUInt128() => BinaryPrimitives.ReadUInt128LittleEndian(Take(2 * sizeof(ulong)));
 
-    /// <summary>Reads a position.</summary>
     public LogPosition ReadPosition() => new(ReadUInt64(), ReadUInt64());
 
     /// <summary>Reads the kind of an entry.</summary>
-    /// <exception cref="ProtocolException">Not one that this program can apply: it must not be taken for applied.</exception>
+    /// <exception cref="ProtocolException">
+    /// The kind is unknown. This program cannot apply such an entry, so it must not count as applied.
+    /// </exception>
     public LogEntryKind ReadEntryKind()
     {
         var kind = (LogEntryKind)ReadByte();
@@ -70,7 +70,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> payload, string what)
         }
     }
 
-    /// <summary>Nothing may be left.</summary>
+    /// <summary>Throws if any bytes are left.</summary>
     public readonly void End()
     {
         if (_rest.Length != 0)
