@@ -63,7 +63,7 @@ internal sealed class SessionTable(int sessionsMax)
                 || session.LastUsed <= (table._newest?.LastUsed ?? 0))
             {
                 throw new FormatException(
-                    $"session {session.Id} was used last at {session.LastUsed}, which cannot be at index {appliedIndex}");
+                    $"session {session.Id} was last used at {session.LastUsed}, which is impossible at index {appliedIndex}");
             }
 
             table.Add(session);
