@@ -1,6 +1,7 @@
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http;
@@ -9,8 +10,13 @@ namespace SimGraph.Http;
 internal sealed class ClientPool
 {
     private readonly SharedConnections _connections;
+
+    [LongLived(RetentionReason.OnePerClient)]
     private readonly GraphClient[] _clients;
+
+    [LongLived(RetentionReason.OnePerClient)]
     private readonly Mailbox<GraphClient> _idle;
+
     private readonly AsyncLock _turn = new();
 
     public ClientPool(IPlatform platform, ClientOptions options, int count)

@@ -4,6 +4,7 @@
 // decide at the same time share a voter.
 
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Cluster.Consensus;
@@ -11,10 +12,13 @@ namespace SimGraph.Cluster.Consensus;
 public sealed partial class ConsensusCore
 {
     // Ascending by index. The first is in force at the commit index; its index is 0 if it does not come from a log entry.
+    [LongLived(RetentionReason.Data)]
     private readonly List<(ulong Index, Membership Membership)> _memberships = [];
 
     // The current members, sorted by id. Includes this node if it is a member.
+    [LongLived(RetentionReason.OnePerMachine)]
     private FollowerProgress[] _progress = [];
+
     private int _self = -1;
     private int _voterCount;
     private bool _isOutranked;

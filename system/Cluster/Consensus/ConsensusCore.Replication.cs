@@ -3,6 +3,7 @@
 
 using System.Diagnostics.CodeAnalysis;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Cluster.Consensus;
@@ -13,7 +14,9 @@ public sealed partial class ConsensusCore
     private long _uncommittedBytes;
 
     // The most recently sent slice of the log, shared by followers at the same position.
+    [LongLived(RetentionReason.Data)]
     private LogEntry[] _slice = [];
+
     private ulong _sliceFrom;
     private ulong _sliceLogLast;
 

@@ -3,6 +3,7 @@
 // after the truncation cannot make a replaced entry count as durable.
 
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Cluster.Consensus;
@@ -12,7 +13,9 @@ internal sealed class ConsensusLog
     /// <summary>Memory charged per entry in addition to its payload, so that empty entries are bounded too.</summary>
     public const int EntryOverheadBytes = 48;
 
+    [LongLived(RetentionReason.Data)]
     private readonly List<LogEntry> _entries;
+
     private ulong _handedOut;
 
     public ConsensusLog(LogPosition start, IReadOnlyList<LogEntry> entries)

@@ -17,6 +17,7 @@
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Cluster.Discovery;
 
@@ -24,8 +25,13 @@ namespace SimGraph.Cluster.Discovery;
 public sealed partial class MemberTable
 {
     private readonly MemberTableOptions _options;
+
+    [LongLived(RetentionReason.OnePerMachine)]
     private readonly SortedDictionary<NodeId, Entry> _entries = [];
+
+    [LongLived(RetentionReason.OnePerMachine)]
     private readonly SortedDictionary<NodeId, Fence> _fences = [];
+
     private readonly List<MemberEvent> _events = [];
     private readonly NodeId _self;
     private readonly TimeSpan _startedAt;

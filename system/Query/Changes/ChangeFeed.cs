@@ -19,7 +19,10 @@ public sealed class ChangeFeed : IGraphChangeSink, IAsyncDisposable
     private readonly object _gate = new();
     private readonly TaskScope _scope;
     private readonly IProbes _probes;
+
+    [LongLived(RetentionReason.Subscriptions)]
     private readonly List<Subscription> _subscriptions = [];
+
     private ulong _last;
     private bool _closed;
 

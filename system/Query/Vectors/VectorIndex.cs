@@ -3,11 +3,13 @@
 //
 // Concurrency model: one lock, held for one search or for the changes of one command. An index has no tasks, so it needs no shutdown.
 
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
 /// <summary>A nearest neighbour index over one vector property of nodes. Thread-safe; calls are serialized.</summary>
+[LongLived(RetentionReason.Data)]
 public sealed class VectorIndex
 {
     private const int PageSize = 256;

@@ -1,3 +1,4 @@
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Graph;
 
@@ -10,6 +11,7 @@ internal sealed class VectorIndexCache(TaskScope owner, ChangeFeed changes)
     private readonly object _gate = new();
 
     // The least recently used comes first.
+    [LongLived(RetentionReason.VectorIndexes)]
     private readonly List<LiveVectorIndex> _indexes = [];
 
     /// <summary>The index for a target. If there is none yet, returns null and starts a build, unless one is running.</summary>

@@ -5,6 +5,7 @@
 // completed outside the lock.
 
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Query;
 
@@ -14,7 +15,10 @@ internal sealed class WorkQueue(int capacity)
     private readonly object _gate = new();
     private readonly LinkedList<PoolWork> _items = new();
     private readonly LinkedList<WaitingAdder> _adders = new();
+
+    [LongLived(RetentionReason.OnePerWorker)]
     private readonly Queue<TaskCompletionSource<PoolWork?>> _takers = new();
+
     private bool _closed;
 
     public bool IsClosed

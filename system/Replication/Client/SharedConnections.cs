@@ -1,6 +1,7 @@
 using SimGraph.Replication.Peers;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 
@@ -19,7 +20,10 @@ public sealed class SharedConnections
     internal const int CommandBytesMax = 64 * 1024;
 
     private readonly object _gate = new();
+
+    [LongLived(RetentionReason.OnePerClient)]
     private readonly List<SharedConnection> _connections = [];
+
     private readonly IPlatform _platform;
     private readonly ClientOptions _options;
     private readonly TaskScope _scope;

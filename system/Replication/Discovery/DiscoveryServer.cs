@@ -9,6 +9,7 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 
@@ -21,7 +22,10 @@ internal sealed class DiscoveryServer(
     private static readonly TimeSpan AcceptRetryDelay = TimeSpan.FromMilliseconds(50);
 
     private readonly object _gate = new();
+
+    [LongLived(RetentionReason.OnePerMachine)]
     private readonly SortedDictionary<long, Guest> _guests = [];
+
     private long _accepted;
 
     public void Start() => scope.Run("accept", AcceptAsync);

@@ -8,6 +8,7 @@ using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 
@@ -19,6 +20,8 @@ internal sealed class MemberProber(IPlatform platform, DiscoveryOptions options,
     private const int TicksPerHeartbeat = 4;
 
     private readonly object _gate = new();
+
+    [LongLived(RetentionReason.OnePerMachine)]
     private readonly SortedSet<NodeId> _probed = [];
 
     public void Start() => scope.Run("tick", TickAsync);

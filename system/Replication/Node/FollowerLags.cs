@@ -1,11 +1,14 @@
 using SimGraph.Cluster.Consensus;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Replication.Node;
 
 /// <summary>The lags of all followers of a leader; none while the node does not lead. Not thread-safe.</summary>
 internal sealed class FollowerLags
 {
+    [LongLived(RetentionReason.OnePerMachine)]
     private List<FollowerMark> _marks = [];
+
     private Membership? _membership;
     private ulong _term;
     private ulong _last;

@@ -3,6 +3,7 @@ using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Replication.Peers;
 
@@ -10,8 +11,13 @@ namespace SimGraph.Replication.Peers;
 internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int clientsMax, TimeSpan ageLimit, Random ages)
 {
     private readonly object _gate = new();
+
+    [LongLived(RetentionReason.OnePerConnection)]
     private readonly SortedDictionary<long, InboundConnection> _all = [];
+
+    [LongLived(RetentionReason.OnePerMachine)]
     private readonly SortedDictionary<NodeId, InboundConnection> _peers = [];
+
     private long _accepted;
     private int _pending;
     private int _clients;

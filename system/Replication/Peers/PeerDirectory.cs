@@ -12,6 +12,7 @@ using SimGraph.Replication.Folder;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Replication.Peers;
@@ -25,10 +26,18 @@ internal sealed class PeerDirectory(
     private const int StrangersMax = 64;
 
     private readonly object _gate = new();
+
+    [LongLived(RetentionReason.OnePerMachine)]
     private readonly SortedDictionary<NodeId, NetworkAddress> _strangers = [];
+
+    [LongLived(RetentionReason.OnePerMachine)]
     private readonly SortedDictionary<NodeId, NetworkAddress> _claims = [];
+
     private Membership _membership = Membership.Empty;
+
+    [LongLived(RetentionReason.OnePerMachine)]
     private volatile PeerSender[] _senders = [];
+
     private bool _isReported;
 
     public PeerSender[] Senders => _senders;

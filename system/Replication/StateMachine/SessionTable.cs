@@ -6,6 +6,7 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 
@@ -22,7 +23,9 @@ internal sealed class SessionTable(int sessionsMax)
     // Status, and an outcome with a value for each operation.
     private const int ResultBytesMax = 4 + (GraphLimits.OperationsPerCommandMax * 9);
 
+    [LongLived(RetentionReason.Data)]
     private readonly Dictionary<ulong, ClientSession> _sessions = [];
+
     private readonly XxHash128 _hash = new(SessionSeed);
     private byte[] _value = new byte[256];
     private ClientSession? _oldest;

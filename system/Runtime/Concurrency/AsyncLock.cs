@@ -2,6 +2,7 @@
 // caller can jump the queue. A waiter is removed under the monitor, either by the releasing holder (the waiter then holds the lock, even if
 // it is cancelled right afterwards) or by its own cancellation (it then never gets the lock).
 
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Runtime.Concurrency;
@@ -10,7 +11,10 @@ namespace SimGraph.Runtime.Concurrency;
 public sealed class AsyncLock
 {
     private readonly object _gate = new();
+
+    [LongLived(RetentionReason.IdleTasks)]
     private readonly LinkedList<Waiter> _waiters = new();
+
     private bool _held;
 
     /// <summary>Waits for the lock. Dispose the result to release it.</summary>

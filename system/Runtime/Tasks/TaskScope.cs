@@ -8,6 +8,7 @@
 
 using System.Runtime.CompilerServices;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Runtime.Tasks;
@@ -19,8 +20,13 @@ public sealed class TaskScope : IAsyncDisposable
     private readonly ITaskHost _host;
     private readonly TaskScope? _parent;
     private readonly CancellationTokenSource _stopping = new();
+
+    [LongLived(RetentionReason.RunningTasks)]
     private readonly List<ScopedTask> _tasks = [];
+
+    [LongLived(RetentionReason.ChildScopes)]
     private readonly List<TaskScope> _children = [];
+
     private readonly EndSignal _ended = new();
     private Exception? _firstFailure;
     private bool _closed;

@@ -6,12 +6,14 @@ using System.IO.Hashing;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Audit;
 
 /// <summary>Compresses a plain file in bounded memory. Not thread-safe.</summary>
 internal sealed class AuditCompressor(AuditFolder folder)
 {
+    [LongLived(RetentionReason.Data)]
     private readonly List<string> _replaced = [];
 
     /// <summary>Number of plain files that still exist although their compressed form is durable.</summary>

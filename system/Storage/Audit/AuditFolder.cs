@@ -8,6 +8,7 @@
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Audit;
 
@@ -15,7 +16,10 @@ namespace SimGraph.Storage.Audit;
 internal sealed class AuditFolder(IDisk disk, string directory, bool isLive)
 {
     private readonly object _gate = new();
+
+    [LongLived(RetentionReason.Data)]
     private readonly SortedList<ulong, AuditFile> _files = [];
+
     private AuditAnchor _anchor = AuditAnchor.Genesis;
     private ulong _last;
     private DateTimeOffset? _lastTime;

@@ -2,11 +2,14 @@
 // Appends are validated against it in the order in which they are accepted, so that nothing is written that could not be read back. Does no
 // I/O; the caller serialises access.
 
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Storage.Log;
 
 /// <summary>Start, last index and terms of a log.</summary>
 internal sealed class LogShape
 {
+    [LongLived(RetentionReason.Data)]
     private readonly List<LogPosition> _runs = [];
 
     public LogShape(LogPosition start, IReadOnlyList<LogEntry> entries)

@@ -1,12 +1,16 @@
 // Tracks the existing segments and the last index for which each is still needed. An entry that a later, durable record overwrote or
 // discarded no longer needs its segment. Does no I/O; owned by recovery, then by the flusher.
 
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Storage.Log;
 
 /// <summary>The live segments of a log, oldest first.</summary>
 internal sealed class SegmentCatalog
 {
+    [LongLived(RetentionReason.Data)]
     private readonly List<Segment> _segments = [];
+
     private ulong _last;
 
     public int Count => _segments.Count;

@@ -2,9 +2,12 @@
 // version is then one binary search, however the ranges overlap. (The same idea as RocksDB's fragmented range tombstones.) The set is
 // immutable, so readers need no lock; adding a tombstone copies the references to the fragments.
 
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Storage.Lsm;
 
 /// <summary>An immutable set of range tombstones.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed class RangeTombstoneSet
 {
     private readonly Fragment[] _fragments;

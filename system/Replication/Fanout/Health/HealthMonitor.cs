@@ -4,6 +4,8 @@
 //
 // A pure core: no task, no socket. Concurrency model: one lock, with no callbacks under it.
 
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Replication.Fanout.Health;
 
 /// <summary>Tracks the health of every read replica of a publisher. Thread-safe.</summary>
@@ -14,8 +16,13 @@ public sealed class HealthMonitor
 
     private readonly object _gate = new();
     private readonly HealthOptions _options;
+
+    [LongLived(RetentionReason.OnePerMachine)]
     private readonly SortedDictionary<string, Replica> _replicas = new(StringComparer.Ordinal);
+
+    [LongLived(RetentionReason.Data)]
     private readonly List<(ulong Index, TimeSpan At)> _samples = [];
+
     private ulong _last;
 
     /// <param name="options">Validated here.</param>

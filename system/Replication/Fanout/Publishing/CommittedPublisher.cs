@@ -11,6 +11,7 @@ using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 
@@ -33,7 +34,10 @@ public sealed class CommittedPublisher
     private readonly TaskScope _scope;
     private readonly AsyncLock _lifecycle = new();
     private readonly CancellationTokenSource _stopRequested = new();
+
+    [LongLived(RetentionReason.Sockets)]
     private readonly List<IMessageSocket> _sockets = [];
+
     private bool _started;
 
     /// <param name="platform">Clock, network, messaging and tasks.</param>
@@ -113,6 +117,7 @@ public sealed class CommittedPublisher
         await CloseAsync();
     }
 
+    [LongLived(RetentionReason.PublisherSockets)]
     private async Task OpenAsync(ReplicaNode node, CancellationToken cancellationToken)
     {
         IMessageSocket router = Open(MessageSocketKind.Router);

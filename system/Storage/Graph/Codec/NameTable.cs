@@ -1,4 +1,5 @@
 using System.IO.Hashing;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Graph;
 
@@ -7,6 +8,7 @@ namespace SimGraph.Storage.Graph;
 /// allocates no string for a known name. Bounded: when the table is full, further names are not interned. Never affects results. Not
 /// thread-safe.
 /// </summary>
+[LongLived(RetentionReason.Data)]
 public sealed class NameTable
 {
     public const int NamesMax = 16 * 1024;

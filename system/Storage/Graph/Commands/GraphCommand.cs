@@ -5,10 +5,12 @@
 using System.Buffers;
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Graph;
 
 /// <summary>An atomic batch of operations; immutable.</summary>
+[LongLived(RetentionReason.Data)]
 public sealed class GraphCommand
 {
     private const byte Version = 1;

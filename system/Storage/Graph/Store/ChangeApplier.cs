@@ -7,6 +7,7 @@ using SimGraph.Runtime.Probes;
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Applies a command to <see cref="PendingChanges"/>.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed partial class ChangeApplier(PendingChanges changes, NameTable names, IProbes probes)
 {
     private GraphCounters _before;

@@ -7,11 +7,13 @@
 // loading stops, and applying reaches the same refusal as if everything had been loaded. The same holds for the nodes that have the key
 // value of an upsert.
 
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Fills <see cref="PendingChanges"/> for a command.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
 {
     private readonly PairBuffer _key = new();

@@ -3,11 +3,13 @@
 // by key, and the digest is a sum.
 
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Writes <see cref="PendingChanges"/> into a batch.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTable names)
 {
     private readonly PairBuffer _pair = new();

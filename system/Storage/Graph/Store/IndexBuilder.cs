@@ -3,11 +3,13 @@
 // a later command reaches them. So after a crash, a leader change or a client that abandons the build, the next command resumes from the
 // definition.
 
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Applies a <see cref="BuildIndex"/>.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed class IndexBuilder(LsmTree tree)
 {
     private readonly PairBuffer _pair = new();

@@ -1,9 +1,11 @@
 using System.Diagnostics.CodeAnalysis;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Graph;
 
 /// <summary>The elements that a command touches. Reused across commands.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed class PendingChanges
 {
     private readonly Dictionary<ElementId, PendingNode> _nodes = [];

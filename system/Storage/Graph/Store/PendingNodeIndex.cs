@@ -1,6 +1,9 @@
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Finds the nodes of one command by a property, so that thousands of upserts do not each scan them all.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed class PendingNodeIndex(PendingChanges changes, NameTable names)
 {
     private static readonly Comparer<PropertyValue> ByValue = Comparer<PropertyValue>.Create(PropertyOrder.CompareValues);

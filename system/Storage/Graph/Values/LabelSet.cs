@@ -1,10 +1,12 @@
 using System.Collections;
 using System.Diagnostics.CodeAnalysis;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Graph;
 
 /// <summary>The labels of a node: distinct, in ordinal order, immutable. Equality is by content.</summary>
 [SuppressMessage("Naming", "CA1710", Justification = "It is a set.")]
+[LongLived(RetentionReason.Data)]
 public sealed class LabelSet : IReadOnlyList<string>, IEquatable<LabelSet>
 {
     private readonly string[] _labels;

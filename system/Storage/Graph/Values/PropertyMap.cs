@@ -3,11 +3,13 @@
 
 using System.Collections;
 using System.Diagnostics.CodeAnalysis;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Properties in ordinal order of their keys, immutable. Equality is by content.</summary>
 [SuppressMessage("Naming", "CA1710", Justification = "It is a map.")]
+[LongLived(RetentionReason.Data)]
 public sealed class PropertyMap : IReadOnlyList<KeyValuePair<string, PropertyValue>>, IEquatable<PropertyMap>
 {
     private readonly string[] _keys;

@@ -8,10 +8,12 @@
 // Concurrency: one owner, one call at a time.
 
 using System.IO.Hashing;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Lsm;
 
 /// <summary>Puts, deletes and range deletes that are applied together. Reusable. Not thread-safe.</summary>
+[LongLived(RetentionReason.Data)]
 public sealed partial class WriteBatch
 {
     /// <summary>Longest key in bytes that any tree can hold.</summary>

@@ -11,10 +11,12 @@
 
 using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Lsm.Memtables;
 
 /// <summary>Versions in internal order. One writer at a time; readers need no lock.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed class SkipList
 {
     private const int HeightMax = 12;

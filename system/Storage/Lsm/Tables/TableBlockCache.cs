@@ -1,6 +1,9 @@
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Storage.Lsm.Tables;
 
 /// <summary>The slots of one table's blocks in a <see cref="BlockCache"/>. Thread-safe.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed class TableBlockCache(BlockCache cache, int blocks)
 {
     /// <summary>Written under the cache's lock, and read without it.</summary>

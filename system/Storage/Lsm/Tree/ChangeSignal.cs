@@ -2,6 +2,7 @@
 // waiter reads the count first, inspects the state, and then waits for the count to increase, so it cannot miss a change.
 
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Lsm.Tree;
 
@@ -9,7 +10,10 @@ namespace SimGraph.Storage.Lsm.Tree;
 internal sealed class ChangeSignal
 {
     private readonly object _gate = new();
+
+    [LongLived(RetentionReason.IdleTasks)]
     private readonly List<TaskCompletionSource> _waiters = [];
+
     private long _count;
 
     public long Count => Volatile.Read(ref _count);

@@ -12,6 +12,7 @@
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Lsm.Memtables;
 using SimGraph.Storage.Lsm.Versions;
 
@@ -28,7 +29,10 @@ internal sealed partial class TreeCore
     private readonly object _gate = new();
     private readonly object _writeGate = new();
     private readonly SortedDictionary<ulong, int> _snapshots = [];
+
+    [LongLived(RetentionReason.Data)]
     private readonly Queue<LsmTable> _unused = new();
+
     private TreeState _state;
     private ulong _lastSequence;
     private ulong _durableSequence;

@@ -2,6 +2,7 @@
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Lsm.Versions;
 
@@ -11,6 +12,9 @@ namespace SimGraph.Storage.Lsm.Tree;
 internal sealed class TreeMaintenance(
     TreeCore core, OpenTables openTables, ManifestWriter manifest, OperationGate operations, IReadOnlyList<ScopedTask> workers)
 {
+    [LongLived(RetentionReason.OnePerWorker)]
+    private readonly IReadOnlyList<ScopedTask> _workers = workers;
+
     public async Task RunAsync(CancellationToken stopping)
     {
         using TokenSubscription subscription = stopping.Subscribe(static state => ((TreeCore)state!).Close(), core);
@@ -25,9 +29,9 @@ internal sealed class TreeMaintenance(
         }
         finally
         {
-            for (int i = 0; i < workers.Count; i++)
+            for (int i = 0; i < _workers.Count; i++)
             {
-                await workers[i].Completion;
+                await _workers[i].Completion;
             }
 
             await operations.CloseAsync();

@@ -6,6 +6,7 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Lsm.Tables;
 
 namespace SimGraph.Storage.Lsm.Versions;
@@ -14,7 +15,10 @@ namespace SimGraph.Storage.Lsm.Versions;
 internal sealed class OpenTables(IPlatform platform, LsmOptions options)
 {
     private readonly AsyncLock _turn = new();
+
+    [LongLived(RetentionReason.Data)]
     private readonly List<LsmTable> _open = [];
+
     private readonly List<LsmTable> _closedTables = [];
     private int _hand;
     private bool _closed;

@@ -4,9 +4,12 @@
 // A key's versions in an upper level are newer than those in a lower level, because tables move down only together with all the tables they
 // overlap.
 
+using SimGraph.Runtime.Probes;
+
 namespace SimGraph.Storage.Lsm.Versions;
 
 /// <summary>The tables of each level.</summary>
+[LongLived(RetentionReason.Data)]
 internal sealed class TreeVersion
 {
     public TreeVersion(IReadOnlyList<IReadOnlyList<LsmTable>> levels)
