@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using SimGraph.Soak.Processes;
 using Xunit;
 
 namespace SimGraph.Tests;
 
 /// <summary>
 /// A running child process of a test, with redirected streams. It is killed with its descendants when it is disposed or the test is
-/// cancelled. <see cref="Running.ProcessReaper"/> covers the case that neither happens.
+/// cancelled. <see cref="Running.ProcessReaper"/> covers the case that neither happens. An absent program skips the test.
 /// </summary>
 internal sealed class TestProcess : Process
 {
@@ -15,6 +16,7 @@ internal sealed class TestProcess : Process
 
     public TestProcess(ProcessStartInfo start)
     {
+        start.FileName = Path.IsPathRooted(start.FileName) ? start.FileName : InstalledPrograms.Require(start.FileName);
         start.RedirectStandardInput = true;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
@@ -24,9 +26,8 @@ internal sealed class TestProcess : Process
     }
 
     /// <summary>The command that runs an assembly from the folder of the tests.</summary>
-    public static ProcessStartInfo Dotnet(string assembly, params IEnumerable<string> arguments) => new(
-        Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
-        ["exec", Path.Combine(AppContext.BaseDirectory, assembly), .. arguments]);
+    public static ProcessStartInfo Dotnet(string assembly, params IEnumerable<string> arguments) =>
+        new(ChildCommand.Dotnet, ["exec", Path.Combine(AppContext.BaseDirectory, assembly), .. arguments]);
 
     /// <summary>Runs a command until it exits.</summary>
     public static async Task<(int ExitCode, string Out, string Error)> RunAsync(ProcessStartInfo start)

@@ -8,9 +8,10 @@ using SimGraph.Properties.Queries;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Nightly.Suites;
 using Xunit;
 
-namespace SimGraph.Tests.Properties.Plans;
+namespace SimGraph.Tests.Stops.Plans;
 
 /// <summary>
 /// Whatever plan is drawn, everything that a scenario checks holds: acknowledged writes survive, replicas agree, histories are
@@ -35,6 +36,8 @@ public sealed class PlanProperties
             new QueryScenario(), 40, "query.abandoned-full", "query.cancelled-in-the-middle", "query.pool-stopped-with-work",
             "query.handler-running-at-unsubscribe"),
     ];
+
+    public PlanProperties() => Assert.SkipWhen(SuiteExploration.Current is not null, "a soak session explores the scenarios directly");
 
     public static TheoryData<string> Names => [.. Subjects.Select(subject => subject.Scenario.Name)];
 

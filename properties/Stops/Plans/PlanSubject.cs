@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Tests.Properties.Plans;
+namespace SimGraph.Tests.Stops.Plans;
 
 /// <summary>A scenario under the properties of plans.</summary>
 /// <param name="Scenario">What is run.</param>

@@ -3,7 +3,7 @@ using FsCheck.Fluent;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 
-namespace SimGraph.Tests.Properties.Plans;
+namespace SimGraph.Tests.Stops.Plans;
 
 /// <summary>
 /// Runs of a scenario for FsCheck: drawn as the scenario draws them, and made smaller as `shrink` does it, by edits of the plan.

@@ -9,7 +9,8 @@ namespace SimGraph.Tests.Coyote;
 public sealed class RewriteCheckTests
 {
     private static readonly string Assembly = typeof(RefusedExamples).Assembly.Location;
-    private static readonly Finding[] Found = [.. new AssemblyReview(["SimGraph.Tests", "SimGraph.Runtime"], []).Review(Assembly)];
+    private static readonly string OwnName = Path.GetFileNameWithoutExtension(Assembly);
+    private static readonly Finding[] Found = [.. new AssemblyReview([OwnName, "SimGraph.Runtime"], []).Review(Assembly)];
 
     public static TheoryData<string> Refused => [.. MethodsOf(typeof(RefusedExamples))];
 
@@ -21,7 +22,7 @@ public sealed class RewriteCheckTests
     {
         Finding finding = Found.First(finding => finding.Method == $"{nameof(RefusedExamples)}.{method}");
         Assert.EndsWith("RefusedExamples.cs", finding.File, StringComparison.Ordinal);
-        string[] lines = File.ReadAllLines(RepositoryFiles.Find("tests", "SimGraph.Tests", "Coyote", "RefusedExamples.cs"));
+        string[] lines = File.ReadAllLines(RepositoryFiles.Find("tests", "Integration", "Coyote", "RefusedExamples.cs"));
         int declared = Array.FindIndex(
             lines,
             line => line.Contains($" {method}(", StringComparison.Ordinal) || line.Contains($" {method}<", StringComparison.Ordinal)) + 1;
@@ -43,7 +44,7 @@ public sealed class RewriteCheckTests
     {
         // The same code, when the assembly that it calls is rewritten too.
         string called = typeof(Stream).Assembly.GetName().Name!;
-        string[] names = ["SimGraph.Tests", called, "System.Runtime"];
+        string[] names = [OwnName, called, "System.Runtime"];
         Finding[] found = [.. new AssemblyReview(names, []).Review(Assembly)];
         Assert.Contains(Found, static finding => finding.Method.EndsWith(".ForwardedValueTask", StringComparison.Ordinal));
         Assert.DoesNotContain(found, static finding => finding.Method.EndsWith(".ForwardedValueTask", StringComparison.Ordinal));

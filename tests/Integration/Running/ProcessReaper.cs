@@ -1,13 +1,17 @@
 using System.Diagnostics;
+using SimGraph.Tests.Running;
+using Xunit;
+
+[assembly: AssemblyFixture(typeof(ProcessReaper))]
 
 namespace SimGraph.Tests.Running;
 
 /// <summary>
 /// Kills all descendants of this process when it ends, even by SIGKILL. Descendants inherit an environment variable with a unique name,
 /// so daemons and the children of product code are found too. A detached shell waits for the end of a pipe that only this process holds,
-/// and then kills the processes that have the variable. It needs the /proc of Linux.
+/// and then kills the processes that have the variable. It needs setsid and the /proc of Linux.
 /// </summary>
-internal sealed class ProcessReaper : IAsyncDisposable
+public sealed class ProcessReaper : IAsyncDisposable
 {
     // A process can fork between a search and the kill, and has no environment for a moment during exec. So the script ends only after
     // two consecutive searches without a result. The number of searches is bounded, because the kernel can delay a kill.
@@ -22,10 +26,15 @@ internal sealed class ProcessReaper : IAsyncDisposable
         done
         """;
 
-    private readonly Process _shell;
+    private readonly Process? _shell;
 
     public ProcessReaper()
     {
+        if (!OperatingSystem.IsLinux() || InstalledPrograms.Find("setsid") is null)
+        {
+            return;
+        }
+
         string variable = $"TEST_RUN_{Guid.NewGuid():N}";
 
         // In its own session and with another parent, the shell survives a kill of this process's group or tree.
@@ -40,6 +49,11 @@ internal sealed class ProcessReaper : IAsyncDisposable
     /// <summary>Kills the remaining descendants, and waits until they are gone.</summary>
     public async ValueTask DisposeAsync()
     {
+        if (_shell is null)
+        {
+            return;
+        }
+
         _shell.StandardInput.Close();
         await _shell.StandardOutput.ReadToEndAsync();
         _shell.Dispose();

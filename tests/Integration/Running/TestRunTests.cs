@@ -26,6 +26,7 @@ public sealed class TestRunTests
     public async Task No_child_and_no_daemon_outlives_the_test_process(string lastCommand, int expectedExitCode)
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux lists the environment of other processes");
+        InstalledPrograms.Require("setsid");
         using var folder = new TemporaryFolder();
         ProcessStartInfo start = TestRun(nameof(Leaves_processes));
         start.Environment["PROCESS_IDS"] = Path.Combine(folder.Path, "ids");
@@ -37,6 +38,19 @@ public sealed class TestRunTests
         string[] ids = await File.ReadAllLinesAsync(Path.Combine(folder.Path, "ids"), TestContext.Current.CancellationToken);
         Assert.Equal(2, ids.Length);
         Assert.DoesNotContain(ids, static id => IsRunning(int.Parse(id, CultureInfo.InvariantCulture)));
+    }
+
+    [Theory]
+    [InlineData("", 0, "Failed: 0, Skipped: 1,")]
+    [InlineData("1", 1, "Failed: 1, Skipped: 0,")]
+    public async Task A_test_names_its_absent_program_and_is_skipped_unless_programs_are_required(string required, int code, string summary)
+    {
+        ProcessStartInfo start = TestRun(nameof(Needs_an_absent_program));
+        start.Environment[InstalledPrograms.RequireVariable] = required;
+        (int exitCode, string output, _) = await TestProcess.RunAsync(start);
+        Assert.Contains("the program absent-program is not installed", output, StringComparison.Ordinal);
+        Assert.Contains(summary, output, StringComparison.Ordinal);
+        Assert.Equal(code, exitCode);
     }
 
     [Theory]
@@ -56,6 +70,9 @@ public sealed class TestRunTests
 
         static bool Block(SemaphoreSlim semaphore) => semaphore.Wait(Timeout.Infinite, CancellationToken.None);
     }
+
+    [Fact(Explicit = true)]
+    public Task Needs_an_absent_program() => TestProcess.RunAsync(new ProcessStartInfo("absent-program"));
 
     [Fact(Explicit = true)]
     public async Task Leaves_processes()

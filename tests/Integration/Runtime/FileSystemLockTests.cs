@@ -29,14 +29,12 @@ public sealed class FileSystemLockTests : IDisposable
     [Fact]
     public async Task The_lock_of_another_process_is_respected_and_ends_when_the_process_is_killed()
     {
-        const string Program = "/usr/bin/flock";
-        Assert.SkipUnless(File.Exists(Program), $"needs {Program}");
         CancellationToken cancelled = TestContext.Current.CancellationToken;
         var disk = new FileSystemDisk(_folder);
 
         // One process: flock becomes the shell, and the shell becomes cat, which reads until it is killed.
         string[] arguments = ["--no-fork", "--nonblock", Path.Join(_folder, "lock"), "/bin/sh", "-c", "echo locked; exec cat"];
-        using (var other = new TestProcess(new ProcessStartInfo(Program, arguments)))
+        using (var other = new TestProcess(new ProcessStartInfo("flock", arguments)))
         {
             Assert.Equal("locked", await other.StandardOutput.ReadLineAsync(cancelled));
             await DiskExpectations.FailsWithAsync(DiskError.InUse, async () => await disk.LockAsync("lock", cancelled));

@@ -74,6 +74,8 @@ public sealed class StalledReaderTests : IDisposable
     /// <summary>Standard output and standard error are one pipe, which is full before the server starts.</summary>
     private TestProcess StartOnFullPipe(ProcessStartInfo server)
     {
+        InstalledPrograms.Require("mkfifo");
+        InstalledPrograms.Require("dd");
         const string Script = """
             mkfifo "$0" && exec 3<>"$0"
             dd if=/dev/zero of="$0" bs=4096 oflag=nonblock 2>/dev/null

@@ -1,4 +1,7 @@
 using System.Diagnostics;
+using SimGraph.Soak;
+using SimGraph.Soak.Processes;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;
@@ -53,6 +56,20 @@ public sealed class ProcessTests
         (int ExitCode, string Out) run = await RunAsync(args, environment: new() { [variableOfCiService] = "true" });
         Assert.Equal(0, run.ExitCode);
         Assert.DoesNotContain('\e', run.Out);
+    }
+
+    [Fact]
+    public async Task A_missing_program_and_a_folder_outside_of_a_repository_are_usage_errors()
+    {
+        using var folder = new TemporaryFolder();
+        var command = new ChildCommand("no-such-program-anywhere", [], folder.Path, TimeSpan.FromMinutes(1));
+        UsageException missing = await Assert.ThrowsAsync<UsageException>(
+            () => ChildProcess.RunAsync(command, TestContext.Current.CancellationToken));
+        Assert.Contains("must be installed", missing.Message, StringComparison.Ordinal);
+        InstalledPrograms.Require("git");
+        UsageException unknown = await Assert.ThrowsAsync<UsageException>(
+            () => new Checkout(folder.Path).FilesAsync(TestContext.Current.CancellationToken));
+        Assert.Contains("cannot be listed", unknown.Message, StringComparison.Ordinal);
     }
 
     /// <summary>A shell starts background commands with SIGINT ignored, and children inherit that.</summary>

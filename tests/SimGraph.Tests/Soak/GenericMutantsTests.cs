@@ -27,18 +27,10 @@ public sealed class GenericMutantsTests
     [Fact]
     public void Every_namespace_of_the_system_is_in_an_area_whose_tests_exist()
     {
-        string[] namespaces =
-        [
-            .. Directory.EnumerateFiles(RepositoryFiles.Find("system"), "*.cs", SearchOption.AllDirectories)
-                .Where(static path => !path.Split(Path.DirectorySeparatorChar).Contains("obj"))
-                .SelectMany(File.ReadLines)
-                .Where(static line => line.StartsWith("namespace ", StringComparison.Ordinal))
-                .Select(static line => line["namespace ".Length..].TrimEnd(';'))
-                .Distinct(),
-        ];
+        string[] namespaces = NamespacesIn("system");
         Assert.Contains("SimGraph.Server", namespaces);
         Assert.All(namespaces, static name => Assert.NotNull(MutationArea.Of(name)));
-        string?[] tested = [.. typeof(GenericMutantsTests).Assembly.GetTypes().Select(static type => type.Namespace).Distinct()];
+        string[] tested = [.. UnitTests.Projects.SelectMany(static project => NamespacesIn(Path.GetDirectoryName(project)!))];
         Assert.All(
             MutationArea.All.SelectMany(static area => area.Tests),
             tests => Assert.Contains($"SimGraph.Tests.{tests.TrimEnd('*')}", tested));
@@ -73,6 +65,16 @@ public sealed class GenericMutantsTests
             Assert.True(Compile(Path.Combine(folder.Path, $"{mutation.Area.Assembly}.dll"), mutation) > 0, mutation.Id);
         }
     }
+
+    private static string[] NamespacesIn(string folder) =>
+    [
+        .. Directory.EnumerateFiles(RepositoryFiles.Find(folder), "*.cs", SearchOption.AllDirectories)
+            .Where(static path => !path.Split(Path.DirectorySeparatorChar).Contains("obj"))
+            .SelectMany(File.ReadLines)
+            .Where(static line => line.StartsWith("namespace ", StringComparison.Ordinal))
+            .Select(static line => line["namespace ".Length..].TrimEnd(';'))
+            .Distinct(),
+    ];
 
     private static IEnumerable<MethodBase> MethodsOf(Assembly assembly, Mutation mutation) =>
         assembly.GetType(mutation.Type.Replace('/', '+'), throwOnError: true)!

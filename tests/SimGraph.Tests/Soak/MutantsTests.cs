@@ -83,19 +83,6 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public async Task A_folder_that_git_does_not_know_and_a_program_that_is_missing_are_mistakes_of_use()
-    {
-        using var folder = new TemporaryFolder();
-        var command = new ChildCommand("no-such-program-anywhere", [], folder.Path, TimeSpan.FromMinutes(1));
-        UsageException missing = await Assert.ThrowsAsync<UsageException>(
-            () => ChildProcess.RunAsync(command, TestContext.Current.CancellationToken));
-        Assert.Contains("must be installed", missing.Message, StringComparison.Ordinal);
-        UsageException unknown = await Assert.ThrowsAsync<UsageException>(
-            () => new Checkout(folder.Path).FilesAsync(TestContext.Current.CancellationToken));
-        Assert.Contains("cannot be listed", unknown.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void A_folder_to_keep_must_be_new_and_another_one_goes_with_what_is_in_it()
     {
         using var folder = new TemporaryFolder();

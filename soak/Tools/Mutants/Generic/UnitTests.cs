@@ -11,23 +11,33 @@ namespace SimGraph.Soak.Tools.Mutants.Generic;
 /// <summary>Runs the unit tests of its area against a mistake, until one fails.</summary>
 internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, MutantsOptions options)
 {
-    private const string Project = "SimGraph.Tests";
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
 
-    /// <summary>The folder of the unchanged tests. It has every assembly of the system.</summary>
-    public string Built => workspace.OutputOf(ProjectFile);
+    /// <summary>The projects that have the tests of areas, the quickest first.</summary>
+    public static IReadOnlyList<string> Projects { get; } =
+    [
+        "tests/SimGraph.Tests/SimGraph.Tests.csproj",
+        "properties/Stops/SimGraph.Stops.Tests.csproj",
+        "tests/Integration/SimGraph.Integration.Tests.csproj",
+    ];
 
-    private string ProjectFile => workspace.PathInTree(Path.Combine("tests", Project, $"{Project}.csproj"));
+    /// <summary>The folder with the unchanged tests of all projects. It has every assembly of the system.</summary>
+    public string Built => Path.Combine(workspace.Folder, "tests");
 
     /// <exception cref="UsageException">They do not build.</exception>
     public async Task BuildAsync(CancellationToken cancellation)
     {
         await workspace.CopyAsync(checkout, cancellation);
         await workspace.CheckSdkAsync(cancellation);
-        ChildResult build = await workspace.BuildAsync(ProjectFile, options.Jobs, cancellation);
-        if (!build.Succeeded)
+        foreach (string project in Projects.Select(workspace.PathInTree))
         {
-            throw new UsageException($"the unit tests do not build: {build.Explanation}");
+            ChildResult build = await workspace.BuildAsync(project, options.Jobs, cancellation);
+            if (!build.Succeeded)
+            {
+                throw new UsageException($"the unit tests do not build: {build.Explanation}");
+            }
+
+            Workspace.CopyFolder(workspace.OutputOf(project), Built);
         }
     }
 
@@ -38,10 +48,10 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
         var catalogue = new MutationCatalogue(Built);
         Workspace.CopyFolder(Built, folder);
         catalogue.Write(mutation, folder);
-        foreach (string tests in mutation.Area.Tests)
+        foreach ((string tests, string project) in mutation.Area.Tests.SelectMany(static _ => Projects, ValueTuple.Create))
         {
             onStage($"runs the tests of {tests}");
-            ChildResult run = await RunAsync(folder, ["-stopOnFail", "-namespace", $"{Project}.{tests}"], cancellation);
+            ChildResult run = await RunAsync(project, folder, ["-stopOnFail", "-namespace", $"SimGraph.Tests.{tests}"], cancellation);
             if (run.Succeeded)
             {
                 continue;
@@ -52,14 +62,14 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
                 return DefectOutcome.NotTried(survived.Defect, $"the tests of {tests} ended without a result: {run.Explanation}");
             }
 
-            if ((await RunAsync(folder, ["-method", test], cancellation)).Succeeded)
+            if ((await RunAsync(project, folder, ["-method", test], cancellation)).Succeeded)
             {
                 return DefectOutcome.NotTried(survived.Defect, $"{test} failed once, and then passed");
             }
 
             // Written by the same code as a mistake, so that a test that dislikes that finds nothing.
             catalogue.WriteUnchanged(mutation.Area.Assembly, folder);
-            return (await RunAsync(folder, ["-method", test], cancellation)).Succeeded
+            return (await RunAsync(project, folder, ["-method", test], cancellation)).Succeeded
                 ? survived with { Defect = survived.Defect with { Test = test }, Verdict = DefectVerdict.FoundByTest }
                 : DefectOutcome.NotTried(survived.Defect, $"the unchanged system does not pass {test} either");
         }
@@ -71,10 +81,10 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
         .Select(static line => Failure().Match(line))
         .FirstOrDefault(static match => match.Success)?.Groups["test"].Value;
 
-    private Task<ChildResult> RunAsync(string folder, IReadOnlyList<string> arguments, CancellationToken cancellation) =>
-        workspace.RunTestsAsync(ProjectFile, folder, ["-parallel", "none", .. arguments], Limit, cancellation);
+    private Task<ChildResult> RunAsync(string project, string folder, string[] arguments, CancellationToken cancellation) =>
+        workspace.RunTestsAsync(project, folder, ["-parallel", "none", .. arguments], Limit, cancellation);
 
-    // The second form is that of a test that hangs (TestTimeLimitAttribute).
+    // The second form is that of a test that hangs (TimeLimitedTestRunner).
     [GeneratedRegex(@"(?<test>SimGraph\.Tests\.[\w.+`]+)(\(.*\))? (\[FAIL\]|has not ended)")]
     private static partial Regex Failure();
 }

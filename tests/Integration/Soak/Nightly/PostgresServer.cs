@@ -12,13 +12,11 @@ internal sealed class PostgresServer : IAsyncDisposable
 
     public string ConnectionString => $"Host={_folder};Database=postgres;Username=test";
 
-    private static string? Programs => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-        .Concat(Directory.Exists(DebianFolder) ? Directory.GetDirectories(DebianFolder).Select(static one => Path.Join(one, "bin")) : [])
-        .FirstOrDefault(static folder => File.Exists(Path.Join(folder, "initdb")));
+    private static IEnumerable<string> DebianPrograms =>
+        Directory.Exists(DebianFolder) ? Directory.GetDirectories(DebianFolder).Select(static version => Path.Join(version, "bin")) : [];
 
     public async Task StartAsync()
     {
-        Assert.SkipWhen(Programs is null, "PostgreSQL is not installed; .ci/run installs it");
         await RunAsync("initdb", "--no-sync", "--no-locale", "--encoding=UTF8", "--auth=trust", "--username=test");
         await RunAsync("pg_ctl", "start", "--timeout=43200", "--log", Path.Join(_folder, "log"), "-o", $"-F -h '' -k '{_folder}'");
     }
@@ -38,9 +36,11 @@ internal sealed class PostgresServer : IAsyncDisposable
 
     private async Task RunAsync(string program, params string[] arguments)
     {
+        string path = InstalledPrograms.Require(program, DebianPrograms);
+
         // PostgreSQL does not run as root.
-        string[] user = Environment.IsPrivilegedProcess ? ["runuser", "-u", "nobody", "--"] : [];
-        string[] line = [.. user, Path.Join(Programs, program), "-D", _folder, .. arguments];
+        string[] user = Environment.IsPrivilegedProcess ? [InstalledPrograms.Require("runuser", "/usr/sbin"), "-u", "nobody", "--"] : [];
+        string[] line = [.. user, path, "-D", _folder, .. arguments];
         ChildResult result = await ChildProcess.RunAsync(
             new ChildCommand(line[0], line[1..], Path.GetTempPath(), RealTime.NoLimit), CancellationToken.None);
         Assert.True(result.Succeeded, result.Explanation);

@@ -25,6 +25,7 @@ internal sealed class SoakProject : IDisposable
     /// <summary>Runs a shell command, and commits what it has changed.</summary>
     public async Task CommitAsync(string subject, string change)
     {
+        InstalledPrograms.Require("git");
         string line = $"git init -q && {change} && git add -A -- . ':!bin' "
             + $"&& git -c user.name=Test -c user.email=test@example.com -c commit.gpgsign=false commit -q --allow-empty -m '{subject}'";
         ChildResult result = await ChildProcess.RunAsync(
@@ -35,6 +36,7 @@ internal sealed class SoakProject : IDisposable
     /// <summary>Runs a session, checks its exit code, and returns its output.</summary>
     public async Task<string> SoakAsync(int exitCode, params string[] arguments)
     {
+        InstalledPrograms.Require("sh");
         ChildResult result = await ChildProcess.RunAsync(CommandOf(arguments), TestContext.Current.CancellationToken);
         string output = string.Join('\n', result.Out.Concat(result.Error));
         Assert.True(result.ExitCode == exitCode, $"exit code {result.ExitCode}:\n{output}");
@@ -46,7 +48,8 @@ internal sealed class SoakProject : IDisposable
     private ChildCommand CommandOf(string[] arguments) => new(
         ChildCommand.Dotnet,
         [
-            "exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), "soak", "--assembly", "bin/SimGraph.Tests.dll",
+            "exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), "soak",
+            "--assembly", $"bin/{typeof(FileDefectsScenario).Assembly.GetName().Name}.dll",
             "--scenario", "files", "--jobs", "1", .. arguments.Contains("--time") ? [] : new[] { "--time", "1ms" }, .. arguments,
         ],
         _folder.Path,

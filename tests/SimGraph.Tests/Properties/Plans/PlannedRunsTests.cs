@@ -3,6 +3,7 @@ using FsCheck.Fluent;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Tests.Shrinking;
+using SimGraph.Tests.Stops.Plans;
 using Xunit;
 
 namespace SimGraph.Tests.Properties.Plans;
