@@ -19,9 +19,15 @@ internal static class InstalledPrograms
     public static string Require(string program, params IEnumerable<string> folders)
     {
         string? path = Find(program, folders);
+        RequireThat(path is not null, program);
+        return path!;
+    }
+
+    /// <summary>Ends the test if a program that is found in another way is absent.</summary>
+    public static void RequireThat(bool isInstalled, string program)
+    {
         string problem = $"the program {program} is not installed";
-        Assert.False(path is null && Environment.GetEnvironmentVariable(RequireVariable) == "1", problem);
-        Assert.SkipWhen(path is null, problem);
-        return path;
+        Assert.True(isInstalled || Environment.GetEnvironmentVariable(RequireVariable) != "1", problem);
+        Assert.SkipUnless(isInstalled, problem);
     }
 }

@@ -1,4 +1,3 @@
-using System.Reflection;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Tools.Coyote;
 using SimGraph.Tests.Simulation;
@@ -11,8 +10,6 @@ namespace SimGraph.Tests.Coyote;
 public sealed class CoyoteReproTests
 {
     private const string Tests = "SimGraph.Coyote.Tests.CoyoteTests.";
-    private static readonly string Configuration = typeof(CoyoteReproTests)
-        .Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()!.Configuration;
 
     [Theory]
     [InlineData("A_scope_that_loses_a_task_is_found", "planted-lost-task", 2, "a task outlived the stop")]
@@ -40,7 +37,7 @@ public sealed class CoyoteReproTests
     {
         using var folder = new TemporaryFolder();
         string[] lines =
-            new CoyoteTrace { Program = "SimGraph.Coyote.Tests", Configuration = Configuration, Test = "T.M", Name = "n",
+            new CoyoteTrace { Program = "SimGraph.Coyote.Tests", Configuration = BuiltPrograms.Configuration, Test = "T.M", Name = "n",
             Trace = "{}" }.ToText().Split('\n');
         int place = Math.Max(1, Array.FindIndex(lines, one => one.Split(' ')[0] == line.Split(' ')[0]));
         lines[place] = line;
@@ -53,7 +50,7 @@ public sealed class CoyoteReproTests
 
     private static async Task<string> FindAsync(string test, string file, string folder)
     {
-        string program = RepositoryFiles.Find("properties", "Coyote", "bin", Configuration, "net10.0", "SimGraph.Coyote.Tests.dll");
+        string program = BuiltPrograms.Of("properties/Coyote", "SimGraph.Coyote.Tests");
         ChildResult child = await ChildProcess.RunAsync(
             new ChildCommand("dotnet", [program, "-noColor", "-method", Tests + test], folder, RealTime.NoLimit)
             {

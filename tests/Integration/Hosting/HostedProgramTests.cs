@@ -14,16 +14,11 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Programs that know of no simulator, on simulated machines.</summary>
-[Collection(PrivateRuntimeCollection.Name)]
 public sealed class HostedProgramTests(PatchingFixture fixture)
 {
     private const ulong Seed = 7;
-    private static readonly string Configuration = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
-
     private static readonly HostedPlan Unlimited = new() { RunLimit = RealTime.NoLimit };
-
-    private static readonly string Programs =
-        RepositoryFiles.Find("tests", "Programs", "HostedPrograms", "bin", Configuration, "net10.0", "SimGraph.HostedPrograms.dll");
+    private static readonly string Programs = BuiltPrograms.Hosted;
 
     [Fact]
     public void A_day_passes_at_once_and_chance_repeats()
@@ -111,9 +106,8 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [Fact]
     public void The_shop_of_the_manual_sells_more_than_it_has()
     {
-        string shop = RepositoryFiles.Find("simulation", "samples", "Shop", "bin", Configuration, "net10.0", "Shop.dll");
-        string client = RepositoryFiles.Find("simulation", "samples", "ShopClient", "bin", Configuration, "net10.0", "ShopClient.dll");
-        string[] machines = [$"shop={shop} --urls http://0.0.0.0:80", $"me={client} shop"];
+        string[] machines =
+            [$"shop={BuiltPrograms.Sample("Shop")} --urls http://0.0.0.0:80", $"me={BuiltPrograms.Sample("ShopClient")} shop"];
         HostedScenario scenario = ScenarioOf(machines);
         var options = new ExplorerOptions { Seeds = 20, Jobs = 1, Profile = Profiles.Performance };
         CampaignReport report = new Explorer(scenario, options).Run(TestContext.Current.CancellationToken);

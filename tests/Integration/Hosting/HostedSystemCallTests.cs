@@ -8,15 +8,12 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Sockets, files and clocks of hosted programs. Without faults, the expected output is what they print on Linux.</summary>
-[Collection(PrivateRuntimeCollection.Name)]
 public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
 {
     // With this seed, the first machine is cut off, loses power and crashes within a minute, if it is unreliable.
     private const ulong Seed = 3;
 
-    private static readonly string Programs = RepositoryFiles.Find(
-        "tests", "Programs", "HostedPrograms", "bin", new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "net10.0",
-        "SimGraph.HostedPrograms.dll");
+    private static readonly string Programs = BuiltPrograms.Hosted;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-calls-").FullName;
 

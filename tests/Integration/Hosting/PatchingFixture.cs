@@ -1,25 +1,33 @@
 using SimGraph.Hosting.Patching;
+using SimGraph.Tests.Hosting;
+using Xunit;
+
+[assembly: AssemblyFixture(typeof(PatchingFixture))]
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>
-/// A private runtime that two callers create at the same time. It is not precompiled, which takes longer than all tests.
-/// </summary>
-public sealed class PatchingFixture : IDisposable
+/// <summary>The private runtime of all tests. It is created on first use, and later test runs reuse it.</summary>
+public sealed class PatchingFixture
 {
-    private readonly PrivateRuntime[] _runtimes = new PrivateRuntime[2];
+    private static readonly string Caches = RepositoryFiles.Find("tests", "Integration", "obj", "runtimes");
 
-    public PatchingFixture()
-        => Parallel.For(
-            0, _runtimes.Length, i => _runtimes[i] = PrivateRuntime.Ensure(_ => { }, CancellationToken.None, Cache, precompile: false));
+    private readonly Lazy<PrivateRuntime> _runtime = new(Create);
 
-    internal string Cache { get; } = Directory.CreateTempSubdirectory("simgraph-patching-").FullName;
+    /// <summary>Each build of the patcher has its own cache, so that tests never see the work of an earlier build.</summary>
+    internal static string Cache { get; } = Path.Join(Caches, $"{typeof(PrivateRuntime).Module.ModuleVersionId}");
 
-    internal IReadOnlyList<PrivateRuntime> Runtimes => _runtimes;
-
-    internal PrivateRuntime Runtime => _runtimes[0];
+    internal PrivateRuntime Runtime => _runtime.Value;
 
     internal string Framework => Path.Join(Path.GetDirectoryName(Runtime.Dotnet), "shared", "Microsoft.NETCore.App", Runtime.Version);
 
-    public void Dispose() => Directory.Delete(Cache, recursive: true);
+    private static PrivateRuntime Create()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "hosting needs Linux");
+        foreach (string outdated in Directory.GetDirectories(Directory.CreateDirectory(Caches).FullName).Except([Cache]))
+        {
+            Directory.Delete(outdated, recursive: true);
+        }
+
+        return PrivateRuntime.Ensure(static _ => { }, CancellationToken.None, Cache);
+    }
 }

@@ -5,7 +5,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Assemblies of programs are patched in memory.</summary>
-[Collection(PrivateRuntimeCollection.Name)]
 public sealed class PatchingProgramTests(PatchingFixture fixture) : IDisposable
 {
     private const int DefaultLevel = 3;

@@ -5,26 +5,32 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Collections.Generic;
 using SimGraph.Hosting.Patching;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>A private runtime is a copy that runs programs as before, until a simulator sets the fields of its hook.</summary>
-[Collection(PrivateRuntimeCollection.Name)]
 public sealed class PatchingRuntimeTests(PatchingFixture fixture)
 {
     [Fact]
-    public void Two_that_create_it_at_once_get_the_same_folder()
+    public void Of_two_creations_that_overlap_the_first_to_finish_remains()
     {
-        Assert.Equal(fixture.Runtimes[0].Dotnet, fixture.Runtimes[1].Dotnet);
-        Assert.Equal([Path.GetDirectoryName(fixture.Runtime.Dotnet)!], Directory.GetFileSystemEntries(fixture.Cache));
+        using var cache = new TemporaryFolder();
+        string runtime = Path.Join(cache.Path, "runtime");
+        RuntimeBuilder.CreateAtomically(runtime, slower =>
+        {
+            File.WriteAllText(Path.Join(slower, "slower"), "");
+            RuntimeBuilder.CreateAtomically(runtime, static faster => File.WriteAllText(Path.Join(faster, "faster"), ""));
+        });
+        Assert.Equal([runtime, Path.Join(runtime, "faster")], Directory.GetFileSystemEntries(cache.Path, "*", SearchOption.AllDirectories));
     }
 
     [Fact]
     public void One_that_exists_is_used_without_a_word()
     {
-        PrivateRuntime again = PrivateRuntime.Ensure(Assert.Fail, TestContext.Current.CancellationToken, fixture.Cache, precompile: false);
-        Assert.Equal(fixture.Runtime.Dotnet, again.Dotnet);
+        string created = fixture.Runtime.Dotnet;
+        Assert.Equal(created, PrivateRuntime.Ensure(Assert.Fail, TestContext.Current.CancellationToken, PatchingFixture.Cache).Dotnet);
     }
 
     [Fact]
@@ -53,41 +59,44 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
 
     [Fact]
     public async Task A_program_runs_as_on_the_installed_runtime()
-        => Assert.StartsWith("usage: simgraph-storage-writer", await RunAsync(null), StringComparison.Ordinal);
+    {
+        using var folder = new TemporaryFolder();
+        ProcessStartInfo installed = TestProcess.Dotnet(BuiltPrograms.Hosted, "files", Path.Join(folder.Path, "installed"));
+        ProcessStartInfo patched = TestProcess.Dotnet(BuiltPrograms.Hosted, "files", Path.Join(folder.Path, "patched"));
+        patched.FileName = fixture.Runtime.Dotnet;
+        (int ExitCode, string Out, string Error) expected = await TestProcess.RunAsync(installed);
+        Assert.Equal(0, expected.ExitCode);
+        Assert.Contains("log: first second", expected.Out, StringComparison.Ordinal);
+        (int ExitCode, string Out, string Error) actual = await TestProcess.RunAsync(patched);
+        Assert.Equal((0, expected.Error), (actual.ExitCode, actual.Error));
+        Assert.Equivalent(expected.Out.Split('\n'), actual.Out.Split('\n'), strict: true);
+        Assert.Equal(FilesIn("installed"), FilesIn("patched"));
+
+        IEnumerable<string> FilesIn(string name) => Directory.GetFiles(Path.Join(folder.Path, name), "*", SearchOption.AllDirectories)
+            .Order(StringComparer.Ordinal).Select(static file => $"{Path.GetFileName(file)}: {File.ReadAllText(file)}");
+    }
 
     [Fact]
     public async Task A_simulator_answers_and_refuses_calls()
     {
-        string said = await RunAsync(typeof(StartupHook).Assembly.Location);
-        Assert.Equal(SimulatorInside.Expected, said.Split('\n')[..SimulatorInside.Expected.Length]);
+        ProcessStartInfo start = TestProcess.Dotnet("simgraph-storage-writer.dll");
+        start.FileName = fixture.Runtime.Dotnet;
+        start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(StartupHook).Assembly.Location;
+        (_, string output, _) = await TestProcess.RunAsync(start);
+        Assert.Equal(SimulatorInside.Expected, output.Split('\n')[..SimulatorInside.Expected.Length]);
     }
 
     [Fact]
     public void A_patched_assembly_is_precompiled()
     {
-        ReadyToRunCompiler? compiler = ReadyToRunCompiler.Find(fixture.Runtime.Version);
-        Assert.SkipWhen(compiler is null, $"the package {ReadyToRunCompiler.Package} is not in the package folder");
-        string assembly = Path.Join(fixture.Framework, "System.Net.Ping.dll");
-        Assert.False(IsPrecompiled(assembly));
-        compiler.Compile([assembly], [], Assert.Fail, TestContext.Current.CancellationToken);
-        Assert.True(IsPrecompiled(assembly));
-    }
-
-    private static bool IsPrecompiled(string assembly)
-    {
-        using var file = new PEReader(File.OpenRead(assembly));
-        return file.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size > 0;
+        InstalledPrograms.RequireThat(fixture.Runtime.Compiler is not null, ReadyToRunCompiler.Package);
+        using var file = new PEReader(File.OpenRead(Path.Join(fixture.Framework, "System.Net.Ping.dll")));
+        Assert.True(file.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size > 0);
+        using ModuleDefinition module = ReadModule("System.Net.Ping");
+        Assert.Contains(
+            module.GetType("Interop/Sys").Methods,
+            static method => method.Name.EndsWith(SystemCallStubs.RealSuffix, StringComparison.Ordinal));
     }
 
     private ModuleDefinition ReadModule(string assembly) => ModuleDefinition.ReadModule(Path.Join(fixture.Framework, assembly + ".dll"));
-
-    /// <summary>Returns what the program writes to both of its outputs.</summary>
-    private async Task<string> RunAsync(string? startupHook)
-    {
-        ProcessStartInfo start = TestProcess.Dotnet("simgraph-storage-writer.dll");
-        start.FileName = fixture.Runtime.Dotnet;
-        start.Environment["DOTNET_STARTUP_HOOKS"] = startupHook;
-        (_, string output, string errors) = await TestProcess.RunAsync(start);
-        return output + errors;
-    }
 }

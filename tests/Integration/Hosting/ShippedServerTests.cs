@@ -10,17 +10,15 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>The database server as it ships, with its real files, sockets and web server, on machines that fail.</summary>
-[Collection(PrivateRuntimeCollection.Name)]
 public sealed partial class ShippedServerTests(PatchingFixture fixture)
 {
     private const ulong Seed = 3;
     private const int OperationsMin = 100;
-    private static readonly string Configuration = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
     [Fact]
     public void The_cluster_stays_linearizable_after_wrong_starts_a_second_start_and_a_storage_outage()
     {
-        var cluster = new ShippedCluster(Path.GetDirectoryName(RepositoryFiles.Find("SimGraph.sln"))!, Configuration);
+        var cluster = new ShippedCluster(RepositoryFiles.Find(), BuiltPrograms.Configuration);
         var scenario = new ShippedScenario(cluster, RealTime.NoLimit) { Runtime = fixture.Runtime };
         ServiceFault[] faults =
         [

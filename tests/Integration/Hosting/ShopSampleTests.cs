@@ -4,11 +4,8 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>The sample with a web service and its client, as they were built, while the machine of the service fails.</summary>
-[Collection(PrivateRuntimeCollection.Name)]
 public sealed class ShopSampleTests(PatchingFixture fixture)
 {
-    private static readonly string Configuration = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
-
     [Fact]
     public Task The_fixed_shop_sells_what_it_has_even_if_it_crashes() =>
         new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoLimit }
@@ -16,6 +13,5 @@ public sealed class ShopSampleTests(PatchingFixture fixture)
             .Add("me", Sample("ShopClient", "shop", "20000"))
             .ExploreAsync(seeds: 10, fromSeed: 1, TestContext.Current.CancellationToken);
 
-    private static HostedProgram Sample(string name, params string[] arguments) =>
-        new(RepositoryFiles.Find("simulation", "samples", name, "bin", Configuration, "net10.0", $"{name}.dll"), arguments);
+    private static HostedProgram Sample(string name, params string[] arguments) => new(BuiltPrograms.Sample(name), arguments);
 }

@@ -10,8 +10,7 @@ public sealed class NetMqSocketsTests
     [Fact]
     public async Task Disposal_ends_sockets_that_are_still_open_and_the_owner_thread()
     {
-        // Thread names are cut to 15 characters; this one is of this test alone.
-        string name = $"zmq-{Guid.NewGuid():N}"[..15];
+        string name = UniqueThreadName();
         var sockets = new NetMqSockets(name);
         IMessageSocket pull = sockets.Open(MessageSocketKind.Pull, new MessageSocketOptions());
         await pull.BindAsync(new NetworkAddress("127.0.0.1", 0), TestContext.Current.CancellationToken);
@@ -49,10 +48,23 @@ public sealed class NetMqSocketsTests
     }
 
     [Fact]
-    public async Task One_that_was_never_used_starts_nothing()
+    public async Task The_owner_thread_starts_with_the_first_socket()
     {
-        await using var sockets = new NetMqSockets();
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "threads are counted by way of /proc");
+        string name = UniqueThreadName();
+        var unused = new NetMqSockets(name);
+        Assert.Equal(0, ThreadsNamed(name));
+        await unused.DisposeAsync();
+        Assert.Equal(0, ThreadsNamed(name));
+
+        await using var used = new NetMqSockets(name);
+        IMessageSocket pull = used.Open(MessageSocketKind.Pull, new MessageSocketOptions());
+        await pull.BindAsync(new NetworkAddress("127.0.0.1", 0), TestContext.Current.CancellationToken);
+        Assert.Equal(1, ThreadsNamed(name));
     }
+
+    // Linux cuts thread names to 15 characters.
+    private static string UniqueThreadName() => $"zmq-{Guid.NewGuid():N}"[..15];
 
     private static int ThreadsNamed(string name) =>
         Directory.GetDirectories("/proc/self/task").Count(task => NameOf(task) == name);

@@ -12,13 +12,29 @@ using Xunit;
 
 namespace SimGraph.Tests.Query.Search;
 
-/// <summary>The validation graphs of LDBC Graphalytics, with their published results.</summary>
+/// <summary>
+/// Algorithms on imported graphs with known results. The validation graphs of LDBC Graphalytics are third-party files, and so are not in
+/// the repository. <see cref="SearchProperties"/> compares the algorithms with a model on random graphs.
+/// </summary>
 public sealed class GraphalyticsTests
 {
     private const string Directed = "example/example-directed";
     private const string Undirected = "example/example-undirected";
     private const double RelativeError = 1e-4;
-    private static readonly string Folder = RepositoryFiles.Find("..", "shared", "data", "graphalytics");
+    private const double Unreachable = double.PositiveInfinity;
+    private static readonly string Folder = Path.GetFullPath(RepositoryFiles.Find("..", "shared", "data", "graphalytics"));
+
+    // The edge from 1 to 3 is heavier than the path through 2. Vertex 3 has no outgoing edge, and 4 and 5 are another component.
+    [Theory]
+    [InlineData("""{"name":"bfs","from":{"where":{"id":1}}}""", new[] { 0, 1, 1, (double)long.MaxValue, long.MaxValue })]
+    [InlineData("""{"name":"components"}""", new[] { 1.0, 1, 1, 4, 4 })]
+    [InlineData("""{"name":"distances","from":{"where":{"id":1}}}""", new[] { 0, 0.5, 0.75, Unreachable, Unreachable })]
+    [InlineData("""{"name":"distances","from":{"where":{"id":3}},"direction":"both"}""", new[] { 0.75, 0.25, 0, Unreachable, Unreachable })]
+    [InlineData("""{"name":"page-rank","iterations":1}""", new[] { 0.098, 0.183, 0.353, 0.098, 0.268 })]
+    public Task A_small_graph_has_the_results_that_were_calculated_by_hand(string algorithm, double[] values) => AssertResultsAsync(
+        [TransferFiles.Of("g.v", "1\n2\n3\n4\n5", "v"), TransferFiles.Of("g.e", "1 2 0.5\n1 3 2.0\n2 3 0.25\n4 5 1.0")],
+        algorithm,
+        [.. values.Select(static (value, index) => new[] { index + 1, value })]);
 
     [Theory]
     [InlineData(Directed, "BFS", """{"name":"bfs","from":{"where":{"id":1}}}""")]
@@ -34,9 +50,17 @@ public sealed class GraphalyticsTests
     [InlineData("pr/dir", "output", """{"name":"page-rank","iterations":14}""")]
     public async Task An_imported_graph_has_the_published_results(string graph, string output, string algorithm)
     {
-        Assert.SkipUnless(Directory.Exists(Folder), "the Graphalytics files are not in ../shared/data/graphalytics");
+        Assert.SkipUnless(
+            Directory.Exists(Folder),
+            $"copy graphalytics-validation/src/main/resources/validation-graphs of github.com/ldbc/ldbc_graphalytics to {Folder}");
+        await AssertResultsAsync(FilesOf(graph), algorithm, Rows($"{graph}-{output}"));
+    }
+
+    /// <summary>Each expected row has a vertex and its value.</summary>
+    private static async Task AssertResultsAsync(ImportFile[] files, string algorithm, double[][] expected)
+    {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
-        await TransferFiles.ImportAsync(store, FilesOf(graph));
+        await TransferFiles.ImportAsync(store, files);
         await using var scope = new TaskScope(store.Platform.Tasks, "queries");
         using var view = new GraphView(store.Store);
         using var json = JsonDocument.Parse($$"""{"nodes":{"label":"v"},"algorithm":{{algorithm}},"sort":"id"}""");
@@ -44,7 +68,6 @@ public sealed class GraphalyticsTests
         IReadOnlyList<SearchResult> results =
             await new GraphQueries(scope, new QueryOptions()).Search(view, search).CollectAsync(1000, CancellationToken.None);
 
-        double[][] expected = Rows($"{graph}-{output}");
         Assert.Equal(expected.Select(static row => row[0]), results.Select(VertexOf));
         foreach ((double[] row, SearchResult result) in expected.Zip(results))
         {
@@ -52,7 +75,7 @@ public sealed class GraphalyticsTests
             {
                 AlgorithmKind.Bfs => result.Value?.AsInt64() ?? long.MaxValue,
                 AlgorithmKind.Components => VertexOf(results.First(other => other.Value == result.Value)),
-                _ => result.Value?.AsFloat64() ?? double.PositiveInfinity,
+                _ => result.Value?.AsFloat64() ?? Unreachable,
             };
             Assert.InRange(actual, row[1] * (1 - RelativeError), row[1] * (1 + RelativeError));
         }

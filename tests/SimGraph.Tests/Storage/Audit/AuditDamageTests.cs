@@ -303,16 +303,25 @@ public sealed class AuditDamageTests
         await OpenWhateverAsync(disk);
     }
 
-    [Fact]
-    public async Task Bytes_made_to_take_long_do_not()
+    [Theory]
+    [InlineData("{\"seq\":", "")]
+    [InlineData("{\"seq\":", "\n")]
+    [InlineData("\n", "")]
+    public async Task Megabytes_of_line_markers_are_cut_off_with_few_reads_and_no_allocation_for_each(string marker, string end)
     {
-        var disk = new MemoryDisk();
-        byte[] start = Encoding.ASCII.GetBytes("{\"seq\":");
-        byte[] many = [.. Enumerable.Repeat(start, 600_000).SelectMany(bytes => bytes)];
-        disk.Put(AuditSample.PathOf(1), many);
-        await OpenWhateverAsync(disk);
-        disk.Put(AuditSample.PathOf(1), [.. Enumerable.Repeat((byte)'\n', 4_000_000)]);
-        await OpenWhateverAsync(disk);
+        const int Bytes = 4_200_000;
+        MemoryDisk disk = MemoryDisk.Holding(
+            AuditSample.PathOf(1), Encoding.ASCII.GetBytes(string.Concat(Enumerable.Repeat(marker, Bytes / marker.Length)) + end));
+        long allocated = await AllocatedBytes.OfAsync(async () =>
+        {
+            Assert.Equal(1, (await CheckAsync(disk))?.Line);
+            await OpenWhateverAsync(disk);
+        });
+
+        // Counts instead of a time: an object or a read for each marker would exceed them.
+        Assert.InRange(allocated, 0, 4 * Bytes);
+        Assert.InRange(disk.Calls, 1, 200);
+        Assert.Null(await CheckAsync(disk));
     }
 
     private static async Task OpenWhateverAsync(MemoryDisk disk)
