@@ -1,6 +1,5 @@
 using SimGraph.Properties.Storage.Graph;
 using SimGraph.Properties.Storage.Graph.Model;
-using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
@@ -19,7 +18,7 @@ internal sealed class GraphWriter(QueryMachine machine)
 
     private const int ChoicesPerCommand = 24;
     private static readonly TimeSpan FlushInterval = TimeSpan.FromMilliseconds(300);
-    private readonly GraphState _model = new(new NoProbes());
+    private readonly GraphState _model = new();
     private readonly Random _random = machine.Platform.Random.Get("writer");
 
     /// <summary>Writes the initial graph.</summary>

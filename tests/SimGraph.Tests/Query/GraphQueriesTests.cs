@@ -2,7 +2,6 @@ using SimGraph.Properties.Queries;
 using SimGraph.Properties.Storage.Graph;
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Query;
-using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Graph;
 using SimGraph.Tests.Storage.Graph;
@@ -24,7 +23,7 @@ public sealed class GraphQueriesTests
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await using var scope = new TaskScope(store.Platform.Tasks, "queries");
-        var model = new GraphState(new NoProbes());
+        var model = new GraphState();
         var random = new Random(seed);
         ulong index = await WriteAsync(store, model, random, 0, 120);
         var pool = new WorkerPool(store.Platform, scope, new WorkerPoolOptions { Workers = 3, QueueMax = 2 });

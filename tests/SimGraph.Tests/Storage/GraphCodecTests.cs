@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
+using System.IO.Hashing;
 using SimGraph.Properties.Storage.Graph.Model;
-using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using Xunit;
 
@@ -45,7 +45,7 @@ public sealed class GraphCodecTests
     [Fact]
     public void Queries_answers_and_outcomes_come_back_equal() => GraphChoices.Check(tests: 200, sizeMax: 200, choices =>
     {
-        GraphState state = new(new NoProbes());
+        GraphState state = new();
         for (ulong index = 1; choices.AreLeft; index++)
         {
             ElementId[] nodes = [.. state.ListNodes().Select(node => node.Id)];
@@ -56,23 +56,6 @@ public sealed class GraphCodecTests
             Assert.Equal(outcome, GraphOutcome.Decode(GraphScript.Bytes(outcome.Encode)));
             Assert.Equal(query, GraphQuery.Decode(GraphScript.Bytes(query.Encode)));
             Assert.Equal(answer, GraphAnswer.Decode(GraphScript.Bytes(answer.Encode)));
-        }
-    });
-
-    [Fact]
-    public void A_snapshot_that_is_read_is_written_the_same() => GraphChoices.Check(tests: 100, sizeMax: 500, choices =>
-    {
-        GraphState state = Grow(choices, out ulong index);
-        byte[] bytes = GraphScript.Bytes(state.WriteSnapshot);
-        GraphState read = GraphState.Read(bytes, index, new NoProbes());
-        Assert.Equal(bytes, GraphScript.Bytes(read.WriteSnapshot));
-        Assert.Equal(state.Hash, read.Hash);
-        Assert.Equal(state.Digest, read.Digest);
-        foreach (GraphNode node in state.ListNodes())
-        {
-            Neighbours query = new(node.Id);
-            Assert.Equal(state.Ask(query), read.Ask(query));
-            Assert.All(node.Labels, label => Assert.Equal(state.Ask(new CountNodes(label)), read.Ask(new CountNodes(label))));
         }
     });
 
@@ -100,22 +83,11 @@ public sealed class GraphCodecTests
     });
 
     [Fact]
-    public void Damaged_snapshots_are_refused_or_are_other_graphs() => GraphChoices.Check(tests: 200, sizeMax: 200, choices =>
-    {
-        byte[] bytes = GraphScript.Bytes(Grow(choices, out ulong index).WriteSnapshot);
-        GraphChoices more = new([.. Enumerable.Range(0, 40).Select(i => (i * 7919) + bytes.Length)]);
-        Damage(more, bytes, damaged => GraphScript.Bytes(GraphState.Read(damaged, index, new NoProbes()).WriteSnapshot));
-    });
-
-    [Fact]
     public void A_length_that_lies_allocates_nothing()
     {
-        byte[] snapshot = GraphScript.Bytes(new GraphState(new NoProbes()).WriteSnapshot);
-        BinaryPrimitives.WriteUInt32LittleEndian(snapshot.AsSpan(6), uint.MaxValue);
         byte[] command = GraphScript.Bytes(
             new GraphCommand(new SetNodeProperty(SomeIds[0], "k", PropertyValue.FromBytes([1]))).Encode);
         BinaryPrimitives.WriteUInt32LittleEndian(command.AsSpan(command.Length - 5), GraphLimits.ValueBytesMax);
-        AssertRefusedCheaply(() => GraphState.Read(snapshot, 1, new NoProbes()));
         AssertRefusedCheaply(() => GraphCommand.Decode(command));
         BinaryPrimitives.WriteUInt32LittleEndian(command.AsSpan(command.Length - 5), 0x7FFF_FFFF);
         AssertRefusedCheaply(() => GraphCommand.Decode(command));
@@ -180,22 +152,6 @@ public sealed class GraphCodecTests
         Assert.True(Refuses([.. command.Select(number => (byte)number)]), what);
 
     [Fact]
-    public void Edges_without_ends_and_elements_from_the_future_are_refused()
-    {
-        GraphState state = new(new NoProbes());
-        state.Apply(new GraphCommand(new CreateNode(LabelSet.Empty, PropertyMap.Empty)), 5);
-        byte[] bytes = GraphScript.Bytes(state.WriteSnapshot);
-        Assert.Equal(1, GraphState.Read(bytes, 5, new NoProbes()).NodeCount);
-        Assert.Throws<FormatException>(() => GraphState.Read(bytes, 4, new NoProbes()));
-
-        state.Apply(new GraphCommand(new CreateEdge(ElementId.Of(5, 0), ElementId.Of(5, 0), "T", PropertyMap.Empty)), 6);
-        bytes = GraphScript.Bytes(state.WriteSnapshot);
-        BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(bytes.Length - 15), 77);
-        Assert.Contains(
-            "end", Assert.Throws<FormatException>(() => GraphState.Read(bytes, 6, new NoProbes())).Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public void Names_that_do_not_fit_into_the_table_are_still_right()
     {
         NameTable names = new();
@@ -209,6 +165,15 @@ public sealed class GraphCodecTests
         string known = ((CountNodes)GraphQuery.Decode(GraphScript.Bytes(first.Encode), names)).Label!;
         Assert.Same(known, ((CountNodes)GraphQuery.Decode(GraphScript.Bytes(first.Encode), names)).Label);
     }
+
+    [Fact]
+    public void A_hashing_buffer_has_the_hash_of_the_encoded_bytes() => GraphChoices.Check(tests: 50, sizeMax: 100, choices =>
+    {
+        GraphCommand command = GraphScript.Command(choices, SomeIds, SomeIds);
+        HashingBuffer buffer = new();
+        command.Encode(buffer);
+        Assert.Equal(XxHash3.HashToUInt64(GraphScript.Bytes(command.Encode)), buffer.Hash);
+    });
 
     private static bool Refuses(byte[] command)
     {
@@ -225,7 +190,7 @@ public sealed class GraphCodecTests
 
     private static GraphState Grow(GraphChoices choices, out ulong index)
     {
-        GraphState state = new(new NoProbes());
+        GraphState state = new();
         for (index = 1; choices.AreLeft; index++)
         {
             state.Apply(

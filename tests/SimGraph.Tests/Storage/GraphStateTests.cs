@@ -1,6 +1,4 @@
 using SimGraph.Properties.Storage.Graph.Model;
-using SimGraph.Runtime;
-using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using Xunit;
 
@@ -8,7 +6,7 @@ namespace SimGraph.Tests.Storage;
 
 public sealed class GraphStateTests
 {
-    private readonly GraphState _state = new(new NoProbes());
+    private readonly GraphState _state = new();
 
     [Fact]
     public void Ids_are_the_log_index_times_4096_plus_the_ordinal()
@@ -34,7 +32,7 @@ public sealed class GraphStateTests
         Assert.True(_state.Apply(new GraphCommand(new DeleteNode(ids[0])), 2).IsApplied);
         Assert.Equal([new Neighbour(ids[5], "T", ids[1])], Assert.IsType<NeighboursAnswer>(_state.Ask(new Neighbours(ids[1]))).Neighbours);
         Assert.Equal(1, _state.EdgeCount);
-        Assert.Null(_state.FindNode(ids[0]));
+        Assert.Null(_state.Value.Find(ElementKind.Node, ids[0]));
     }
 
     [Fact]
@@ -42,8 +40,7 @@ public sealed class GraphStateTests
     {
         ElementId[] ids = Ids(_state.Apply(
             new GraphCommand(Node(), Node(), Edge(ElementReference.CreatedBy(0), ElementReference.CreatedBy(1))), 1));
-        byte[] before = GraphScript.Bytes(_state.WriteSnapshot);
-        UInt128 digest = _state.Digest;
+        GraphValue before = _state.Value;
         GraphOutcome outcome = _state.Apply(
             new GraphCommand(
                 Node(),
@@ -56,9 +53,7 @@ public sealed class GraphStateTests
                 new DeleteEdge(ids[2])),
             2);
         Assert.Equal(GraphOutcome.Failed(GraphError.NoSuchEdge, 7), outcome);
-        Assert.Equal(before, GraphScript.Bytes(_state.WriteSnapshot));
-        Assert.Equal(digest, _state.Digest);
-        Assert.Equal([ids[2]], _state.ListEdges(ids[1], EdgeDirection.Incoming).Select(edge => edge.Id));
+        Assert.Same(before, _state.Value);
         Assert.Equal(new CountAnswer(2), _state.Ask(new CountNodes("L")));
 
         // And the state goes on as if the batch had never been.
@@ -87,7 +82,7 @@ public sealed class GraphStateTests
         Assert.Equal(GraphError.Conflict, Swap(node, null, PropertyValue.From(1.0), 4).Error);
         Assert.True(Swap(node, PropertyValue.From(-0.0), PropertyValue.From(double.NaN), 5).IsApplied);
         Assert.True(Swap(node, PropertyValue.From(double.NaN), null, 6).IsApplied);
-        Assert.Empty(_state.FindNode(node)!.Properties);
+        Assert.Empty(_state.Value.Find(ElementKind.Node, node)!.Properties);
     }
 
     [Fact]
@@ -103,7 +98,7 @@ public sealed class GraphStateTests
         }
 
         Assert.Equal(GraphError.TooLarge, error);
-        Assert.Equal(15, _state.FindNode(node)!.Properties.Count);
+        Assert.Equal(15, _state.Value.Find(ElementKind.Node, node)!.Properties.Count);
         Assert.True(_state.Apply(new GraphCommand(new RemoveNodeProperty(node, "p2")), index).IsApplied);
         Assert.True(_state.Apply(new GraphCommand(new SetNodeProperty(node, "q", large)), index + 1).IsApplied);
     }
@@ -130,35 +125,6 @@ public sealed class GraphStateTests
         }
 
         Assert.Equal(ids[1..], seen);
-    }
-
-    [Fact]
-    public void A_cascade_is_reported_to_the_probes()
-    {
-        GraphProbes probes = new();
-        GraphState state = new(probes);
-        state.Apply(new GraphCommand(Node(), Edge(ElementReference.CreatedBy(0), ElementReference.CreatedBy(0))), 1);
-        state.Apply(new GraphCommand(Node()), 2);
-        state.Apply(new GraphCommand(new DeleteNode(ElementId.Of(2, 0))), 3);
-        Assert.Empty(probes.Reached);
-        state.Apply(new GraphCommand(new DeleteNode(ElementId.Of(1, 0))), 4);
-        Assert.Equal(["graph.cascade-delete"], probes.Reached);
-    }
-
-    [Fact]
-    public void A_log_index_that_leaves_no_room_for_ids_breaks_an_invariant()
-    {
-        Assert.Throws<InvariantViolationException>(() => _state.Apply(new GraphCommand(Node()), 0));
-        Assert.Throws<InvariantViolationException>(() => _state.Apply(new GraphCommand(Node()), ulong.MaxValue));
-    }
-
-    [Fact]
-    public void Names_are_shared_by_the_elements_that_have_them()
-    {
-        byte[] bytes = GraphScript.Bytes(new GraphCommand(Node()).Encode);
-        _state.Apply(GraphCommand.Decode(bytes, _state.Names), 1);
-        _state.Apply(GraphCommand.Decode(bytes, _state.Names), 2);
-        Assert.Same(_state.FindNode(ElementId.Of(1, 0))!.Labels[0], _state.FindNode(ElementId.Of(2, 0))!.Labels[0]);
     }
 
     private static ElementId[] Ids(GraphOutcome outcome) => [.. outcome.Results.Select(result => result.Element)];

@@ -176,5 +176,5 @@ internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<
         && AreMet(filter.Properties, properties);
 
     private static bool AreMet(IEnumerable<PropertyFilter> filters, PropertyMap properties) => filters.All(
-        filter => properties.TryGet(filter.Key, out PropertyValue value) && QueryAnswering.IsMet(filter.Condition, value));
+        filter => properties.TryGet(filter.Key, out PropertyValue value) && QueryRules.IsMet(filter.Condition, value));
 }

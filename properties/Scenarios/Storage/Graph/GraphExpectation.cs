@@ -1,24 +1,20 @@
-using System.Buffers;
 using System.Collections.Immutable;
 using SimGraph.Properties.Storage.Graph.Model;
-using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Storage.Graph;
 
-/// <summary>
-/// What a graph must hold: it is always the state after a prefix of the commands, none before the certain ones missing. Immutable.
-/// </summary>
-/// <param name="Snapshot">The graph before the commands, as the model writes it; empty for the empty graph.</param>
-/// <param name="Index">Log index of that graph.</param>
-/// <param name="Commands">The commands that were logged behind it, in order.</param>
+/// <summary>A store must hold the graph after some prefix of the commands, and that prefix includes all acknowledged ones.</summary>
+/// <param name="Start">The graph before the commands.</param>
+/// <param name="Index">The log index of that graph.</param>
+/// <param name="Commands">The commands that were logged after it, in order.</param>
 /// <param name="Certain">How many of them were acknowledged.</param>
-internal sealed record GraphExpectation(ReadOnlyMemory<byte> Snapshot, ulong Index, ImmutableList<GraphCommand> Commands, int Certain)
+internal sealed record GraphExpectation(GraphValue Start, ulong Index, ImmutableList<GraphCommand> Commands, int Certain)
 {
-    public static GraphExpectation Nothing { get; } = new(default, 0, [], 0);
+    public static GraphExpectation Nothing { get; } = new(GraphValue.Empty, 0, [], 0);
 
     /// <summary>The graph that a store at this log index must hold.</summary>
-    /// <exception cref="StorageViolationException">No store may be there.</exception>
+    /// <exception cref="StorageViolationException">A correct store cannot be at this index.</exception>
     public GraphState ModelAt(ulong index)
     {
         ulong certain = Index + (ulong)Certain;
@@ -27,29 +23,18 @@ internal sealed record GraphExpectation(ReadOnlyMemory<byte> Snapshot, ulong Ind
         {
             throw new StorageViolationException(
                 index < certain ? "graph.acknowledged-lost" : "graph.impossible-position",
-                $"the store is at log index {index}; acknowledged is everything up to {certain}, and nothing was logged behind {last}");
+                $"the store is at log index {index}; entries up to {certain} were acknowledged, and the last one logged was {last}");
         }
 
-        GraphState model = Snapshot.IsEmpty ? new GraphState(new NoProbes()) : GraphState.Read(Snapshot.Span, Index, new NoProbes());
-        ulong at = Index;
-        foreach (GraphCommand command in Commands)
+        var model = new GraphState(Start);
+        for (ulong at = Index; at < index; at++)
         {
-            if (at == index)
-            {
-                break;
-            }
-
-            model.Apply(command, ++at);
+            model.Apply(Commands[(int)(at - Index)], at + 1);
         }
 
         return model;
     }
 
-    /// <summary>What a recovery found, which is certain from then on.</summary>
-    public static GraphExpectation At(GraphState model, ulong index)
-    {
-        ArrayBufferWriter<byte> buffer = new();
-        model.WriteSnapshot(buffer);
-        return new GraphExpectation(buffer.WrittenMemory, index, [], 0);
-    }
+    /// <summary>The graph that a recovery found. It must never be lost afterwards.</summary>
+    public static GraphExpectation At(GraphState model, ulong index) => new(model.Value, index, [], 0);
 }

@@ -4,7 +4,6 @@
 
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Runtime;
-using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
@@ -120,7 +119,7 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
         int piece = DrawPiece();
         int reads = 1 + (file.Length / piece);
         var source = new TransferStream(platform, file) { PieceBytes = piece, HangsAt = sourceHangs ? 1 + Next(Math.Min(reads, 64)) : 0 };
-        var imported = new GraphState(new NoProbes());
+        var imported = new GraphState();
         ulong index = 0;
         await GiveUpAsync(
             "an import",
@@ -198,7 +197,7 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
 
     private static async Task<(GraphState Imported, GraphImportSummary Summary)> ImportAsync(Stream source, CancellationToken stop)
     {
-        var imported = new GraphState(new NoProbes());
+        var imported = new GraphState();
         ulong index = 0;
         GraphImportSummary summary = await new GraphImport(source, (command, _) => ValueTask.FromResult(imported.Apply(command, ++index)))
             .ReadAsync(stop);

@@ -1,5 +1,4 @@
-// Applies the operations of a command to the elements loaded for it. Does no I/O, and a refused command leaves no effects. The rules match
-// those of CommandApplier, the model against which the tests compare this class.
+// Applies the operations of a command to the elements loaded for it. Does no I/O, and a refused command leaves no effects.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;

@@ -2,7 +2,6 @@ using SimGraph.Properties.Queries.Searches;
 using SimGraph.Properties.Storage.Graph;
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Query;
-using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Graph;
 using SimGraph.Tests.Storage;
@@ -42,7 +41,7 @@ public sealed class SearchProperties
 
     private static async Task<GraphState> WriteAsync(StoreUnderTest store, Random random, int commands)
     {
-        var graph = new GraphState(new NoProbes());
+        var graph = new GraphState();
         for (int index = 1; index <= commands; index++)
         {
             int[] numbers = [.. Enumerable.Range(0, NumbersPerCommand).Select(_ => random.Next(1 << 20))];

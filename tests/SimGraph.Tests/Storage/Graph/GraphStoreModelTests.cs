@@ -1,12 +1,11 @@
 using SimGraph.Properties.Storage.Graph.Model;
-using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 using Xunit;
 
 namespace SimGraph.Tests.Storage.Graph;
 
-/// <summary>Random commands to the store, to GraphState and to the plain model: the same outcomes, answers and content.</summary>
+/// <summary>The store and the model get the same random commands, and must agree on outcomes, answers and content.</summary>
 public sealed class GraphStoreModelTests
 {
     [Fact]
@@ -15,20 +14,16 @@ public sealed class GraphStoreModelTests
         Dictionary<GraphError, int> outcomes = [];
         GraphChoices.CheckAsync(tests: 200, sizeMax: 1500, async choices =>
         {
-            GraphModel model = new();
-            GraphState state = new(new NoProbes());
+            GraphState state = new();
             await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
             for (ulong index = 1; choices.AreLeft; index++)
             {
-                ElementId[] nodes = [.. model.Nodes.Select(node => node.Id)];
-                ElementId[] edges = [.. model.Edges.Select(edge => edge.Id)];
+                ElementId[] nodes = [.. state.ListNodes().Select(node => node.Id)];
+                ElementId[] edges = [.. state.ListEdges().Select(edge => edge.Id)];
                 GraphCommand command = GraphScript.Command(choices, nodes, edges);
-                (GraphError error, int failed, List<OperationResult> results) = model.Apply(command, index);
                 GraphOutcome outcome = await store.ApplyAsync(command, index);
-                Assert.Equal((error, failed), (outcome.Error, outcome.FailedOperation));
-                Assert.Equal(results, outcome.Results);
-                Assert.Equal(outcome, state.Apply(command, index));
-                outcomes[error] = outcomes.GetValueOrDefault(error) + 1;
+                Assert.Equal(state.Apply(command, index), outcome);
+                outcomes[outcome.Error] = outcomes.GetValueOrDefault(outcome.Error) + 1;
                 await MoveAsync(store, choices);
                 for (int i = 0; i < 3; i++)
                 {
@@ -38,13 +33,13 @@ public sealed class GraphStoreModelTests
 
                 if (choices.Next(8) == 0)
                 {
-                    await AssertContentAsync(store, model);
+                    await AssertContentAsync(store, state);
                 }
             }
 
-            await AssertContentAsync(store, model);
+            await AssertContentAsync(store, state);
             await store.ReopenAsync(flush: false);
-            await AssertContentAsync(store, model);
+            await AssertContentAsync(store, state);
         });
 
         // The runs were worth something: the rarest of these happens dozens of times.
@@ -60,7 +55,7 @@ public sealed class GraphStoreModelTests
     [Fact]
     public void A_snapshot_stays_as_it_was_while_writes_go_on() => GraphChoices.CheckAsync(tests: 40, sizeMax: 1000, async choices =>
     {
-        GraphState state = new(new NoProbes());
+        GraphState state = new();
         List<(LsmSnapshot Snapshot, GraphState State, string[] Content)> taken = [];
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         for (ulong index = 1; choices.AreLeft; index++)
@@ -72,8 +67,7 @@ public sealed class GraphStoreModelTests
             switch (choices.Next(12))
             {
                 case 0:
-                    GraphState copy = GraphState.Read(GraphScript.Bytes(state.WriteSnapshot), index, new NoProbes());
-                    taken.Add((store.Tree.TakeSnapshot(), copy, await store.ListAsync()));
+                    taken.Add((store.Tree.TakeSnapshot(), new GraphState(state.Value), await store.ListAsync()));
                     break;
                 case 1 when taken.Count > 2:
                     int released = choices.Next(taken.Count);
@@ -107,7 +101,7 @@ public sealed class GraphStoreModelTests
     public void The_same_log_gives_the_same_digest_and_content_whatever_the_files() => GraphChoices.CheckAsync(
         tests: 20, sizeMax: 1500, async choices =>
     {
-        GraphState state = new(new NoProbes());
+        GraphState state = new();
         await using StoreUnderTest small = await StoreUnderTest.OpenAsync();
         await using StoreUnderTest large = await StoreUnderTest.OpenAsync(new LsmOptions());
         for (ulong index = 1; choices.AreLeft; index++)
@@ -126,6 +120,46 @@ public sealed class GraphStoreModelTests
         Assert.Equal(await large.ListAsync(), await small.ListAsync());
     });
 
+    [Fact]
+    public async Task The_store_and_the_model_refuse_the_first_operation_beyond_each_limit()
+    {
+        GraphState state = new();
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        ulong index = 0;
+        async Task CheckAsync(int? refusedAt, IEnumerable<GraphOperation> operations)
+        {
+            GraphCommand command = new([.. operations]);
+            GraphOutcome outcome = state.Apply(command, ++index);
+            Assert.Equal(outcome, await store.ApplyAsync(command, index));
+            Assert.Equal(refusedAt is null ? GraphError.None : GraphError.TooLarge, outcome.Error);
+            Assert.Equal(refusedAt ?? 0, outcome.FailedOperation);
+        }
+
+        static IEnumerable<string> Names(int count) => Enumerable.Range(0, count).Select(static number => $"k{number:D4}");
+        static PropertyValue Bytes(int count) => PropertyValue.FromBytes(new byte[count]);
+        PropertyMap large = PropertyMap.Of([.. Names(15).Select(static key => (key, Bytes(GraphLimits.ValueBytesMax)))]);
+        ElementId node = ElementId.Of(1, 0);
+        await CheckAsync(null, [new CreateNode(LabelSet.Empty, PropertyMap.Empty)]);
+        await CheckAsync(GraphLimits.LabelsPerNodeMax, Names(100).Select(label => new AddLabel(node, label)));
+        await CheckAsync(GraphLimits.IndexesMax, Names(100).Select(static key => new DefineIndex(ElementKind.Edge, key)));
+        await CheckAsync(GraphLimits.PropertiesPerElementMax, Names(1100).Select(key => new SetNodeProperty(node, key, Bytes(1))));
+        await CheckAsync(null, large.Select(property => new SetNodeProperty(node, property.Key, property.Value)));
+        int room = GraphLimits.PropertiesBytesMax - large.With("x", Bytes(0)).EncodedBytes;
+        await CheckAsync(1, [new SetNodeProperty(node, "x", Bytes(room)), new SetNodeProperty(node, "x", Bytes(room + 1))]);
+        const int Indexed = GraphLimits.IndexedValueBytesMax;
+        await CheckAsync(null, [new DefineIndex(ElementKind.Node, "y")]);
+        await CheckAsync(1, [new SetNodeProperty(node, "y", Bytes(Indexed)), new SetNodeProperty(node, "y", Bytes(Indexed + 1))]);
+        for (int i = 0; i < 10; i++)
+        {
+            await CheckAsync(null, [new CreateNode(LabelSet.Empty, large)]);
+        }
+
+        await CheckAsync(null, [new BuildIndex(ElementKind.Node, "x")]);
+        Assert.False(state.Value.IsComplete(new(ElementKind.Node, "x")));
+        await CheckAsync(null, [new BuildIndex(ElementKind.Node, "x")]);
+        Assert.True(state.Value.IsComplete(new(ElementKind.Node, "x")));
+    }
+
     private static async Task MoveAsync(StoreUnderTest store, GraphChoices choices)
     {
         switch (choices.Next(16))
@@ -142,7 +176,7 @@ public sealed class GraphStoreModelTests
         }
     }
 
-    private static async Task AssertContentAsync(StoreUnderTest store, GraphModel model)
+    private static async Task AssertContentAsync(StoreUnderTest store, GraphState model)
     {
         StoreContent expected = StoreContent.Of(model);
         Assert.Equal(expected.List(), await store.ListAsync());

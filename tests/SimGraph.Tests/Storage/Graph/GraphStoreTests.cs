@@ -1,7 +1,6 @@
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
-using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 using Xunit;
@@ -45,7 +44,7 @@ public sealed class GraphStoreTests
     public async Task A_cascade_is_bounded_and_refused_at_the_same_operation_as_by_the_model()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(LargeTables);
-        GraphState state = new(new NoProbes());
+        GraphState state = new();
         ulong index = 0;
         async Task<GraphOutcome> BothAsync(params GraphOperation[] operations)
         {
@@ -91,7 +90,7 @@ public sealed class GraphStoreTests
     public async Task What_one_command_rewrites_is_bounded()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(LargeTables);
-        GraphState state = new(new NoProbes());
+        GraphState state = new();
         PropertyValue large = PropertyValue.FromBytes(new byte[GraphLimits.ValueBytesMax]);
         List<ElementId> nodes = [];
         ulong index = 0;

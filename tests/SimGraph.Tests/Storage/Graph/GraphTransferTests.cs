@@ -1,6 +1,5 @@
 using System.Text;
 using SimGraph.Properties.Storage.Graph.Model;
-using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 using Xunit;
@@ -13,7 +12,7 @@ public sealed class GraphTransferTests
     public void What_is_exported_and_imported_is_the_same_graph_with_other_ids() => GraphChoices.CheckAsync(
         tests: 25, sizeMax: 800, async choices =>
     {
-        GraphState state = new(new NoProbes());
+        GraphState state = new();
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         for (ulong index = 1; choices.AreLeft; index++)
         {

@@ -1,5 +1,4 @@
 using SimGraph.Properties.Storage.Graph.Model;
-using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using Xunit;
 
@@ -81,7 +80,7 @@ public sealed class NumbersByValueTests
         var fill = new GraphCommand([
             new DefineIndex(ElementKind.Node, "n"),
             .. values.Select(static value => new CreateNode(LabelSet.Empty, PropertyMap.Of(("n", value))))]);
-        GraphState model = new(new NoProbes());
+        GraphState model = new();
         Assert.Equal(model.Apply(fill, 1), await store.ApplyAsync(fill, 1));
         await store.ReopenAsync(flush: true);
         foreach (PropertyValue from in values)
@@ -94,7 +93,7 @@ public sealed class NumbersByValueTests
     [Fact]
     public async Task An_index_finds_every_number_between_every_two_bounds_and_goes_on_from_every_place()
     {
-        GraphState model = new(new NoProbes());
+        GraphState model = new();
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         PropertyValue[] ordered = [.. Ranks.SelectMany(static rank => rank)];
         PropertyValue[] stored = [.. NaNs, .. ordered.Reverse(), .. ordered];

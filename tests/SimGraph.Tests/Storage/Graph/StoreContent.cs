@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.IO.Hashing;
 using System.Text;
+using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Storage.Graph;
@@ -12,60 +13,57 @@ internal sealed class StoreContent
     private readonly SortedDictionary<byte[], byte[]> _pairs = new(
         Comparer<byte[]>.Create((left, right) => left.AsSpan().SequenceCompareTo(right)));
 
-    private StoreContent(GraphModel model)
+    private StoreContent(GraphState model)
     {
-        foreach (GraphModel.Node node in model.Nodes)
+        foreach (GraphNode node in model.ListNodes())
         {
             _pairs[[(byte)'N', .. Big(node.Id.Value)]] = Write((ref CanonicalWriter writer) =>
             {
-                writer.WriteLabels(LabelSet.Of(node.Labels));
-                writer.WriteProperties(Map(node.Properties));
+                writer.WriteLabels(node.Labels);
+                writer.WriteProperties(node.Properties);
             });
             foreach (string label in node.Labels)
             {
                 _pairs[[(byte)'L', .. Name(label), .. Big(node.Id.Value)]] = [];
-                _pairs[[(byte)'C', .. Name(label)]] = Little((ulong)model.Nodes.Count(other => other.Labels.Contains(label)));
+                _pairs[[(byte)'C', .. Name(label)]] = Little((ulong)model.ListNodes().Count(other => other.Labels.Contains(label)));
             }
         }
 
-        foreach (GraphModel.Edge edge in model.Edges)
+        foreach (GraphEdge edge in model.ListEdges())
         {
             _pairs[[(byte)'E', .. Big(edge.Id.Value)]] = Write((ref CanonicalWriter writer) =>
             {
                 writer.WriteId(edge.From);
                 writer.WriteId(edge.To);
                 writer.WriteName(edge.Type);
-                writer.WriteProperties(Map(edge.Properties));
+                writer.WriteProperties(edge.Properties);
             });
             _pairs[[(byte)'O', .. Big(edge.From.Value), .. Name(edge.Type), .. Big(edge.Id.Value)]] = Little(edge.To.Value);
             _pairs[[(byte)'I', .. Big(edge.To.Value), .. Name(edge.Type), .. Big(edge.Id.Value)]] = Little(edge.From.Value);
             _pairs[[(byte)'T', .. Name(edge.Type), .. Big(edge.Id.Value)]] = [];
         }
 
-        foreach (IndexDefinition index in model.Indexes)
+        foreach ((IndexDefinition index, ElementId? builtTo) in model.Value.Indexes)
         {
             ulong count = 0;
             UInt128 sum = 0;
-            foreach ((ElementId id, PropertyValue value) in index.Target == ElementKind.Node
-                ? model.Nodes.Where(node => node.Properties.ContainsKey(index.Key)).Select(node => (node.Id, node.Properties[index.Key]))
-                : model.Edges.Where(edge => edge.Properties.ContainsKey(index.Key)).Select(edge => (edge.Id, edge.Properties[index.Key])))
+            foreach (Element element in model.Value.All(index.Target))
             {
-                if (model.BuiltTo.TryGetValue(index, out ElementId last) && id > last)
+                if (element[index.Key] is not { } value || (builtTo is { } last && element.Id > last))
                 {
                     continue;
                 }
 
                 PairBuffer ordered = new();
                 OrderedValue.Append(ordered, value);
-                byte[] key = [(byte)'P', (byte)index.Target, .. Name(index.Key), .. ordered.Value, .. Big(id.Value)];
+                byte[] key = [(byte)'P', (byte)index.Target, .. Name(index.Key), .. ordered.Value, .. Big(element.Id.Value)];
                 _pairs[key] = [];
                 count++;
                 sum = unchecked(sum + XxHash128.HashToUInt128(key));
             }
 
             _pairs[[(byte)'D', (byte)index.Target, .. Name(index.Key)]] =
-                [.. Little(count), .. Little(sum),
-                    .. model.BuiltTo.TryGetValue(index, out ElementId builtTo) ? Little(builtTo.Value) : []];
+                [.. Little(count), .. Little(sum), .. builtTo is { } reached ? Little(reached.Value) : []];
         }
 
         foreach ((byte[] key, byte[] value) in _pairs)
@@ -73,9 +71,9 @@ internal sealed class StoreContent
             Digest = key[0] == 'P' ? Digest : unchecked(Digest + XxHash128.HashToUInt128((byte[])[.. key, .. value]));
         }
 
-        if (model.IsTouched)
+        if (!ReferenceEquals(model.Value, GraphValue.Empty))
         {
-            _pairs["M"u8.ToArray()] = [1, 0, .. Little((ulong)model.Nodes.Count), .. Little((ulong)model.Edges.Count), .. Little(Digest)];
+            _pairs["M"u8.ToArray()] = [1, 0, .. Little((ulong)model.NodeCount), .. Little((ulong)model.EdgeCount), .. Little(Digest)];
         }
     }
 
@@ -83,7 +81,7 @@ internal sealed class StoreContent
 
     public UInt128 Digest { get; }
 
-    public static StoreContent Of(GraphModel model) => new(model);
+    public static StoreContent Of(GraphState model) => new(model);
 
     public static string Format(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) =>
         $"{(char)key[0]} {Convert.ToHexString(key[1..])} = {Convert.ToHexString(value)}";
@@ -98,9 +96,6 @@ internal sealed class StoreContent
         writer.Complete();
         return buffer.WrittenSpan.ToArray();
     }
-
-    private static PropertyMap Map(IEnumerable<KeyValuePair<string, PropertyValue>> properties) =>
-        PropertyMap.Of([.. properties.Select(pair => (pair.Key, pair.Value))]);
 
     private static byte[] Name(string name)
     {

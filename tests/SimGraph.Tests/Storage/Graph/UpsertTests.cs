@@ -1,6 +1,5 @@
 using SimGraph.Properties.Queries;
 using SimGraph.Properties.Storage.Graph.Model;
-using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 using Xunit;
@@ -13,7 +12,7 @@ public sealed class UpsertTests
     public async Task Random_upserts_have_the_outcomes_and_nodes_of_the_model()
     {
         var maker = new UpsertMaker(new Random(1));
-        var model = new GraphState(new NoProbes());
+        var model = new GraphState();
         var errors = new HashSet<GraphError>();
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
         for (ulong index = 1; index <= 1000; index++)
