@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Importing;
 
@@ -8,15 +6,9 @@ namespace SimGraph.Transfer.Json;
 /// <summary>Reads the JSON lines of an exported graph, see docs/formats.md.</summary>
 internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
 {
-    private static readonly JsonDocumentOptions Options = new() { AllowDuplicateProperties = false };
-    private static readonly string[] HeaderMembers = ["format", "version", "nodes", "edges", "indexes"];
-    private static readonly string[] IndexMembers = ["index", "key"];
-    private static readonly string[] NodeMembers = ["node", "labels", "properties"];
-    private static readonly string[] EdgeMembers = ["edge", "from", "to", "type", "properties"];
-
     protected override IEnumerable<IndexDefinition> ReadIndexes()
     {
-        foreach ((GraphOperation operation, _, _) in ReadLines(isWhole: false))
+        foreach ((GraphOperation operation, _, _) in ReadLines(reportsIgnored: false))
         {
             if (operation is not DefineIndex index)
             {
@@ -29,7 +21,7 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
 
     protected override IEnumerable<SourceNode?> ReadNodes()
     {
-        foreach ((GraphOperation operation, ElementId id, long line) in ReadLines(isWhole: false))
+        foreach ((GraphOperation operation, ElementId id, long line) in ReadLines(reportsIgnored: false))
         {
             if (operation is CreateNode node)
             {
@@ -44,7 +36,7 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
 
     protected override IEnumerable<SourceEdge?> ReadEdges()
     {
-        foreach ((GraphOperation operation, _, long line) in ReadLines(isWhole: true))
+        foreach ((GraphOperation operation, _, long line) in ReadLines(reportsIgnored: true))
         {
             yield return operation is CreateEdge edge
                 ? new SourceEdge(edge.From.Id.ToString(), edge.To.Id.ToString(), edge.Type, edge.Properties, line)
@@ -52,117 +44,47 @@ internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
         }
     }
 
-    private static int OrderOf(GraphOperation operation) => operation switch
-    {
-        DefineIndex => 0,
-        CreateNode => 1,
-        _ => 2,
-    };
-
-    /// <summary>Reads the lines after the header. The pass that reads them all checks their counts and reports ignored members.</summary>
-    private IEnumerable<(GraphOperation Operation, ElementId Id, long Line)> ReadLines(bool isWhole)
+    private IEnumerable<(GraphOperation Operation, ElementId Id, long Line)> ReadLines(bool reportsIgnored)
     {
         using Stream stream = new Utf8Stream(File);
         JsonLineReader lines = new(stream);
-        ReadOnlyMemory<byte> first = Next(lines) ?? throw new ImportException(File.Name, 1, "the file is empty");
-        (long nodes, long edges, long indexes) = Checked(lines.Line, () => ReadHeader(first, isWhole));
-        long[] counts = new long[3];
-        int order = 0;
-        while (Next(lines) is { } line)
+        ExportParser parser = new(reportsIgnored ? member => Ignore($"members named '{member}'") : null);
+        bool isFirst = true;
+        while (Next() is (GraphOperation operation, ElementId id))
         {
-            (GraphOperation operation, ElementId id) = Checked(lines.Line, () => ReadLine(line, isWhole));
-            if (OrderOf(operation) < order)
-            {
-                throw new ImportException(File.Name, lines.Line, "the lines are not in the order indexes, nodes, edges");
-            }
-
-            order = OrderOf(operation);
-            counts[order]++;
-            if (counts[0] > GraphLimits.IndexesMax)
-            {
-                throw new ImportException(File.Name, lines.Line, $"a graph has at most {GraphLimits.IndexesMax} indexes");
-            }
-
             yield return (operation, id, lines.Line);
         }
 
-        if (isWhole && (counts[0] != indexes || counts[1] != nodes || counts[2] != edges))
+        (GraphOperation, ElementId)? Next()
         {
-            throw new ImportException(
-                File.Name, lines.Line, string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"the header promises {nodes} nodes, {edges} edges and {indexes} indexes, and there are {counts[1]}, {counts[2]} and "
-                        + $"{counts[0]}"));
-        }
-    }
-
-    private ReadOnlyMemory<byte>? Next(JsonLineReader lines)
-    {
-        try
-        {
-            while (lines.Read() is { } line)
+            try
             {
-                if (line.Span.ContainsAnyExcept(" \t\r"u8))
+                while (lines.Read() is { } line)
                 {
-                    return line;
+                    if (!line.Span.ContainsAnyExcept(" \t\r"u8))
+                    {
+                        continue;
+                    }
+
+                    if (isFirst && line.Span.TrimStart(" \t"u8) is not [(byte)'{', ..])
+                    {
+                        throw new GraphImportException(
+                            lines.Line, "the file does not begin with the header of JSON lines: for CSV, use format=csv or the name *.csv");
+                    }
+
+                    isFirst = false;
+                    if (parser.Parse(line, lines.Line) is { } parsed)
+                    {
+                        return parsed;
+                    }
                 }
+
+                parser.Complete(lines.Line);
+                return null;
             }
-
-            return default;
-        }
-        catch (GraphImportException exception)
-        {
-            throw new ImportException(File.Name, exception.Line, exception.Reason, exception);
-        }
-    }
-
-    private (long Nodes, long Edges, long Indexes) ReadHeader(ReadOnlyMemory<byte> line, bool reportsIgnored)
-    {
-        if (line.Span.TrimStart(" \t"u8) is not [(byte)'{', ..])
-        {
-            throw new FormatException("the file does not begin with the header of JSON lines: for CSV, use format=csv or the name *.csv");
-        }
-
-        using JsonDocument document = JsonDocument.Parse(line, Options);
-        if (!document.RootElement.TryGetProperty("format", out _))
-        {
-            throw new FormatException(
-                $$"""the header is missing: begin the file with {"format":"{{GraphExport.Format}}","version":{{GraphExport.Version}},"""
-                    + "\"nodes\":N,\"edges\":N,\"indexes\":N}, where each N is the number of such lines");
-        }
-
-        CheckMembers(document.RootElement, HeaderMembers, reportsIgnored);
-        return GraphLine.ReadHeader(document.RootElement);
-    }
-
-    private (GraphOperation Operation, ElementId Id) ReadLine(ReadOnlyMemory<byte> line, bool reportsIgnored)
-    {
-        using JsonDocument document = JsonDocument.Parse(line, Options);
-        JsonElement root = document.RootElement;
-        string[] members = root.ValueKind != JsonValueKind.Object ? throw new FormatException("the line is not a JSON object")
-            : root.TryGetProperty("node", out _) ? NodeMembers
-            : root.TryGetProperty("edge", out _) ? EdgeMembers
-            : root.TryGetProperty("index", out _) ? IndexMembers
-            : throw new FormatException("the line has none of the members 'node', 'edge' and 'index'");
-        CheckMembers(root, members, reportsIgnored);
-        return GraphLine.Read(root);
-    }
-
-    private void CheckMembers(JsonElement line, string[] members, bool reportsIgnored)
-    {
-        foreach (string member in members)
-        {
-            if (!line.TryGetProperty(member, out _))
+            catch (GraphImportException exception)
             {
-                throw new FormatException($"the line lacks the member '{member}'");
-            }
-        }
-
-        if (reportsIgnored && line.GetPropertyCount() > members.Length)
-        {
-            foreach (JsonProperty unknown in line.EnumerateObject().Where(member => !members.Contains(member.Name)))
-            {
-                Ignore($"members named '{unknown.Name}'");
+                throw new ImportException(File.Name, exception.Line, exception.Reason, exception);
             }
         }
     }

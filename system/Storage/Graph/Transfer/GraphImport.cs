@@ -1,13 +1,10 @@
-// Reads JSON lines and creates their contents through ordinary commands, so the import works on both a store and a cluster. Nodes precede
-// edges. The ids assigned to nodes are kept until the end, which costs 16 bytes plus overhead per node.
-
-using System.Globalization;
-using System.Text.Json;
-
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Imports a graph. Used once.</summary>
-/// <param name="source">The JSON lines to import.</param>
+/// <summary>
+/// Streams an export into a store or a cluster through ordinary commands. Use an instance once. It keeps the new id of every node in
+/// memory. Unlike <c>simgraph-server import</c>, it reads the file only once, so it can neither check it in advance nor resume.
+/// </summary>
+/// <param name="source">The JSON lines.</param>
 /// <param name="apply">Applies a command and returns its outcome.</param>
 public sealed class GraphImport(Stream source, Func<GraphCommand, CancellationToken, ValueTask<GraphOutcome>> apply)
 {
@@ -16,168 +13,109 @@ public sealed class GraphImport(Stream source, Func<GraphCommand, CancellationTo
 
     private readonly JsonLineReader _lines = new(source);
     private readonly Dictionary<ElementId, ElementId> _nodes = [];
-    private readonly List<GraphOperation> _operations = [];
-    private readonly List<ElementId> _created = [];
+
+    // Each operation of the next command, and the id in the file if it creates a node.
+    private readonly List<(GraphOperation Operation, ElementId? Node)> _batch = [];
     private long _bytes;
-    private long _edges;
-    private int _indexes;
     private long _commands;
 
-    /// <summary>Imports the entire file. If it throws, the commands already applied remain in effect.</summary>
-    /// <exception cref="GraphImportException">The file is not an export or is incomplete, or a command was refused.</exception>
+    /// <summary>Imports the entire file. If it throws, the commands that were already applied remain.</summary>
+    /// <exception cref="GraphImportException">The file is not a complete export, or a command was refused.</exception>
     public async Task<GraphImportSummary> ReadAsync(CancellationToken cancellation)
     {
-        (long nodes, long edges, long indexes) = await ReadHeaderAsync(cancellation);
-        long indexLines = 0;
+        ExportParser parser = new();
+        (long edges, int indexes) = (0, 0);
         while (await _lines.ReadAsync(cancellation) is { } line)
         {
-            (GraphOperation operation, ElementId id) = Checked(line, GraphLine.Read);
-            switch (operation)
+            switch (parser.Parse(line, _lines.Line))
             {
-                case DefineIndex define when _nodes.Count == 0 && _edges == 0 && _created.Count == 0:
-                    indexLines++;
-                    await DefineAsync(define, cancellation);
+                case (DefineIndex define, _):
+                    GraphOutcome outcome = await apply(new GraphCommand(define), cancellation);
+                    _commands++;
+                    indexes += outcome.IsApplied ? 1
+                        : outcome.Error == GraphError.IndexExists ? 0
+                        : throw Bad($"the index on {define.Key} was refused: {outcome}");
                     break;
-                case CreateNode create when _edges == 0:
-                    await CreateAsync(create, id, cancellation);
+                case (CreateNode node, var id):
+                    await CreateAsync(
+                        map => new CreateNode(node.Labels, map), node.Properties,
+                        _nodes.TryAdd(id, default) ? id : throw Bad($"node {id} is duplicated"), cancellation);
                     break;
-                case CreateEdge create:
-                    if (_edges++ == 0)
+                case (CreateEdge edge, _):
+                    if (edges++ == 0)
                     {
                         await FlushAsync(cancellation);
                     }
 
-                    await CreateAsync(Resolve(create), cancellation);
+                    await CreateAsync(
+                        map => new CreateEdge(NewId(edge.From), NewId(edge.To), edge.Type, map), edge.Properties, null, cancellation);
                     break;
-                default:
-                    throw Bad("the lines are not in the order indexes, nodes, edges");
             }
         }
 
         await FlushAsync(cancellation);
-        return (_nodes.Count, _edges, indexLines) == (nodes, edges, indexes)
-            ? new GraphImportSummary(_nodes.Count, _edges, _indexes, _commands)
-            : throw Bad(string.Create(
-                CultureInfo.InvariantCulture,
-                $"the header promises {nodes} nodes, {edges} edges and {indexes} indexes, but there are {_nodes.Count}, {_edges} and "
-                    + $"{indexLines}"));
+        parser.Complete(_lines.Line);
+        return new GraphImportSummary(_nodes.Count, edges, indexes, _commands);
     }
 
-    private async Task<(long Nodes, long Edges, long Indexes)> ReadHeaderAsync(CancellationToken cancellation)
+    // An element can be as large as a command. Such an element is created empty, and later commands set its properties.
+    private async ValueTask CreateAsync(
+        Func<PropertyMap, GraphOperation> create, PropertyMap properties, ElementId? node, CancellationToken cancellation)
     {
-        ReadOnlyMemory<byte> line = await _lines.ReadAsync(cancellation) ?? throw Bad("the file is empty");
-        return Checked(line, GraphLine.ReadHeader);
-    }
-
-    /// <summary>Converts any parser exception caused by an invalid line into one exception type that names the line.</summary>
-    private T Checked<T>(ReadOnlyMemory<byte> line, Func<JsonElement, T> parse)
-    {
-        try
+        if (properties.EncodedBytes <= CommandBytesMax)
         {
-            using JsonDocument document = JsonDocument.Parse(line);
-            return parse(document.RootElement);
-        }
-        catch (Exception exception) when (exception is JsonException or FormatException or ArgumentException or InvalidOperationException
-            or KeyNotFoundException or OverflowException)
-        {
-            throw new GraphImportException(_lines.Line, exception.Message.TrimEnd('.'), exception);
-        }
-    }
-
-    private async ValueTask DefineAsync(DefineIndex define, CancellationToken cancellation)
-    {
-        GraphOutcome outcome = await apply(new GraphCommand(define), cancellation);
-        _commands++;
-        _indexes += outcome.IsApplied ? 1 : 0;
-        if (!outcome.IsApplied && outcome.Error != GraphError.IndexExists)
-        {
-            throw Bad($"the index on {define.Key} was refused: {outcome}");
-        }
-    }
-
-    private async ValueTask CreateAsync(CreateNode create, ElementId id, CancellationToken cancellation)
-    {
-        if (!_nodes.TryAdd(id, default))
-        {
-            throw Bad($"node {id} is duplicated");
-        }
-
-        // A node can be as large as a command, and then needs several commands.
-        bool isLarge = create.Properties.EncodedBytes > CommandBytesMax;
-        _created.Add(id);
-        await AddAsync(isLarge ? new CreateNode(create.Labels, PropertyMap.Empty) : create, cancellation);
-        if (isLarge)
-        {
-            await FlushAsync(cancellation);
-            ElementId created = _nodes[id];
-            await AddAllAsync(create.Properties, (key, value) => new SetNodeProperty(created, key, value), cancellation);
-        }
-    }
-
-    private async ValueTask CreateAsync(CreateEdge create, CancellationToken cancellation)
-    {
-        if (create.Properties.EncodedBytes <= CommandBytesMax)
-        {
-            await AddAsync(create, cancellation);
+            await AddAsync(create(properties), node, cancellation);
             return;
         }
 
-        await FlushAsync(cancellation);
-        GraphOutcome outcome = await ApplyAsync(
-            new GraphCommand(new CreateEdge(create.From, create.To, create.Type, PropertyMap.Empty)), cancellation);
-        ElementId created = outcome.Results[0].Element;
-        await AddAllAsync(create.Properties, (key, value) => new SetEdgeProperty(created, key, value), cancellation);
-    }
-
-    private async ValueTask AddAllAsync(
-        PropertyMap properties, Func<string, PropertyValue, GraphOperation> set, CancellationToken cancellation)
-    {
-        foreach (KeyValuePair<string, PropertyValue> property in properties)
+        _batch.Add((create(PropertyMap.Empty), node));
+        ElementId id = (await FlushAsync(cancellation))!.Results[^1].Element;
+        foreach ((string key, PropertyValue value) in properties)
         {
-            await AddAsync(set(property.Key, property.Value), cancellation);
+            await AddAsync(node is null ? new SetEdgeProperty(id, key, value) : new SetNodeProperty(id, key, value), null, cancellation);
         }
 
         await FlushAsync(cancellation);
     }
 
-    private CreateEdge Resolve(CreateEdge edge) =>
-        _nodes.TryGetValue(edge.From.Id, out ElementId from) && _nodes.TryGetValue(edge.To.Id, out ElementId to)
-            ? new CreateEdge(from, to, edge.Type, edge.Properties)
-            : throw Bad("an edge has an endpoint that is not a node of the file");
+    private ElementId NewId(ElementReference node) =>
+        _nodes.TryGetValue(node.Id, out ElementId id) ? id : throw Bad("an edge has an end that is not a node of the file");
 
-    private async ValueTask AddAsync(GraphOperation operation, CancellationToken cancellation)
+    private async ValueTask AddAsync(GraphOperation operation, ElementId? node, CancellationToken cancellation)
     {
-        _operations.Add(operation);
+        _batch.Add((operation, node));
         _bytes += operation.BodyBytes;
-        if (_operations.Count == OperationsMax || _bytes >= CommandBytesMax)
+        if (_batch.Count == OperationsMax || _bytes >= CommandBytesMax)
         {
             await FlushAsync(cancellation);
         }
     }
 
-    private async ValueTask FlushAsync(CancellationToken cancellation)
+    private async ValueTask<GraphOutcome?> FlushAsync(CancellationToken cancellation)
     {
-        if (_operations.Count == 0)
+        if (_batch.Count == 0)
         {
-            return;
+            return null;
         }
 
-        GraphOutcome outcome = await ApplyAsync(new GraphCommand([.. _operations]), cancellation);
-        for (int i = 0; i < _created.Count; i++)
-        {
-            _nodes[_created[i]] = outcome.Results[i].Element;
-        }
-
-        _created.Clear();
-        _operations.Clear();
-        _bytes = 0;
-    }
-
-    private async ValueTask<GraphOutcome> ApplyAsync(GraphCommand command, CancellationToken cancellation)
-    {
-        GraphOutcome outcome = await apply(command, cancellation);
+        GraphOutcome outcome = await apply(new GraphCommand([.. _batch.Select(static entry => entry.Operation)]), cancellation);
         _commands++;
-        return outcome.IsApplied ? outcome : throw Bad($"a command that ends with this line was refused: {outcome}");
+        if (!outcome.IsApplied)
+        {
+            throw Bad($"a command that ends with this line was refused: {outcome}");
+        }
+
+        for (int i = 0; i < _batch.Count; i++)
+        {
+            if (_batch[i].Node is { } node)
+            {
+                _nodes[node] = outcome.Results[i].Element;
+            }
+        }
+
+        _batch.Clear();
+        _bytes = 0;
+        return outcome;
     }
 
     private GraphImportException Bad(string reason) => new(_lines.Line, reason);

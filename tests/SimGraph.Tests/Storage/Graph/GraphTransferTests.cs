@@ -98,7 +98,7 @@ public sealed class GraphTransferTests
         "H1\n{\"node\":\"1\",\"labels\":[],\"properties\":{\"a\":{\"other\":1}}}\n", "line 2: property 'a': there is no kind 'other'")]
     [InlineData(
         "H2\n{\"node\":\"1\",\"labels\":[],\"properties\":{}}\n{\"node\":\"1\",\"labels\":[],\"properties\":{}}\n",
-        "line 3: node 1 comes twice")]
+        "line 3: node 1 is duplicated")]
     [InlineData("H1\n{\"node\":\"1\",\"labels\":[],\"properties\":{}}\n{\"edge\":\"2\",\"from\":\"1\",\"to\":\"3\",\"type\":\"T\",\"properties\":{}}\n", "line 3: an edge has an end")]
     [InlineData(
         "H1\n{\"node\":\"1\",\"labels\":[],\"properties\":{}}\n{\"index\":\"node\",\"key\":\"a\"}\n",
