@@ -40,14 +40,6 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
 
     public Task DelayAsync(TimeSpan delay) => harness.Clock.DelayAsync(delay, CancellationToken.None);
 
-    public async Task UntilAsync(Func<bool> condition)
-    {
-        while (!condition())
-        {
-            await DelayAsync(TimeSpan.FromMilliseconds(10));
-        }
-    }
-
     /// <summary>Injects the plan's fault.</summary>
     public void Disturb()
     {

@@ -171,22 +171,9 @@ internal sealed class Workspace : IDisposable
     /// <summary>Puts what is built aside as the program of the unchanged system.</summary>
     public void KeepUnchanged() => CopyFolder(Built, Unchanged);
 
-    /// <summary>Applies a patch to the copy.</summary>
-    public Task<ChildResult> ApplyAsync(string patch, CancellationToken cancellation) => ApplyAsync(patch, Tree, cancellation);
-
     /// <summary>Applies a patch to files in a folder.</summary>
     public Task<ChildResult> ApplyAsync(string patch, string folder, CancellationToken cancellation) =>
         ChildProcess.RunAsync(new ChildCommand("git", ["apply", patch], folder, GitLimit) { Environment = _environment }, cancellation);
-
-    /// <exception cref="InvalidOperationException">The copy is not what it was: nothing that follows would mean anything.</exception>
-    public async Task RevertAsync(string patch)
-    {
-        ChildResult reverted = await RunInTreeAsync("git", ["apply", "-R", patch], GitLimit, CancellationToken.None);
-        if (!reverted.Succeeded)
-        {
-            throw new InvalidOperationException($"the patch {patch} cannot be taken out again: {reverted.Explanation}");
-        }
-    }
 
     /// <summary>Runs the program in a folder.</summary>
     public Task<ChildResult> RunProgramAsync(

@@ -24,9 +24,6 @@ internal sealed class CoyoteClock : TimeProvider
         }
     }
 
-    /// <summary>Time since the start of the scenario.</summary>
-    internal TimeSpan Now => TimeSpan.FromTicks(GetTimestamp());
-
     public override long GetTimestamp()
     {
         lock (_gate)

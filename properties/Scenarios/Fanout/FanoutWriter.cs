@@ -17,8 +17,6 @@ internal sealed class FanoutWriter(
 
     public Machine Machine => machine;
 
-    public WriterHistory History => history;
-
     public void Boot() => machine.Boot(RunAsync);
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)

@@ -20,7 +20,6 @@ internal sealed class HttpVisitor(
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan FollowTimeMax = TimeSpan.FromSeconds(6);
     private static readonly TimeSpan MixedWorkloadTimeMax = TimeSpan.FromMinutes(1);
-    private IPlatform? _platform;
     private Random? _random;
     private HttpCaller? _caller;
     private HttpMisuse? _misuse;
@@ -36,7 +35,6 @@ internal sealed class HttpVisitor(
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
-        _platform = platform;
         _random = platform.Random.Get("workload");
         _caller = new HttpCaller(platform, plan);
         _misuse = new HttpMisuse(world, machine.Name, SendAsync);

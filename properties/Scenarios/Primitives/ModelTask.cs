@@ -2,7 +2,7 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Properties.Primitives;
 
-/// <summary>A task and its outcome.</summary>
+/// <summary>A task and the time at which it ended.</summary>
 internal sealed class ModelTask
 {
     /// <summary>The running task; null until its scope has started it.</summary>
@@ -12,13 +12,9 @@ internal sealed class ModelTask
 
     public TimeSpan EndedAt { get; private set; }
 
-    /// <summary>The exception that ended the task, if its scope must treat it as a failure.</summary>
-    public Exception? Failure { get; private set; }
-
-    public void End(TimeSpan now, Exception? failure)
+    public void End(TimeSpan now)
     {
         HasEnded = true;
         EndedAt = now;
-        Failure = failure;
     }
 }

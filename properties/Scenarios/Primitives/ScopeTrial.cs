@@ -191,7 +191,7 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
         finally
         {
             Exception? failure = ended is OperationCanceledException && scope.IsClosed ? null : ended;
-            task.End(Now, failure);
+            task.End(Now);
             if (failure is not null)
             {
                 _reports++;

@@ -12,8 +12,6 @@ internal sealed class DiskDirectory : DiskNode
 
     internal IReadOnlyDictionary<string, DiskNode> Visible => _visible;
 
-    internal IReadOnlyDictionary<string, DiskNode> Durable => _durable;
-
     internal IReadOnlyList<UnflushedName> Unflushed => _unflushed;
 
     /// <summary>Scratch value during a power loss: changes up to this sequence number survive.</summary>

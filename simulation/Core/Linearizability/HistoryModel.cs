@@ -17,14 +17,6 @@ internal sealed class HistoryModel
 
     public string Description { get; }
 
-    /// <summary>Checks a history, explains the verdict and draws a picture of it.</summary>
-    /// <param name="title">The source of the history, shown in pictures.</param>
-    /// <param name="lines">The lines of the history.</param>
-    /// <param name="limits">The limits of the check.</param>
-    /// <exception cref="Formats.HistoryFormatException">A line cannot be parsed.</exception>
-    public HistoryReport Check(string title, IEnumerable<string> lines, CheckLimits limits) =>
-        Judge(title, lines, limits).Explain(limits, isDrawn: true);
-
     /// <summary>Checks a history. The explanation takes longer to compute, and can be requested afterwards.</summary>
     /// <param name="title">The source of the history, shown in pictures.</param>
     /// <param name="lines">The lines of the history.</param>

@@ -41,8 +41,6 @@ internal sealed class MessagePipe(bool outlivesConnection, MessageCredit sending
 
     public bool HasIncoming => _incoming.Count > 0;
 
-    public int UnsentCount => _outgoing.Count;
-
     public void Send(MessageItem item)
     {
         _outgoing.Enqueue(item);

@@ -4,7 +4,4 @@ namespace SimGraph.Storage.Lsm;
 /// <param name="Start">First key hidden.</param>
 /// <param name="End">First key after the range; above <paramref name="Start"/>.</param>
 /// <param name="Sequence">Sequence number of the batch that deleted the range. Versions from the same batch are not hidden.</param>
-internal readonly record struct RangeTombstone(ReadOnlyMemory<byte> Start, ReadOnlyMemory<byte> End, ulong Sequence)
-{
-    public bool Covers(ReadOnlySpan<byte> key) => Start.Span.SequenceCompareTo(key) <= 0 && key.SequenceCompareTo(End.Span) < 0;
-}
+internal readonly record struct RangeTombstone(ReadOnlyMemory<byte> Start, ReadOnlyMemory<byte> End, ulong Sequence);

@@ -10,8 +10,6 @@ internal sealed class ImportException(string file, long line, string reason, Exc
 {
     private const int ReasonLengthMax = 600;
 
-    public long Line => line;
-
     /// <summary>
     /// Drops the middle of a long reason, which may quote a cell of several megabytes. The cause is at the start or the end.
     /// </summary>

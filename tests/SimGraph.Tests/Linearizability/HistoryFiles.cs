@@ -13,4 +13,7 @@ internal static class HistoryFiles
     public static string[] Lines(string file) => File.ReadAllLines(Path.Combine(Folder, file));
 
     public static HistoryReport Check(string model, params string[] lines) => Model(model).Check("test", lines, new CheckLimits());
+
+    public static HistoryReport Check(this HistoryModel model, string title, IEnumerable<string> lines, CheckLimits limits) =>
+        model.Judge(title, lines, limits).Explain(limits, isDrawn: true);
 }

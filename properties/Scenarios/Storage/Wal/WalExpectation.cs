@@ -13,18 +13,6 @@ internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> 
 {
     public static WalExpectation Nothing { get; } = new(WalModel.Empty, [], [WalModel.Empty]);
 
-    /// <summary>The log after all pending batches.</summary>
-    public WalModel Whole()
-    {
-        WalModel model = Certain;
-        foreach (LogBatch batch in Pending)
-        {
-            model = model.After(batch);
-        }
-
-        return model;
-    }
-
     /// <summary>Records that the first pending batches were acknowledged.</summary>
     public WalExpectation Acknowledged(int count)
     {

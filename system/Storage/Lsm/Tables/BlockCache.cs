@@ -19,7 +19,6 @@ internal sealed class BlockCache
     private long _count;
     private long _hits;
     private long _misses;
-    private long _evictions;
 
     public BlockCache(long capacityBytes)
     {
@@ -36,8 +35,6 @@ internal sealed class BlockCache
     public long Hits => Interlocked.Read(ref _hits);
 
     public long Misses => Interlocked.Read(ref _misses);
-
-    public long Evictions => Interlocked.Read(ref _evictions);
 
     internal void CountHit() => Interlocked.Increment(ref _hits);
 
@@ -98,7 +95,6 @@ internal sealed class BlockCache
             else
             {
                 Remove(candidate);
-                Interlocked.Increment(ref _evictions);
             }
         }
     }

@@ -62,11 +62,7 @@ internal sealed class TableReader : IAsyncDisposable
     /// <summary>Returns false only if the table has no key with this hash.</summary>
     public bool MayContain(ulong keyHash) => _parts.Filter.MayContain(keyHash);
 
-    /// <summary>The newest version of the key whose sequence is at most <paramref name="sequence"/>.</summary>
-    public async ValueTask<TableLookup> FindAsync(ReadOnlyMemory<byte> key, ulong sequence, CancellationToken cancellationToken) =>
-        await FindAsync(key, HashOf(key.Span), sequence, cancellationToken);
-
-    /// <summary>Finds the newest visible version of the key, given its precomputed <see cref="HashOf"/>.</summary>
+    /// <summary>Finds the newest version of the key that is visible at the sequence. The hash is its <see cref="HashOf"/>.</summary>
     public async ValueTask<TableLookup> FindAsync(
         ReadOnlyMemory<byte> key, ulong keyHash, ulong sequence, CancellationToken cancellationToken)
     {

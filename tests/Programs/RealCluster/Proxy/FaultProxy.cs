@@ -42,9 +42,6 @@ internal sealed class FaultProxy : IAsyncDisposable
     /// <summary>The port at which a place reaches a node.</summary>
     public int PortOf(int from, int to) => _links[from, to].Port;
 
-    /// <summary>Every port of the proxy.</summary>
-    public IEnumerable<int> Ports => Pairs().Select(pair => _links[pair.From, pair.To].Port);
-
     /// <summary>What happens to bytes from one place to another.</summary>
     public Direction Between(int from, int to) => _directions[from, to];
 

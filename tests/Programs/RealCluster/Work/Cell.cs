@@ -19,8 +19,6 @@ internal sealed class Cell(ElementId node, string nodeName, string key, bool isC
 
     public string Key => key;
 
-    public bool IsCounter => isCounter;
-
     /// <summary>What was read when the round had ended.</summary>
     public long Final { get; set; }
 

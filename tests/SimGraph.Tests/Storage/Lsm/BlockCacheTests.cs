@@ -27,7 +27,6 @@ public sealed class BlockCacheTests
         }
 
         Assert.Equal(999, cache.Hits);
-        Assert.Equal(1000 - cache.Count, cache.Evictions);
         Assert.InRange(cache.Count, 15, 20);
     }
 

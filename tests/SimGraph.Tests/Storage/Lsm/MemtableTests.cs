@@ -167,7 +167,9 @@ public sealed class MemtableTests
             for (int key = 0; key < 30; key++)
             {
                 byte[] bytes = TreeModel.Bytes($"{key:D2}");
-                ulong[] covering = [.. list.Where(t => t.Covers(bytes)).Select(t => t.Sequence).Distinct().Order()];
+                IEnumerable<RangeTombstone> hiding =
+                    list.Where(t => t.Start.Span.SequenceCompareTo(bytes) <= 0 && t.End.Span.SequenceCompareTo(bytes) > 0);
+                ulong[] covering = [.. hiding.Select(t => t.Sequence).Distinct().Order()];
                 for (ulong sequence = 0; sequence < 34; sequence += 3)
                 {
                     Assert.Equal(covering.LastOrDefault(s => s <= sequence), set.HighestCovering(bytes, sequence));

@@ -165,7 +165,7 @@ public sealed class TableTests
         await using OpenedTable table = await OpenedTable.OfAsync(model, SmallBlocks, cacheBytes: 2000);
         TableLookup found = await table.Reader.FindAsync(model.Versions[0].Key, ulong.MaxValue, CancellationToken.None);
         await OpenedTable.AssertSameAsync(model, table.Reader, fillCache: true);
-        Assert.True(table.Cache.Evictions > 0);
+        Assert.True(table.Cache.Misses > table.Cache.Count, "no block was evicted");
         OpenedTable.AssertSame(model.Versions[0], found);
     }
 

@@ -15,10 +15,9 @@ internal sealed class TreeLab : IAsyncDisposable
     private static readonly CancellationToken None = CancellationToken.None;
     private readonly WriteBatch _batch = new();
 
-    private TreeLab(IPlatform platform, LsmOptions options, TreeModel model, TaskScope owner, LsmTree tree)
+    private TreeLab(IPlatform platform, TreeModel model, TaskScope owner, LsmTree tree)
     {
         Platform = platform;
-        Options = options;
         Model = model;
         Owner = owner;
         Tree = tree;
@@ -42,8 +41,6 @@ internal sealed class TreeLab : IAsyncDisposable
 
     public IPlatform Platform { get; }
 
-    public LsmOptions Options { get; }
-
     public TreeModel Model { get; }
 
     public TaskScope Owner { get; }
@@ -60,7 +57,7 @@ internal sealed class TreeLab : IAsyncDisposable
         options ??= Tiny;
         var owner = new TaskScope(platform.Tasks, "test");
         LsmTree tree = await LsmTree.OpenAsync(platform, owner, options, None);
-        var lab = new TreeLab(platform, options, model, owner, tree);
+        var lab = new TreeLab(platform, model, owner, tree);
         Assert.True(tree.DurableSequence <= model.LastSequence, $"durable {tree.DurableSequence} of {model.LastSequence}");
         var batch = new WriteBatch();
         foreach ((ulong sequence, byte[] encoded) in model.Log)
