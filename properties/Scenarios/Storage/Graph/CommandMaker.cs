@@ -3,8 +3,8 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Properties.Storage.Graph;
 
 /// <summary>
-/// Makes commands from numbers and from the elements that there are. Few names and values, so that they meet; most references are to what
-/// exists. Past the end of the numbers each choice is 0.
+/// Builds commands from a list of numbers and the existing elements. It uses few names and values so that they collide, and most references
+/// point to existing elements. After the last number, every choice is 0.
 /// </summary>
 internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes, IReadOnlyList<ElementId> edges)
 {
@@ -22,7 +22,7 @@ internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes
         PropertyValue.FromArray([true, false, true]),
     ];
 
-    // So few that the operations of one command mostly meet. One value is too long for an index, and two are the same number.
+    // So few that the operations of one command usually collide. One value is too long for an index, and two are the same number.
     private static readonly string[] FewNames = ["a", "name"];
 
     private static readonly PropertyValue[] FewValues =
@@ -34,7 +34,7 @@ internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes
     private bool _isDense;
     private int _at;
 
-    /// <summary>A command that creates elements of the largest values.</summary>
+    /// <summary>A command that creates elements with values of the maximum size.</summary>
     public static GraphCommand MakeBulk(int number)
     {
         PropertyValue largest = PropertyValue.FromBytes(new byte[GraphLimits.ValueBytesMax]);
@@ -57,13 +57,13 @@ internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes
             created[i] = operations[i].Kind;
         }
 
-        // What one operation can fill at once, several commands can fill in steps.
+        // Sometimes build the index in steps instead of at once.
         return operations is [DefineIndex define] && Next(2) == 1
             ? new GraphCommand(new BuildIndex(define.Target, define.Key, 1 + Next(3)))
             : new GraphCommand(operations);
     }
 
-    /// <summary>A command of which half is about indexes and upserts, with fewer names and values still.</summary>
+    /// <summary>A command with even fewer names and values. Half of its operations are upserts or change indexes.</summary>
     public GraphCommand MakeDense()
     {
         _isDense = true;

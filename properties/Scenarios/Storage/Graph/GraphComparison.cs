@@ -4,13 +4,13 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Graph;
 
-/// <summary>Holds a store against its model.</summary>
+/// <summary>Compares a store with its model.</summary>
 internal static class GraphComparison
 {
     private const int PageSize = 2;
 
-    /// <summary>Verifies the store, and compares each element and what the queries answer.</summary>
-    /// <exception cref="StorageViolationException">They differ.</exception>
+    /// <summary>Verifies the store, then compares every element and the answers to queries.</summary>
+    /// <exception cref="StorageViolationException">The store differs from the model.</exception>
     public static async Task CompareAsync(GraphState model, GraphStore store, CancellationToken stop)
     {
         GraphVerification verification = await store.VerifyAsync(stop);
@@ -29,8 +29,8 @@ internal static class GraphComparison
         await AskAllAsync(model, store, at: null, stop);
     }
 
-    /// <summary>Compares each element and what the queries answer, from a snapshot or from now.</summary>
-    /// <exception cref="StorageViolationException">They differ.</exception>
+    /// <summary>Compares every element and the answers to queries, in a snapshot or in the current state.</summary>
+    /// <exception cref="StorageViolationException">The store differs from the model.</exception>
     public static async Task AskAllAsync(GraphState model, GraphStore store, LsmSnapshot? at, CancellationToken stop)
     {
         foreach (GraphNode node in model.ListNodes())
@@ -65,7 +65,7 @@ internal static class GraphComparison
         }
     }
 
-    // Whole, and in pages of one and of two.
+    // Runs the query unpaged, then with pages of one and of two elements.
     private static async Task AskPagesAsync(
         GraphState model, GraphStore store, FindByProperty query, LsmSnapshot? at, CancellationToken stop)
     {
@@ -114,7 +114,7 @@ internal static class GraphComparison
         {
             throw new StorageViolationException(
                 at is null ? "graph.content" : "graph.snapshot-moved",
-                $"{query} was answered with {answer}, and the model says {expected}");
+                $"{query} returned {answer}, but the model expects {expected}");
         }
     }
 }

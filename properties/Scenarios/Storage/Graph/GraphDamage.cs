@@ -3,13 +3,13 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Graph;
 
-/// <summary>Makes one pair of a sound store wrong, behind its back: a verification must notice whichever it is.</summary>
+/// <summary>Adds or deletes one key-value pair directly in the tree. Verification must detect the damage, whichever pair it is.</summary>
 internal static class GraphDamage
 {
-    /// <param name="graph">Of no use afterwards.</param>
-    /// <param name="number">Decides which pair, and what becomes of it.</param>
-    /// <param name="stop">Ends it.</param>
-    /// <exception cref="StorageViolationException">It was not noticed.</exception>
+    /// <param name="graph">The graph to damage. It is unusable afterwards.</param>
+    /// <param name="number">Selects the pair and the kind of damage.</param>
+    /// <param name="stop">Cancels the check.</param>
+    /// <exception cref="StorageViolationException">Verification did not detect the damage.</exception>
     public static async Task CheckNoticedAsync(LoggedGraph graph, ulong number, CancellationToken stop)
     {
         var pairs = new List<(byte[] Key, byte[] Value)>();
@@ -33,12 +33,12 @@ internal static class GraphDamage
         }
 
         (byte[] key, byte[] value) = pairs[(int)(number / 2 % (ulong)pairs.Count)];
-        byte[] beside = [.. key[..^1], (byte)(key[^1] ^ 1)];
-        bool isAdded = number % 2 == 0 && !pairs.Exists(pair => pair.Key.AsSpan().SequenceEqual(beside));
+        byte[] adjacent = [.. key[..^1], (byte)(key[^1] ^ 1)];
+        bool isAdded = number % 2 == 0 && !pairs.Exists(pair => pair.Key.AsSpan().SequenceEqual(adjacent));
         var batch = new WriteBatch();
         if (isAdded)
         {
-            batch.Put(beside, value);
+            batch.Put(adjacent, value);
         }
         else
         {
@@ -52,13 +52,13 @@ internal static class GraphDamage
             {
                 throw new StorageViolationException(
                     "graph.damage-unnoticed",
-                    $"a verification finds everything sound, and pair {Convert.ToHexString(isAdded ? beside : key)} was "
-                        + $"{(isAdded ? "added" : "taken away")}");
+                    $"verification found no problem, although pair {Convert.ToHexString(isAdded ? adjacent : key)} was "
+                        + $"{(isAdded ? "added" : "deleted")}");
             }
         }
         catch (GraphStoreCorruptException)
         {
-            // It does not even get to its end.
+            // Verification failed on the damage, which also counts as detecting it.
         }
     }
 }

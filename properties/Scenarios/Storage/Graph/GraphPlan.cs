@@ -5,9 +5,9 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Graph;
 
-/// <summary>What a workload does, and on which store.</summary>
-/// <param name="Tree">Shape of the tree.</param>
-/// <param name="SegmentBytes">Where the log's segments roll.</param>
+/// <summary>The steps of a workload and the configuration of its store.</summary>
+/// <param name="Tree">The options of the LSM tree.</param>
+/// <param name="SegmentBytes">The size at which the log starts a new segment.</param>
 /// <param name="Steps">The steps, in order.</param>
 internal sealed record GraphPlan(LsmOptions Tree, int SegmentBytes, IReadOnlyList<GraphStep> Steps) : WorkloadPlan
 {
@@ -24,7 +24,6 @@ internal sealed record GraphPlan(LsmOptions Tree, int SegmentBytes, IReadOnlyLis
         GraphStepKind.Verify, GraphStepKind.Transfer,
     ];
 
-    /// <summary>The log's options.</summary>
     [JsonIgnore]
     public WriteAheadLogOptions Log => new() { Directory = "log", SegmentBytesMax = SegmentBytes };
 

@@ -3,9 +3,8 @@ using System.Globalization;
 namespace SimGraph.Properties.Storage.Graph;
 
 /// <summary>One step of a workload.</summary>
-/// <param name="Kind">What is done.</param>
-/// <param name="Choices">For commands and transfers: the numbers that decide what they are, together with the graph that they
-/// meet.</param>
+/// <param name="Kind">The action.</param>
+/// <param name="Choices">For commands and transfers: the numbers that determine them, together with the current graph.</param>
 internal sealed record GraphStep(GraphStepKind Kind, IReadOnlyList<int[]> Choices)
 {
     public override string ToString() => Choices.Count == 0

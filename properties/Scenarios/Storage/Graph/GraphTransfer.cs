@@ -1,6 +1,6 @@
-// Export and import. What is exported and imported again is the same graph with other ids; a transfer that is cut short, loses or repeats
-// a line, breaks off, or is told to give up, says so, and never counts as whole; memory stays bounded. The importing side applies
-// commands to a model, so that nothing but the transfer is under test there.
+// An export followed by an import yields the same graph with different ids. A transfer that is truncated, loses or repeats a line, fails or
+// is cancelled reports an error and never counts as complete. Memory use stays bounded. The import applies its commands to a model, so only
+// the transfer is under test.
 
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Runtime;
@@ -10,37 +10,37 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Graph;
 
-/// <summary>Exports what a store holds, and imports it.</summary>
+/// <summary>Exports the content of a store and imports it again.</summary>
 internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphStore store, LsmSnapshot? at, IReadOnlyList<int> numbers)
 {
     private const int PieceBytes = 64 << 10;
-    private static readonly TimeSpan GivesUpAfter = TimeSpan.FromMilliseconds(10);
-    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CancelAfter = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan CancellationTimeout = TimeSpan.FromSeconds(5);
     private int _drawn;
 
-    /// <summary>Transfers it in one of the ways in which a transfer ends.</summary>
-    /// <exception cref="StorageViolationException">A promise was broken.</exception>
+    /// <summary>Runs one transfer that either succeeds, fails, is cancelled or reads a damaged file.</summary>
+    /// <exception cref="StorageViolationException">The transfer violated a guarantee.</exception>
     public async Task CheckAsync(CancellationToken stop)
     {
         var target = new TransferStream(platform, []);
         await store.ExportAsync(target, at, stop);
         byte[] file = target.Written;
-        CheckPieces(file, target.LongestPiece);
+        CheckChunks(file, target.LongestPiece);
         switch (Next(8))
         {
             case 0:
-                await BreakOffAsync(stop);
+                await FailExportAsync(stop);
                 break;
             case 1:
                 int length = Next(file.Length);
                 await RefuseAsync(file[..length], $"the first {length} of {file.Length} bytes", stop);
                 break;
             case 2:
-                await GiveUpAsync(
+                await CancelAsync(
                     "an export", token => store.ExportAsync(new TransferStream(platform, []) { HangsAt = 1 }, at, token), stop);
                 break;
             case 3:
-                await GiveUpImportAsync(file, stop);
+                await CancelImportAsync(file, stop);
                 break;
             case 4:
                 await ChangeLineAsync(file, stop);
@@ -53,19 +53,19 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
         platform.Probes.Reachable("storage-graph.transferred");
     }
 
-    private static void CheckPieces(byte[] file, int longest)
+    private static void CheckChunks(byte[] file, int longest)
     {
         int longestLine = 0;
         for (int from = 0; from < file.Length;)
         {
             int line = file.AsSpan(from).IndexOf((byte)'\n') + 1;
-            Require(line > 0, "transfer-torn", "an export does not end with a line");
+            Require(line > 0, "transfer-torn", "an export does not end with a line feed");
             longestLine = Math.Max(longestLine, line);
             from += line;
         }
 
         Require(
-            longest <= PieceBytes + longestLine, "transfer-in-one-piece", $"an export of {file.Length} bytes has a piece of {longest}");
+            longest <= PieceBytes + longestLine, "transfer-in-one-piece", $"an export of {file.Length} bytes has a chunk of {longest}");
     }
 
     private static void Require(bool condition, string name, string message)
@@ -76,7 +76,7 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
         }
     }
 
-    private async Task BreakOffAsync(CancellationToken stop)
+    private async Task FailExportAsync(CancellationToken stop)
     {
         try
         {
@@ -87,7 +87,7 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
             return;
         }
 
-        Require(false, "part-as-whole", "an export whose target failed has ended as if it were whole");
+        Require(false, "part-as-whole", "an export whose target failed reported success");
     }
 
     private async Task ChangeLineAsync(byte[] file, CancellationToken stop)
@@ -96,36 +96,36 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
         int start = file.AsSpan(..inside).LastIndexOf((byte)'\n') + 1;
         int end = inside + file.AsSpan(inside).IndexOf((byte)'\n') + 1;
         await RefuseAsync([.. file[..start], .. file[end..]], $"all lines except the one at byte {start}", stop);
-        await RefuseAsync([.. file[..end], .. file[start..]], $"the lines with the one at byte {start} twice", stop);
+        await RefuseAsync([.. file[..end], .. file[start..]], $"the lines with a duplicate at byte {start}", stop);
     }
 
     private async Task RefuseAsync(byte[] damaged, string what, CancellationToken stop)
     {
         try
         {
-            await ImportAsync(new TransferStream(platform, damaged) { PieceBytes = DrawPiece() }, stop);
+            await ImportAsync(new TransferStream(platform, damaged) { PieceBytes = DrawChunkBytes() }, stop);
         }
         catch (GraphImportException)
         {
             return;
         }
 
-        Require(false, "part-as-whole", $"{what} were imported as if they were the export");
+        Require(false, "part-as-whole", $"{what} were imported without an error");
     }
 
-    private async Task GiveUpImportAsync(byte[] file, CancellationToken stop)
+    private async Task CancelImportAsync(byte[] file, CancellationToken stop)
     {
         bool sourceHangs = Next(2) == 0;
-        int piece = DrawPiece();
+        int piece = DrawChunkBytes();
         int reads = 1 + (file.Length / piece);
         var source = new TransferStream(platform, file) { PieceBytes = piece, HangsAt = sourceHangs ? 1 + Next(Math.Min(reads, 64)) : 0 };
         var imported = new GraphState();
         ulong index = 0;
-        await GiveUpAsync(
+        await CancelAsync(
             "an import",
             token => new GraphImport(source, async (command, applying) =>
             {
-                // A cluster without a leader.
+                // Like a cluster without a leader, this never answers.
                 if (!sourceHangs)
                 {
                     await platform.Clock.DelayAsync(TimeSpan.FromDays(1), applying);
@@ -137,10 +137,10 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
             mayEnd: !sourceHangs && model.NodeCount == 0 && model.ListCompleteIndexes().Count == 0);
     }
 
-    private async Task GiveUpAsync(string what, Func<CancellationToken, Task> transfer, CancellationToken stop, bool mayEnd = false)
+    private async Task CancelAsync(string what, Func<CancellationToken, Task> transfer, CancellationToken stop, bool mayEnd = false)
     {
         TimeSpan begun = platform.Clock.Elapsed();
-        using Deadline deadline = Deadline.After(platform.Clock, GivesUpAfter, stop);
+        using Deadline deadline = Deadline.After(platform.Clock, CancelAfter, stop);
         try
         {
             await transfer(deadline.Token);
@@ -148,8 +148,8 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
         catch (OperationCanceledException) when (deadline.Token.IsCancellationRequested)
         {
             Require(
-                platform.Clock.Elapsed() - begun < Soon, "gives-up-late",
-                $"{what} ended {platform.Clock.Elapsed() - begun} after it began, and was to give up after {GivesUpAfter}");
+                platform.Clock.Elapsed() - begun < CancellationTimeout, "gives-up-late",
+                $"{what} ended {platform.Clock.Elapsed() - begun} after it began, but was cancelled after {CancelAfter}");
             return;
         }
         catch (GraphImportException) when (mayEnd)
@@ -157,20 +157,20 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
             return;
         }
 
-        Require(mayEnd, "part-as-whole", $"{what} that was told to give up has ended as if it were whole");
+        Require(mayEnd, "part-as-whole", $"{what} that was cancelled reported success");
     }
 
     private async Task CompareAsync(byte[] file, CancellationToken stop)
     {
         (GraphState imported, GraphImportSummary summary) = await ImportAsync(
-            new TransferStream(platform, file) { PieceBytes = DrawPiece() }, stop);
+            new TransferStream(platform, file) { PieceBytes = DrawChunkBytes() }, stop);
         IReadOnlyList<GraphNode> nodes = model.ListNodes();
         IReadOnlyList<GraphEdge> edges = model.ListEdges();
         Require(
             (summary.Nodes, summary.Edges, summary.Indexes) == (nodes.Count, edges.Count, model.ListCompleteIndexes().Count),
             "transfer",
             $"{summary} of {nodes.Count} nodes, {edges.Count} edges, {model.ListCompleteIndexes().Count} indexes");
-        Require(imported.ListIndexes().Order().SequenceEqual(model.ListCompleteIndexes().Order()), "transfer", "the indexes are others");
+        Require(imported.ListIndexes().Order().SequenceEqual(model.ListCompleteIndexes().Order()), "transfer", "the indexes differ");
         IReadOnlyList<GraphNode> newNodes = imported.ListNodes();
         var ids = new Dictionary<ElementId, ElementId>();
         for (int i = 0; i < nodes.Count; i++)
@@ -201,11 +201,11 @@ internal sealed class GraphTransfer(IPlatform platform, GraphState model, GraphS
         ulong index = 0;
         GraphImportSummary summary = await new GraphImport(source, (command, _) => ValueTask.FromResult(imported.Apply(command, ++index)))
             .ReadAsync(stop);
-        Require(summary.Commands == (long)index, "transfer", $"an import of {index} commands says that it took {summary.Commands}");
+        Require(summary.Commands == (long)index, "transfer", $"an import of {index} commands reports {summary.Commands}");
         return (imported, summary);
     }
 
-    private int DrawPiece() => Next(2) == 0 ? 1 + Next(100) : 1 + Next(100_000);
+    private int DrawChunkBytes() => Next(2) == 0 ? 1 + Next(100) : 1 + Next(100_000);
 
     private int Next(int bound) => numbers[_drawn++ % numbers.Count] % bound;
 }

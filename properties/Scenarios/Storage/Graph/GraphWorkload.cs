@@ -1,6 +1,6 @@
-// The graph store under crash test. The promises: after every crash the store is exactly the graph after a prefix of the logged commands,
-// and no command that was acknowledged is missing; adjacency, indexes, counters and digest always follow from the elements; a refused
-// command and a failed read leave nothing behind; a snapshot stays as it was.
+// Crash tests of the graph store. After every crash, the store holds exactly the graph after a prefix of the logged commands, including
+// every acknowledged one. Adjacency, indexes, counters and the digest always match the elements. A refused command and a failed read have
+// no effect. A snapshot never changes.
 
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Runtime;
@@ -11,17 +11,17 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Graph;
 
-/// <summary>Commands, some logged together, between flushes, compactions, truncations of the log and snapshots.</summary>
+/// <summary>Runs commands, singly or in groups, between flushes, compactions, log truncations and snapshots.</summary>
 internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
 {
     private const int CommandsAfterCheck = 2;
 
-    // One of so many checks applies so many more commands.
+    // On average, one check in DenseInterval applies DenseCommands additional commands.
     private const int DenseInterval = 16;
     private const int DenseCommands = 60;
     private const int ChoicesOfDense = 32;
 
-    // One of so many checks ends with damage.
+    // On average, one check in DamageInterval ends by damaging the store.
     private const uint DamageInterval = 4;
     private static readonly TimeSpan FlushLimit = TimeSpan.FromSeconds(20);
     private GraphExpectation _expectation = GraphExpectation.Nothing;
@@ -46,7 +46,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         }
         catch (Exception exception) when (LoggedGraph.IsExplained(exception, stop))
         {
-            // The disk did not let it open, or it was told to stop: nothing is known that was not known before.
+            // A disk fault or a stop prevented the open, so the expectation is unchanged.
             return;
         }
 
@@ -62,7 +62,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
                     break;
                 }
 
-                // What is logged is waited for as long as it takes.
+                // Steps that write to the log have no timeout.
                 await (step.Kind is GraphStepKind.Commands or GraphStepKind.Bulk or GraphStepKind.Truncate
                     ? PerformAsync(platform, graph, step, prompt, stop)
                     : prompt.CallAsync(step.Kind, () => PerformAsync(platform, graph, step, prompt, stop)));
@@ -70,7 +70,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         }
         catch (Exception exception) when (LoggedGraph.IsExplained(exception, stop))
         {
-            // What was logged and not acknowledged may be there or not.
+            // Commands that were logged but not acknowledged may or may not survive.
         }
         finally
         {
@@ -126,9 +126,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         await again.StopAsync();
     }
 
-    /// <summary>
-    /// The commands of a plan are few, because each costs many crashes. Sequences that only many commands give are tried here.
-    /// </summary>
+    /// <summary>A plan has few commands, because each one adds many crash points. This covers sequences that need many commands.</summary>
     private static async Task ApplyDenseAsync(LoggedGraph graph, GraphState model, Random random, CancellationToken stop)
     {
         int commands = random.Next(DenseInterval) == 0 ? DenseCommands : 0;
@@ -152,7 +150,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         if (!expected.Equals(outcome))
         {
             throw new StorageViolationException(
-                "graph.outcome", $"command {graph.Applied}, {command}: the store says {outcome}, the model {expected}");
+                "graph.outcome", $"command {graph.Applied}, {command}: the store returned {outcome}, the model {expected}");
         }
     }
 
@@ -161,7 +159,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         switch (step.Kind)
         {
             case GraphStepKind.Commands:
-                // Made from the graph before the group: some are refused because of those before them.
+                // All commands are built from the graph before the group, so earlier ones can cause later ones to be refused.
                 await PerformAsync(graph, [.. step.Choices.Select(numbers => Make(numbers, _model))], prompt, stop);
                 break;
             case GraphStepKind.Bulk:
@@ -200,7 +198,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         var appends = new Task[commands.Length];
         for (int i = 0; i < commands.Length; i++)
         {
-            // Before the call: its first write may begin at once.
+            // Update the expectation first, because the call may start writing immediately.
             _expectation = _expectation with { Commands = _expectation.Commands.Add(commands[i]) };
             appends[i] = graph.LogAsync(commands[i]);
         }
@@ -253,7 +251,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            // The disk is full, or fails for long: it goes on without.
+            // The disk is full or keeps failing. The workload skips this step.
         }
     }
 }

@@ -1,6 +1,6 @@
-// A graph store as a replica has it, without consensus: commands are made durable in a write-ahead log, and applied to the tree under
-// their index, in one batch with the position. After a restart the log behind the tree is applied again. The log is cut only behind what
-// the tree has durable.
+// A graph store as in a replica, but without consensus. Each command is made durable in a write-ahead log, then applied to the tree in one
+// batch with its log index. A restart replays the entries that the tree lacks. The log is truncated only up to the last entry that is
+// durable in the tree.
 
 using System.Buffers;
 using System.Buffers.Binary;
@@ -13,7 +13,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Storage.Graph;
 
-/// <summary>A log, a tree and a graph store that belong together. One owner, one call at a time.</summary>
+/// <summary>A log, a tree and the graph store on top of them. Calls must not overlap.</summary>
 internal sealed class LoggedGraph
 {
     private const ulong Term = 1;
@@ -30,7 +30,7 @@ internal sealed class LoggedGraph
         Store = new GraphStore(tree, platform.Probes);
     }
 
-    /// <summary>Where the position is in the tree.</summary>
+    /// <summary>The key under which the tree stores the last applied log index.</summary>
     public static ReadOnlySpan<byte> AppliedKey => "A"u8;
 
     public LsmTree Tree { get; }
@@ -40,7 +40,7 @@ internal sealed class LoggedGraph
     /// <summary>Index of the last command that was applied.</summary>
     public ulong Applied { get; private set; }
 
-    /// <summary>Index of the last command that was given to the log.</summary>
+    /// <summary>Index of the last command that was passed to the log.</summary>
     public ulong Logged { get; private set; }
 
     public static async Task<LoggedGraph> OpenAsync(
@@ -80,12 +80,12 @@ internal sealed class LoggedGraph
         }
     }
 
-    /// <summary>True for what a failing disk explains.</summary>
+    /// <summary>Whether a disk fault or a stop explains the exception.</summary>
     public static bool IsExplained(Exception exception, CancellationToken stop) =>
         (exception is WriteAheadLogException or LsmException or DiskException && exception is not LsmCorruptException)
         || (exception is OperationCanceledException && stop.IsCancellationRequested);
 
-    /// <summary>Gives a command to the log; durable when the task ends.</summary>
+    /// <summary>Appends a command to the log. The command is durable when the task completes.</summary>
     public Task LogAsync(GraphCommand command)
     {
         ArrayBufferWriter<byte> payload = new();
@@ -95,7 +95,7 @@ internal sealed class LoggedGraph
             CancellationToken.None);
     }
 
-    /// <summary>Applies the next command, which is durable. A read that fails is tried again: it left nothing behind.</summary>
+    /// <summary>Applies the next command, which must be durable. A failed read has no effect and is retried.</summary>
     public async Task<GraphOutcome> ApplyAsync(GraphCommand command, CancellationToken stop)
     {
         ulong index = Applied + 1;
@@ -133,7 +133,7 @@ internal sealed class LoggedGraph
         return outcome;
     }
 
-    /// <summary>Lets the log begin behind what the tree has durable.</summary>
+    /// <summary>Truncates the log up to the last entry that is durable in the tree.</summary>
     public async Task TruncateAsync()
     {
         ulong durable = Tree.DurableSequence;
@@ -165,7 +165,7 @@ internal sealed class LoggedGraph
         if (Applied != Tree.LastSequence)
         {
             throw new StorageViolationException(
-                "graph.position", $"the tree is at sequence {Tree.LastSequence}, and the position in it says {Applied}");
+                "graph.position", $"the tree is at sequence {Tree.LastSequence}, but its stored position is {Applied}");
         }
 
         LogRecovery recovered = _log.Recovered;
@@ -173,7 +173,7 @@ internal sealed class LoggedGraph
         if (recovered.Start.Index > Applied || Logged < Applied)
         {
             throw new StorageViolationException(
-                "graph.gap", $"the tree ends at {Applied}, and the log has what is behind {recovered.Start.Index}, up to {Logged}");
+                "graph.gap", $"the tree ends at {Applied}, but the log has the entries after {recovered.Start.Index}, up to {Logged}");
         }
 
         foreach (LogEntry entry in recovered.Entries)

@@ -3,28 +3,25 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.Properties.Storage.Graph;
 
-/// <summary>
-/// A file, or whoever sends or receives one: it comes and goes in pieces of any size, and may hang or fail at one of them.
-/// </summary>
+/// <summary>The source or target of a transfer. It moves data in chunks of any size, and can hang or fail at a chosen call.</summary>
 internal sealed class TransferStream(IPlatform platform, byte[] content) : Stream
 {
     private readonly List<byte> _written = [];
     private int _position;
     private int _calls;
 
-    /// <summary>Most bytes of one read.</summary>
+    /// <summary>The maximum number of bytes that one read returns.</summary>
     public int PieceBytes { get; init; } = int.MaxValue;
 
-    /// <summary>The call, from 1, that hangs until its token is cancelled; 0 for none.</summary>
+    /// <summary>The number of the call that hangs until it is cancelled, counted from 1, or 0 for none.</summary>
     public int HangsAt { get; init; }
 
-    /// <summary>The call, from 1, that fails; 0 for none.</summary>
+    /// <summary>The number of the call that fails, counted from 1, or 0 for none.</summary>
     public int FailsAt { get; init; }
 
-    /// <summary>What was written.</summary>
     public byte[] Written => [.. _written];
 
-    /// <summary>Longest piece that was written.</summary>
+    /// <summary>The length of the longest write.</summary>
     public int LongestPiece { get; private set; }
 
     public override bool CanRead => true;
@@ -80,7 +77,7 @@ internal sealed class TransferStream(IPlatform platform, byte[] content) : Strea
 
         if (_calls == FailsAt)
         {
-            throw new IOException("the transfer broke off");
+            throw new IOException("the transfer was interrupted");
         }
     }
 }

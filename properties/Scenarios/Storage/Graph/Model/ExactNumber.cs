@@ -3,15 +3,15 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Storage.Graph.Model;
 
-/// <summary>Compares numbers as fractions of any size: slow, and without a thought about rounding.</summary>
+/// <summary>Compares numbers with arbitrary precision. It is slow, but never rounds.</summary>
 internal static class ExactNumber
 {
     private const int FractionBits = 52;
 
-    // The smallest floating point number is 2 to the power of this.
+    // The smallest positive double is 2 to this power.
     private const int ExponentMin = -1074;
 
-    /// <summary>0 for equal numbers of any kind. A NaN has its place by its bits, before or after all numbers.</summary>
+    /// <summary>Returns 0 for equal numbers of any kind. A NaN is ordered by its bits, before or after all numbers.</summary>
     public static int Compare(PropertyValue left, PropertyValue right)
     {
         (int leftEnd, int rightEnd) = (End(left), End(right));
@@ -24,7 +24,7 @@ internal static class ExactNumber
 
     public static bool IsNaN(PropertyValue value) => value.Kind == PropertyKind.Float64 && double.IsNaN(value.AsFloat64());
 
-    /// <summary>-1 or 1 for what is below or above all finite numbers.</summary>
+    /// <summary>Returns -1 or 1 for a value below or above all finite numbers, and 0 for a finite one.</summary>
     private static int End(PropertyValue value) =>
         value.Kind == PropertyKind.Int64 || double.IsFinite(value.AsFloat64()) ? 0 : double.IsNegative(value.AsFloat64()) ? -1 : 1;
 

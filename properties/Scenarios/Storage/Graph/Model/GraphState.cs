@@ -1,5 +1,5 @@
-// The reference model for GraphStore. It follows the documentation of the operations, the queries and GraphLimits, and must not borrow
-// logic from the store: it cannot find a mistake that both share.
+// The reference model for GraphStore. It follows the documentation of the operations, the queries and GraphLimits. It must not borrow logic
+// from the store, because a comparison cannot find an error that both share.
 
 using SimGraph.Storage.Graph;
 

@@ -4,8 +4,8 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Properties.Storage.Graph.Model;
 
 /// <summary>
-/// The specification of one operation on one graph, as tables: its precondition, its cost, its result and the graph after it. Except for
-/// <see cref="SideEffects"/>, they apply only if there is no <see cref="Error"/>.
+/// The specification of one operation on one graph: its precondition, cost, result and effect. If there is an <see cref="Error"/>, only
+/// <see cref="SideEffects"/> is meaningful.
 /// </summary>
 internal sealed class OperationRules
 {
