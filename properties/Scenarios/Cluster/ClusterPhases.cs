@@ -36,7 +36,7 @@ internal abstract class ClusterPhases : PhasedRun
     /// <summary>What the clients did.</summary>
     protected WorkloadHistory Work { get; }
 
-    public override void Boot(Machine machine) => NodeOf(machine).Boot();
+    public override void Boot(Machine machine) => Cluster.NodeOf(machine).Boot();
 
     protected override void Start(TaskScope faults)
     {
@@ -60,7 +60,7 @@ internal abstract class ClusterPhases : PhasedRun
 
     protected override string Describe() => Cluster.Describe();
 
-    protected override Task StopAsync(Machine machine) => NodeOf(machine).StopAsync(Times.Stop);
+    protected override Task StopAsync(Machine machine) => Cluster.NodeOf(machine).StopAsync(Times.Stop);
 
     /// <summary>Every client must get some more operations through. Then it stops.</summary>
     protected async Task EndWorkAsync()
@@ -72,8 +72,6 @@ internal abstract class ClusterPhases : PhasedRun
             await machine.StopAsync(Times.Stop);
         }
     }
-
-    private ClusterNode NodeOf(Machine machine) => Cluster.Nodes.First(node => node.Machine == machine);
 
     private void BootFounders(TaskScope scope)
     {

@@ -95,6 +95,8 @@ internal sealed class ClusterUnderTest
         }
     }
 
+    public ClusterNode NodeOf(Machine machine) => Nodes.First(node => node.Machine == machine);
+
     /// <summary>The node that a line of the script means now.</summary>
     public ClusterNode Resolve(PlannedFault fault)
     {

@@ -1,17 +1,28 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
+using SimGraph.Simulation.Faults;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties.Discovery;
 
-/// <summary>One line of the script.</summary>
-/// <param name="At">When, since the start of the safety phase.</param>
-/// <param name="Kind">What happens.</param>
-/// <param name="Node">To whom, from 0.</param>
-/// <param name="Duration">How long it lasts.</param>
-/// <param name="Amount">How much.</param>
-public sealed record DiscoveryFault(TimeSpan At, DiscoveryFaultKind Kind, int Node, TimeSpan Duration, int Amount)
+/// <summary>
+/// One line of the fault script. <c>At</c> counts from the start of the safety phase, and <c>Node</c> from 0. The <c>Amount</c> of a clock
+/// jump is in seconds.
+/// </summary>
+[method: JsonConstructor]
+public sealed record DiscoveryFault(TimeSpan At, MachineFaultKind Kind, int Node, TimeSpan Duration, int Amount)
 {
-    /// <summary>True for the faults that change which links are cut: one of them at a time.</summary>
-    public bool IsOfLinks => Kind is DiscoveryFaultKind.Isolate or DiscoveryFaultKind.Split or DiscoveryFaultKind.OneWayCut;
+    public DiscoveryFault(TimeSpan At, DiscoveryFaultKind Kind, int Node, TimeSpan Duration, int Amount)
+        : this(At, FaultNames.Parse(Kind.ToString()), Node, Duration, Amount)
+    {
+    }
+
+    /// <summary>Whether the fault cuts links. Only one such fault is active at a time.</summary>
+    public bool IsOfLinks => Kind is CutOff or Split or OneWayCut;
+
+    internal static FaultList Supported { get; } = new(
+        [Crash, PowerLoss, Stop, Pause, Wipe, Clone, ClockJump, ClockDrift, CutOff, Split, OneWayCut, DnsFailure, DnsStall],
+        (Stop, "Restart"), (CutOff, "Isolate"), (DnsFailure, "NamesFail"), (DnsStall, "NamesHang"));
 
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture, $"{At.TotalSeconds:0.000}s {Kind} n{Node + 1} for {Duration.TotalSeconds:0.000}s amount {Amount}");

@@ -55,16 +55,20 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
         machine.Boot(RunAsync);
     }
 
-    public void End(Action<Machine> how)
+    public void Crash()
     {
-        how(machine);
-        truth.Ended(machine);
-        Service = null;
+        machine.Crash();
+        Ended();
     }
 
     public async Task StopAsync()
     {
         await machine.StopAsync(plan.StopLimit);
+        Ended();
+    }
+
+    public void Ended()
+    {
         truth.Ended(machine);
         Service = null;
     }

@@ -69,7 +69,8 @@ public sealed class DiscoveryPlanner
 
     private List<DiscoveryFault> DrawScript(DiscoveryPlan plan)
     {
-        var kinds = Enum.GetValues<DiscoveryFaultKind>().Where(kind => _faults.Enabled($"script.{kind}")).ToList();
+        FaultList supported = DiscoveryFault.Supported;
+        var kinds = supported.Kinds.Where(kind => _faults.Enabled($"script.{supported.KeyOf(kind)}")).ToList();
         var script = new List<DiscoveryFault>();
         int pauseMax =
             _profile switch { Profiles.Lite => 20_000, Profiles.Brutal => 3_000, _ => 2_000 + Draw("script.pause-max", 10_000) };

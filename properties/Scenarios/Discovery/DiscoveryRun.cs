@@ -9,11 +9,8 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Phases;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Properties.Discovery;
 
@@ -24,12 +21,14 @@ internal sealed class DiscoveryRun : PhasedRun
     private readonly DiscoveryPlan _plan;
     private readonly DiscoveryTruth _truth;
     private readonly List<DiscoveryNode> _nodes = [];
-    private readonly List<DiscoveryNode> _clones = [];
+    private readonly DiscoveryFaultPlayer _player;
     private int _identities;
 
     public DiscoveryRun(World world, IPlatform harness, DiscoveryPlan plan)
         : base(world, harness, new PhaseTimes(plan.SafetyTime, plan.LivenessLimit + plan.ExpireAfter, plan.StopLimit))
     {
+        DiscoveryFault.Supported.Require(plan.Faults.Select(static fault => fault.Kind));
+
         // A script may come from a plan with more nodes.
         _plan = plan with { Faults = [.. plan.Faults.Select(fault => fault with { Node = fault.Node % plan.Nodes })] };
         _truth = new DiscoveryTruth(world);
@@ -55,6 +54,7 @@ internal sealed class DiscoveryRun : PhasedRun
         world.AddMachine(RetiredHost, StrictMachines.Options);
         world.Network.Names.Set(DiscoveryNode.Name, plan.NameIsOutdatedFor > TimeSpan.Zero ? RetiredHost : "n1");
         Machines = [.. _nodes.Select(static node => node.Machine)];
+        _player = new DiscoveryFaultPlayer(world, harness.Clock, _plan, _truth, _nodes);
     }
 
     public override IReadOnlyList<Machine> Machines { get; }
@@ -74,11 +74,7 @@ internal sealed class DiscoveryRun : PhasedRun
     {
         _truth.ForgetCuts();
         World.Network.Names.Set(DiscoveryNode.Name, "n1");
-        foreach (DiscoveryNode clone in _clones)
-        {
-            clone.End(static machine => machine.Crash());
-        }
-
+        _player.Clones.ForEach(static clone => clone.Crash());
         _nodes.ForEach(static node => node.IsHeldDown = false);
         base.Heal();
     }
@@ -125,7 +121,7 @@ internal sealed class DiscoveryRun : PhasedRun
 
     private void LookAtFence(DiscoveryNode node)
     {
-        if (node.Service!.FencedBecause is { } reason && !node.IsWiped && _clones.All(clone => clone.Id != node.Id))
+        if (node.Service!.FencedBecause is { } reason && !node.IsWiped && _player.Clones.All(clone => clone.Id != node.Id))
         {
             World.Fail(
                 ViolationClass.Safety, "discovery.fenced-without-cause", $"{node.Machine.Name} has its disk, and no clone: {reason}");
@@ -138,140 +134,18 @@ internal sealed class DiscoveryRun : PhasedRun
         foreach (DiscoveryFault fault in _plan.Faults.Where(fault => fault.IsOfLinks == ofLinks))
         {
             await Harness.Clock.DelayAsync(start + fault.At - World.Now, cancellationToken);
-            World.CountFault($"script.{fault.Kind}");
-            World.Trace.Emit(
-                TraceKind.Fault, _nodes[fault.Node].Machine, (long)fault.Kind, fault.Duration.Ticks,
-                World.Trace.IsRecording ? fault.ToString() : null);
+            DiscoveryFault.Supported.Report(Machines[fault.Node], fault.Kind, fault.Duration, fault);
             if (ofLinks)
             {
                 // One after the other, because a heal of the network heals whatever cut the link.
-                await CutAsync(fault, cancellationToken);
+                await _player.PlayAsync(fault, cancellationToken);
             }
             else
             {
-                scope.Run("fault", token => InjectAsync(fault, _nodes[fault.Node], token));
+                scope.Run("fault", token => _player.PlayAsync(fault, token));
             }
         }
     }
-
-    private async Task InjectAsync(DiscoveryFault fault, DiscoveryNode node, CancellationToken cancellationToken)
-    {
-        Machine machine = node.Machine;
-        SimulatedNames names = World.Network.Names;
-        switch (fault.Kind)
-        {
-            case DiscoveryFaultKind.ClockJump:
-                machine.Clock.Jump(machine, TimeSpan.FromSeconds(fault.Amount));
-                break;
-            case DiscoveryFaultKind.ClockDrift:
-                machine.Clock.SetDrift(machine, fault.Amount);
-                break;
-            case DiscoveryFaultKind.NamesFail:
-                await ForAsync(() => names.IsFailing = true, names.Heal, fault.Duration, cancellationToken);
-                break;
-            case DiscoveryFaultKind.NamesHang:
-                await ForAsync(() => names.Latency = Timeout.InfiniteTimeSpan, names.Heal, fault.Duration, cancellationToken);
-                break;
-            case DiscoveryFaultKind.Pause:
-                await ForAsync(machine.Pause, machine.Resume, fault.Duration, cancellationToken);
-                break;
-            case DiscoveryFaultKind.Clone:
-                await CloneAsync(node, fault.Duration, cancellationToken);
-                break;
-            default:
-                await DownAsync(fault, node, cancellationToken);
-                break;
-        }
-    }
-
-    private async Task DownAsync(DiscoveryFault fault, DiscoveryNode node, CancellationToken cancellationToken)
-    {
-        if (node.IsHeldDown)
-        {
-            return;
-        }
-
-        node.IsHeldDown = true;
-        if (fault.Kind == DiscoveryFaultKind.Restart)
-        {
-            // A paused process cannot stop.
-            node.Machine.Resume();
-            await node.StopAsync();
-        }
-        else if (fault.Kind == DiscoveryFaultKind.Crash)
-        {
-            node.End(static machine => machine.Crash());
-        }
-        else
-        {
-            node.End(static machine => machine.PowerLoss());
-            if (fault.Kind == DiscoveryFaultKind.Wipe)
-            {
-                node.Machine.Wipe();
-                node.IsWiped = true;
-            }
-        }
-
-        await Harness.Clock.DelayAsync(fault.Duration, cancellationToken);
-        node.IsHeldDown = false;
-        node.Boot();
-    }
-
-    private async Task CloneAsync(DiscoveryNode original, TimeSpan duration, CancellationToken cancellationToken)
-    {
-        Machine machine = World.AddMachine($"clone{_clones.Count + 1}", StrictMachines.Options);
-        var clone = new DiscoveryNode(World, _truth, machine, _plan, original.Id)
-        {
-            Seeds = original.Seeds,
-            UsesNames = original.UsesNames,
-        };
-        _clones.Add(clone);
-        clone.Boot();
-        await Harness.Clock.DelayAsync(duration, cancellationToken);
-        clone.End(static ended => ended.Crash());
-    }
-
-    private async Task CutAsync(DiscoveryFault fault, CancellationToken cancellationToken)
-    {
-        var links = new List<(Machine First, Machine Second)>();
-        foreach (DiscoveryNode first in _nodes)
-        {
-            foreach (DiscoveryNode second in _nodes)
-            {
-                if (IsCut(fault, _nodes.IndexOf(first), _nodes.IndexOf(second)))
-                {
-                    links.Add((first.Machine, second.Machine));
-                }
-            }
-        }
-
-        PartitionDirection direction = fault.Kind == DiscoveryFaultKind.OneWayCut ? PartitionDirection.FirstToSecond
-            : PartitionDirection.Both;
-        foreach ((Machine first, Machine second) in links)
-        {
-            _truth.Cut(first, second, direction);
-        }
-
-        await Harness.Clock.DelayAsync(fault.Duration, cancellationToken);
-        foreach ((Machine first, Machine second) in links)
-        {
-            _truth.Heal(first, second);
-        }
-    }
-
-    private bool IsCut(DiscoveryFault fault, int first, int second)
-    {
-        int amount = Math.Abs(fault.Amount);
-        return fault.Kind switch
-        {
-            DiscoveryFaultKind.Isolate => first == fault.Node && second != first,
-            DiscoveryFaultKind.OneWayCut => first == fault.Node && second == (first + 1 + (amount % (_nodes.Count - 1))) % _nodes.Count,
-            _ => (amount >> first & 1) == 0 && (amount >> second & 1) == 1,
-        };
-    }
-
-    private Task ForAsync(Action begin, Action end, TimeSpan duration, CancellationToken cancellationToken) =>
-        TemporaryFault.RunAsync(Harness.Clock, begin, end, duration, cancellationToken);
 
     /// <summary>
     /// What an operator does who reads the log: a machine that lost its disk gets a new identity, and one that shares its identity is

@@ -4,6 +4,6 @@ namespace SimGraph.Simulation.Faults;
 /// <param name="At">The start time, relative to the start of the run.</param>
 /// <param name="Kind">The kind of fault.</param>
 /// <param name="Machine">The machine's index in <see cref="IFaultyMachines.Machines"/>.</param>
-/// <param name="Other">The index of the machine at the other end of a link.</param>
+/// <param name="Other">The index of the machine at the other end of a link, or the amount of a fault that has one.</param>
 /// <param name="Duration">How long the fault lasts.</param>
 public sealed record MachineFault(TimeSpan At, MachineFaultKind Kind, int Machine, int Other, TimeSpan Duration);

@@ -1,38 +1,111 @@
 namespace SimGraph.Simulation.Faults;
 
-/// <summary>The kinds of machine and link faults in a script. The values are part of the plan's choices.</summary>
+/// <summary>
+/// The faults that a script can inject. A machine that a fault ends restarts after the fault's duration. The amount of a fault is
+/// <see cref="MachineFault.Other"/> or <see cref="TriggeredFault{TKind}.Argument"/>. New kinds go at the end, because plans depend on the
+/// order.
+/// </summary>
 public enum MachineFaultKind
 {
-    /// <summary>A machine is killed and restarts.</summary>
+    /// <summary>The process is killed.</summary>
     Crash,
 
-    /// <summary>A machine loses power and restarts.</summary>
+    /// <summary>The machine loses power.</summary>
     PowerLoss,
 
-    /// <summary>A machine is stopped gracefully, whatever it is doing, and restarts.</summary>
+    /// <summary>The process is stopped gracefully.</summary>
     Stop,
 
-    /// <summary>A machine is cut off from all others.</summary>
+    /// <summary>The machine is cut off from all others, including clients.</summary>
     CutOff,
 
     /// <summary>The link between two machines is cut.</summary>
     Partition,
 
-    /// <summary>A machine is paused.</summary>
+    /// <summary>The process is paused, as by SIGSTOP.</summary>
     Pause,
 
-    /// <summary>A machine crashes and restarts, with an empty disk if it may lose its disk.</summary>
+    /// <summary>The machine loses its disk. If the scenario does not allow that, it only crashes.</summary>
     Wipe,
 
-    /// <summary>The link between two machines is slow.</summary>
+    /// <summary>The link between two machines has little bandwidth.</summary>
     Slow,
 
-    /// <summary>A machine's most recently started disk call fails. This and the following kinds are for triggered faults.</summary>
+    /// <summary>The latest disk call fails, if it is still in progress. Useful for faults at events.</summary>
     FailedDiskCall,
 
-    /// <summary>A machine's most recently started disk call is delayed by the fault's duration.</summary>
+    /// <summary>The latest disk call is delayed by the duration, if it is still in progress. Useful for faults at events.</summary>
     SlowDiskCall,
 
-    /// <summary>All connections of a machine are reset.</summary>
+    /// <summary>All connections of the machine are reset.</summary>
     ResetConnections,
+
+    /// <summary>All machines lose power at once.</summary>
+    PowerLossOfAll,
+
+    /// <summary>Flushes fail on all machines for the duration. Then all lose power, and restart at once.</summary>
+    StorageOutage,
+
+    /// <summary>The disk hangs for the amount in milliseconds, a minute at most, and the process is stopped meanwhile.</summary>
+    StopOnHungDisk,
+
+    /// <summary>The process is killed, restarted, and stopped during its first 20 milliseconds.</summary>
+    StopWhileStarting,
+
+    /// <summary>The machine is suspended, so its timers fire late by the duration.</summary>
+    Suspend,
+
+    /// <summary>The machine is cut off from the other machines of the script. Clients still reach it.</summary>
+    CutFromPeers,
+
+    /// <summary>A link is cut in one direction: from the machine if the amount is negative, otherwise toward it.</summary>
+    OneWayCut,
+
+    /// <summary>The machines whose bits are set in the amount are cut off from the other machines of the script.</summary>
+    Split,
+
+    /// <summary>The links to the machine's peers have more latency: the amount in milliseconds, two seconds at most.</summary>
+    Clog,
+
+    /// <summary>Name lookups fail.</summary>
+    DnsFailure,
+
+    /// <summary>Name lookups are not answered.</summary>
+    DnsStall,
+
+    /// <summary>The wall clock jumps by the amount, in milliseconds.</summary>
+    ClockJump,
+
+    /// <summary>From now on, the clocks drift by the amount, in parts per million.</summary>
+    ClockDrift,
+
+    /// <summary>The disk is full.</summary>
+    DiskFull,
+
+    /// <summary>The disk hangs.</summary>
+    DiskStall,
+
+    /// <summary>Every read from the disk fails.</summary>
+    ReadError,
+
+    /// <summary>The next write to the disk fails.</summary>
+    WriteError,
+
+    /// <summary>The next flush fails.</summary>
+    FailedFlush,
+
+    /// <summary>Every flush fails, even after a restart.</summary>
+    FailingDevice,
+
+    /// <summary>A second process starts on the same disk. Not supported by <see cref="MachineFaults"/>.</summary>
+    StartTwice,
+
+    /// <summary>Another machine runs with the same identity and an empty disk. Not supported by <see cref="MachineFaults"/>.</summary>
+    Clone,
+
+    /// <summary><c>stat</c> fails for existing files. Only for hosted services.</summary>
+    StatError,
+
+    /// <summary>Each name resolves to a dead address, followed by the right one. Only for hosted services.</summary>
+    DeadAddress,
 }

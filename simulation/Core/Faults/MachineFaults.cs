@@ -17,10 +17,9 @@ namespace SimGraph.Simulation.Faults;
 public sealed class MachineFaults(
     World world, IPlatform harness, IReadOnlyList<MachineFault> script, TimeSpan stopLimit, IFaultyMachines run, TaskScope scope)
 {
-    private readonly MachineFaultPlayer _player = new(world, harness.Clock, stopLimit, run.Boot);
     private readonly HashSet<Machine> _busy = [];
 
-    /// <summary>Additional faults that are triggered by events. The argument of each is the other machine of a link.</summary>
+    /// <summary>Additional faults that events trigger. Their argument has the meaning of <see cref="MachineFault.Other"/>.</summary>
     public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
 
     /// <summary>Starts the script. Its times are relative to this call.</summary>
@@ -51,8 +50,9 @@ public sealed class MachineFaults(
         try
         {
             bool keepsDisk = kind == MachineFaultKind.Wipe && !run.MayLoseDisk(machine);
-            await _player.PlayAsync(
-                keepsDisk ? MachineFaultKind.Crash : kind, machine, run.Machines[other % run.Machines.Count], duration, cancellationToken);
+            Machine peer = run.Machines[Math.Abs(other % run.Machines.Count)];
+            var player = new MachineFaultPlayer(world, harness.Clock, run.Machines, stopLimit, run.Boot);
+            await player.PlayAsync(new(keepsDisk ? MachineFaultKind.Crash : kind, machine, peer, duration, other), cancellationToken);
         }
         finally
         {

@@ -31,7 +31,7 @@ internal sealed class RandomMachineFaults
     {
         _machine = machine;
         _clock = clock;
-        _player = new MachineFaultPlayer(machine.World, clock, StopLimit, static ended => ended.Restart());
+        _player = new MachineFaultPlayer(machine.World, clock, [machine], StopLimit, static ended => ended.Restart());
         _kind = machine.World.Site($"{prefix}.fault");
         _time = machine.World.Site($"{prefix}.fault.time");
     }
@@ -43,7 +43,7 @@ internal sealed class RandomMachineFaults
         {
             await _clock.DelayAsync(DrawTime(UptimeMillisecondsMax), cancellationToken);
             MachineFaultKind kind = Kinds[_machine.World.Choose(_kind, _machine, (uint)Kinds.Length)];
-            await _player.PlayAsync(kind, _machine, _machine, DrawTime(DowntimeMillisecondsMax), cancellationToken);
+            await _player.PlayAsync(new(kind, _machine, _machine, DrawTime(DowntimeMillisecondsMax)), cancellationToken);
         }
     }
 

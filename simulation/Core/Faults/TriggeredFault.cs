@@ -14,6 +14,11 @@ namespace SimGraph.Simulation.Faults;
 public sealed record TriggeredFault<TKind>(TimeSpan From, string Event, int Skip, int Machine, TKind Kind, int Argument, TimeSpan Duration)
     where TKind : struct, Enum
 {
+    /// <summary>Converts a fault of another enum by its name, so that a test written for that enum still compiles.</summary>
+    /// <exception cref="NotSupportedException">The library has no fault of that name.</exception>
+    public static implicit operator TriggeredFault<MachineFaultKind>(TriggeredFault<TKind> fault) => new(
+        fault.From, fault.Event, fault.Skip, fault.Machine, FaultNames.Parse(fault.Kind.ToString()), fault.Argument, fault.Duration);
+
     /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,

@@ -16,6 +16,12 @@ public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> m
     /// <param name="inject">Injects a fault into a machine, and completes when the fault has ended.</param>
     public void Start<TKind>(
         IReadOnlyList<TriggeredFault<TKind>> script, Func<TriggeredFault<TKind>, Machine, CancellationToken, Task> inject)
+        where TKind : struct, Enum => Start(script, inject, static kind => kind.ToString());
+
+    /// <summary>Names the tasks by <paramref name="keyOf"/>. The schedule of a seed depends on these names.</summary>
+    internal void Start<TKind>(
+        IReadOnlyList<TriggeredFault<TKind>> script, Func<TriggeredFault<TKind>, Machine, CancellationToken, Task> inject,
+        Func<TKind, string> keyOf)
         where TKind : struct, Enum
     {
         ArgumentNullException.ThrowIfNull(script);
@@ -27,7 +33,7 @@ public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> m
             IReadOnlyList<Machine> watched = fault.Machine == 0 ? machines : [machines[(fault.Machine - 1) % machines.Count]];
             World world = watched[0].World;
             world.Trace.Triggers.Expect(fault.Event);
-            scope.Run($"trigger-{fault.Kind}", async token =>
+            scope.Run($"trigger-{keyOf(fault.Kind)}", async token =>
             {
                 await clock.DelayAsync(fault.From, token);
                 Machine machine = await world.Trace.Triggers.WhenAsync(fault.Event, fault.Skip, watched, token);

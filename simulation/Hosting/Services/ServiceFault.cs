@@ -1,8 +1,9 @@
+using SimGraph.Simulation.Faults;
+
 namespace SimGraph.Hosting.Services;
 
-/// <summary>One planned fault.</summary>
-/// <param name="Kind">What happens.</param>
-/// <param name="Service">Index of the machine.</param>
-/// <param name="At">Counted from the end of <see cref="ServicePlan.Incident"/>.</param>
-/// <param name="Duration">Of a fault that lasts.</param>
-internal sealed record ServiceFault(ServiceFaultKind Kind, int Service, TimeSpan At, TimeSpan Duration);
+/// <summary>
+/// A planned fault of the machine with the index <c>Service</c>. <c>At</c> counts from the end of <see cref="ServicePlan.Incident"/>. A
+/// fault of a link affects the link to the next service.
+/// </summary>
+internal sealed record ServiceFault(MachineFaultKind Kind, int Service, TimeSpan At, TimeSpan Duration);

@@ -1,82 +1,49 @@
 using SimGraph.Runtime.Time;
-using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Hosting.Services;
 
-/// <summary>Injects planned faults. Restarts are left to the <see cref="Supervisor"/>.</summary>
-/// <param name="world">Of the run.</param>
-/// <param name="clock">One that no fault touches.</param>
-/// <param name="services">Their machines.</param>
-/// <param name="starter">Starts their commands.</param>
-/// <param name="calls">Of the run.</param>
+/// <summary>Adds faults of system calls and second processes to the library's faults. The <see cref="Supervisor"/> does restarts.</summary>
 internal sealed class ServiceFaultPlayer(
     World world, TimeProvider clock, List<Machine> services, ServiceMachines starter, SystemCallFaults calls)
+    : MachineFaultPlayer(world, clock, services, StopTimeout, boot: static _ => { })
 {
     // Long enough for a stop that other faults delay.
-    private static readonly TimeSpan StopLimit = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromMinutes(2);
 
-    private readonly MachineFaultPlayer _machines = new(world, clock, StopLimit, boot: static _ => { });
-
-    public async Task PlayAsync(ServiceFault fault, CancellationToken cancellationToken)
+    public async Task PlayAsync(ServiceFault line, CancellationToken cancellationToken)
     {
-        await clock.DelayAsync(fault.At, cancellationToken);
-        Machine machine = services[fault.Service];
-        await (fault.Kind switch
+        await Clock.DelayAsync(line.At, cancellationToken);
+        Machine machine = Machines[line.Service];
+        var fault = new InjectedFault(line.Kind, machine, Machines[(line.Service + 1) % Machines.Count], line.Duration);
+        await (line.Kind switch
         {
-            ServiceFaultKind.Crash => OfMachineAsync(MachineFaultKind.Crash),
-            ServiceFaultKind.PowerLoss => OfMachineAsync(MachineFaultKind.PowerLoss),
-            ServiceFaultKind.Stop => OfMachineAsync(MachineFaultKind.Stop),
-            ServiceFaultKind.Pause => OfMachineAsync(MachineFaultKind.Pause),
-            ServiceFaultKind.CutOff => OfMachineAsync(MachineFaultKind.CutOff),
-            ServiceFaultKind.Partition => OfMachineAsync(MachineFaultKind.Partition),
-            ServiceFaultKind.DiskFull => OfDiskAsync(() => machine.Disk.FillFor(fault.Duration)),
-            ServiceFaultKind.DiskStall => OfDiskAsync(() => machine.Disk.StallFor(fault.Duration)),
-            ServiceFaultKind.ReadError => OfDiskAsync(() => machine.Disk.FailFromNowOn(DiskFaultKind.ReadError)),
-            ServiceFaultKind.WriteError => OfDiskAsync(() => machine.Disk.FailNext(DiskFaultKind.WriteError)),
-            ServiceFaultKind.FailedFlush => OfDiskAsync(() => machine.Disk.FailNext(DiskFaultKind.FailedFlush)),
-            ServiceFaultKind.StatError => OfCallsAsync(SystemCallFault.StatError),
-            ServiceFaultKind.DnsFailure => OfCallsAsync(SystemCallFault.DnsFailure),
-            ServiceFaultKind.DnsStall => OfCallsAsync(SystemCallFault.DnsStall),
-            ServiceFaultKind.DeadAddress => OfCallsAsync(SystemCallFault.DeadAddress),
-            ServiceFaultKind.StorageOutage => LoseStorageAsync(fault.Duration, cancellationToken),
-            ServiceFaultKind.SecondStart => StartAgainAsync(fault, cancellationToken),
-            _ => throw new ArgumentOutOfRangeException(nameof(fault), fault.Kind, "not a fault"),
+            // A disk fault ends after its duration, even if no call has met it.
+            DiskFull or DiskStall or ReadError or WriteError or FailedFlush => ForAsync(() => Begin(fault), machine.Disk.Heal),
+            StatError => FailCallsAsync(SystemCallFault.StatError),
+            DnsFailure => FailCallsAsync(SystemCallFault.DnsFailure),
+            DnsStall => FailCallsAsync(SystemCallFault.DnsStall),
+            DeadAddress => FailCallsAsync(SystemCallFault.DeadAddress),
+            StartTwice => StartTwiceAsync(machine, line.Duration, cancellationToken),
+            _ => PlayAsync(fault, cancellationToken),
         });
 
-        Task OfMachineAsync(MachineFaultKind kind) =>
-            _machines.PlayAsync(kind, machine, services[(fault.Service + 1) % services.Count], fault.Duration, cancellationToken);
+        Task FailCallsAsync(SystemCallFault kind) => ForAsync(() => calls.Inject(machine, kind), () => calls.Heal(machine));
 
-        Task OfDiskAsync(Action begin) => ForAsync(begin, machine.Disk.Heal);
-
-        Task OfCallsAsync(SystemCallFault kind) => ForAsync(() => calls.Inject(machine, kind), () => calls.Heal(machine));
-
-        Task ForAsync(Action begin, Action end) => fault.Duration == TimeSpan.Zero ? Task.CompletedTask
-            : TemporaryFault.RunAsync(clock, begin, end, fault.Duration, cancellationToken);
+        Task ForAsync(Action begin, Action end) => line.Duration == TimeSpan.Zero ? Task.CompletedTask
+            : TemporaryFault.RunAsync(Clock, begin, end, line.Duration, cancellationToken);
     }
 
-    private async Task LoseStorageAsync(TimeSpan duration, CancellationToken cancellationToken)
+    private async Task StartTwiceAsync(Machine first, TimeSpan duration, CancellationToken cancellationToken)
     {
-        world.CountFault("storage-outage");
-        services.ForEach(static machine => machine.Disk.FailFromNowOn(DiskFaultKind.FailedFlush));
-        await clock.DelayAsync(duration, cancellationToken);
-        foreach (Machine machine in services)
-        {
-            machine.PowerLoss();
-            machine.Disk.Heal();
-        }
-    }
-
-    private async Task StartAgainAsync(ServiceFault fault, CancellationToken cancellationToken)
-    {
-        world.CountFault("second-start");
-        Machine first = services[fault.Service];
+        World.CountFault("second-start");
         Machine second = starter.StartCopy(first);
-        await clock.DelayAsync(fault.Duration, cancellationToken);
+        await Clock.DelayAsync(duration, cancellationToken);
         second.Crash();
 
-        // Damage to its files shows only when it reads them again.
+        // Damage to the files shows only when the first process reads them again.
         first.Crash();
     }
 }

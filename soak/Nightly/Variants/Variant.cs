@@ -1,5 +1,6 @@
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Guidance;
 
 namespace SimGraph.Soak.Nightly.Variants;
 
@@ -30,11 +31,11 @@ internal sealed record Variant(string Method, IReadOnlyList<ulong> Corpus)
     }
 
     /// <param name="scenario">What to vary.</param>
-    /// <param name="behaviour">Collects what guided runs show.</param>
-    public IScenario Apply(IScenario scenario, SeenBehaviour? behaviour = null) => Method switch
+    /// <param name="found">Collects the guided runs that reach new coverage.</param>
+    public IScenario Apply(IScenario scenario, GuidedCorpus? found = null) => Method switch
     {
         Explore => new StrategyRuns(scenario),
-        Guide when scenario is IPlannedScenario planned => new GuidedRuns(planned, Corpus, behaviour),
+        Guide when scenario is IPlannedScenario planned => new GuidedRuns(planned, Corpus, found),
         _ => scenario,
     };
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Text.Json;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Guidance;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.UserScenarios;
@@ -39,17 +40,17 @@ internal static class WorkerCommand
             output.WriteLine($"\n{WorkerProtocol.ReplyPrefix}{JsonSerializer.Serialize(reply, WorkerProtocol.Default.WorkerReply)}");
         using var requests = new BlockingCollection<string>(boundedCapacity: 1);
         new Thread(() => ReadRequests(requests)) { IsBackground = true }.Start();
-        var seen = new Dictionary<string, SeenBehaviour>(StringComparer.Ordinal);
+        var corpora = new Dictionary<string, GuidedCorpus>(StringComparer.Ordinal);
         foreach (string line in requests.GetConsumingEnumerable())
         {
             WorkerRequest request = JsonSerializer.Deserialize(line, WorkerProtocol.Default.WorkerRequest)!;
             IScenario scenario = Parsing.Find(scenarios, request.Turn.Scenario);
-            seen.TryAdd(scenario.Name, new SeenBehaviour());
-            SeenBehaviour behaviour = seen[scenario.Name];
+            corpora.TryAdd(scenario.Name, new GuidedCorpus(Variant.CorpusMax));
+            GuidedCorpus corpus = corpora[scenario.Name];
             Reply(request.Kind switch
             {
-                WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request, behaviour, announce: null)),
-                WorkKind.ExploreOneByOne => new WorkerReply(Result: Explore(scenario, request with { Jobs = 1 }, behaviour, Reply)),
+                WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request, corpus, announce: null)),
+                WorkKind.ExploreOneByOne => new WorkerReply(Result: Explore(scenario, request with { Jobs = 1 }, corpus, Reply)),
                 _ => new WorkerReply(Diagnosis: FailureExplanation.Write(scenario, request)),
             });
         }
@@ -65,9 +66,9 @@ internal static class WorkerCommand
         Environment.Exit(ExitCodes.Held);
     }
 
-    private static TurnResult Explore(IScenario original, WorkerRequest request, SeenBehaviour behaviour, Action<WorkerReply>? announce)
+    private static TurnResult Explore(IScenario original, WorkerRequest request, GuidedCorpus corpus, Action<WorkerReply>? announce)
     {
-        IScenario scenario = request.Turn.Variant.Apply(original, behaviour);
+        IScenario scenario = request.Turn.Variant.Apply(original, corpus);
         bool isVaried = scenario != original;
         scenario = announce is null ? scenario : new AnnouncedRuns(scenario, announce);
         var options = new ExplorerOptions
@@ -90,7 +91,7 @@ internal static class WorkerCommand
         report = report.Runs > 0 ? report : new Explorer(scenario, options with { Seeds = 1, Time = null }).Run(CancellationToken.None);
         ViolationGroup Recorded(ViolationGroup one) => isVaried ? VariantRecording.Save(one, original, request.Turn, request.Folder) : one;
         report = report with { Violations = [.. report.Violations.Select(Recorded)] };
-        return TurnResult.Of(report) with { NovelSeeds = behaviour.TakeNovelSeeds() };
+        return TurnResult.Of(report) with { NovelSeeds = corpus.TakeSeeds() };
     }
 
     private sealed class AnnouncedRuns(IScenario scenario, Action<WorkerReply> reply) : ScenarioDecorator<IScenario>(scenario)

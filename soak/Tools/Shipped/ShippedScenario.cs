@@ -4,8 +4,10 @@ using SimGraph.Hosting.Services;
 using SimGraph.Properties.Linearizability;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Soak.Tools.Shipped;
 
@@ -19,8 +21,14 @@ internal sealed class ShippedScenario(ShippedCluster cluster, TimeSpan runLimit)
     public static readonly TimeSpan DefaultRunLimit = TimeSpan.FromMinutes(10);
     private const int DurationMillisecondsMax = 3_000;
     private static readonly CheckLimits Limits = new() { StepsMax = 5_000_000, MemoryBytesMax = 256L << 20 };
-    private static readonly ServiceFaultKind[] Kinds = Enum.GetValues<ServiceFaultKind>();
     private static readonly IncidentKind[] Incidents = Enum.GetValues<IncidentKind>();
+
+    // The seeds in properties/planted/reverted/index.txt depend on this list.
+    private static readonly MachineFaultKind[] Kinds =
+    [
+        Crash, PowerLoss, Stop, Pause, CutOff, Partition, DiskFull, DiskStall, ReadError, WriteError, FailedFlush, StatError, DnsFailure,
+        DnsStall, DeadAddress, StorageOutage, StartTwice,
+    ];
 
     public override string Name => ShippedName;
 

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Services;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using SimGraph.Soak.Tools.Shipped;
@@ -22,8 +23,8 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
         var scenario = new ShippedScenario(cluster, RealTime.NoLimit) { Runtime = fixture.Runtime };
         ServiceFault[] faults =
         [
-            new(ServiceFaultKind.SecondStart, Service: 2, TimeSpan.FromSeconds(8.1), TimeSpan.FromSeconds(1)),
-            new(ServiceFaultKind.StorageOutage, Service: 0, TimeSpan.FromSeconds(4.5), TimeSpan.FromSeconds(1)),
+            new(MachineFaultKind.StartTwice, Service: 2, TimeSpan.FromSeconds(8.1), TimeSpan.FromSeconds(1)),
+            new(MachineFaultKind.StorageOutage, Service: 0, TimeSpan.FromSeconds(4.5), TimeSpan.FromSeconds(1)),
         ];
         HostedPlan plan = cluster.Plan(ShippedCluster.NodesMin, IncidentKind.Membership);
         ServicePlan wrongStarts = cluster.Plan(ShippedCluster.NodesMin, IncidentKind.WrongStarts).Services!;

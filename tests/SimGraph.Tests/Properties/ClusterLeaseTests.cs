@@ -1,5 +1,6 @@
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -66,8 +67,8 @@ public sealed class ClusterLeaseTests
         ReadPercent = 95,
         Faults =
         [
-            new PlannedFault(TimeSpan.FromSeconds(3), FaultKind.ClockDrift, FaultTarget.Leader, 0, TimeSpan.Zero, driftPartsPerMillion),
-            new PlannedFault(TimeSpan.FromSeconds(3.1), FaultKind.CutFromPeers, FaultTarget.Leader, 0, TimeSpan.FromSeconds(8), 0),
+            new(TimeSpan.FromSeconds(3), MachineFaultKind.ClockDrift, FaultTarget.Leader, 0, TimeSpan.Zero, driftPartsPerMillion),
+            new(TimeSpan.FromSeconds(3.1), MachineFaultKind.CutFromPeers, FaultTarget.Leader, 0, TimeSpan.FromSeconds(8), 0),
         ],
     });
 
@@ -84,10 +85,8 @@ public sealed class ClusterLeaseTests
         ReadPercent = 90,
         ClocksStopWhileSuspended = clocksStop,
         Faults =
-            [.. Enumerable.Range(1, 9)
-                .Select(
-                    static time => new PlannedFault(
-                        TimeSpan.FromSeconds((2 * time) - 1), FaultKind.Suspend, FaultTarget.Leader, 0, TimeSpan.FromSeconds(1.1), 0))],
+            [.. Enumerable.Range(1, 9).Select(static time => new PlannedFault(
+                TimeSpan.FromSeconds((2 * time) - 1), MachineFaultKind.Suspend, FaultTarget.Leader, 0, TimeSpan.FromSeconds(1.1), 0))],
     });
 
     private static RunResult Run(ulong seed, ClusterPlan plan) => new ClusterScenario().Run(

@@ -1,5 +1,6 @@
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -18,10 +19,10 @@ public sealed class HungDiskTests
             SafetyTime = TimeSpan.FromSeconds(5),
             Faults =
             [
-                Fault(1_000, FaultKind.PowerLossOfAll, durationMilliseconds: 500),
-                Fault(1_100, FaultKind.PowerLossOfAll, durationMilliseconds: 2_000),
-                Fault(2_000, FaultKind.StopOnHungDisk, amount: 2_400),
-                Fault(3_500, FaultKind.StopOnHungDisk, amount: 29_400),
+                Fault(1_000, MachineFaultKind.PowerLossOfAll, durationMilliseconds: 500),
+                Fault(1_100, MachineFaultKind.PowerLossOfAll, durationMilliseconds: 2_000),
+                Fault(2_000, MachineFaultKind.StopOnHungDisk, amount: 2_400),
+                Fault(3_500, MachineFaultKind.StopOnHungDisk, amount: 29_400),
             ],
         };
         RunResult result = new ClusterScenario().Run(new WorldOptions { Seed = 1 }, plan).Result;
@@ -29,7 +30,7 @@ public sealed class HungDiskTests
         Assert.Equal(1, result.Counters["cluster.hangs-spared"]);
     }
 
-    private static PlannedFault Fault(int atMilliseconds, FaultKind kind, int durationMilliseconds = 0, int amount = 0) =>
+    private static PlannedFault Fault(int atMilliseconds, MachineFaultKind kind, int durationMilliseconds = 0, int amount = 0) =>
         new(
             TimeSpan.FromMilliseconds(atMilliseconds), kind, FaultTarget.Numbered, 2, TimeSpan.FromMilliseconds(durationMilliseconds),
             amount);

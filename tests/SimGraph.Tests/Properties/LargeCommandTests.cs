@@ -1,5 +1,6 @@
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -23,8 +24,7 @@ public sealed class LargeCommandTests
             ReadPercent = 20,
             FlushEntries = 1000,
             Sizes = new SizePlan(LargePercent: 100, LargeBytes: 20_000, LogCommands: 1),
-            Faults = [
-                new PlannedFault(TimeSpan.FromSeconds(2), FaultKind.Crash, FaultTarget.Follower, 0, TimeSpan.FromSeconds(secondsDead), 0)],
+            Faults = [new(TimeSpan.FromSeconds(2), MachineFaultKind.Crash, FaultTarget.Follower, 0, TimeSpan.FromSeconds(secondsDead), 0)],
         };
         RunResult result = new ClusterScenario().Run(new WorldOptions { Seed = 1 }, plan).Result;
         Assert.Null(result.Violation);

@@ -5,6 +5,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -107,9 +108,9 @@ public sealed class PlanTests
             Faults =
             [
                 new PlannedFault(
-                    TimeSpan.FromMilliseconds(400), FaultKind.Crash, FaultTarget.Leader, 0, TimeSpan.FromMilliseconds(300), -5),
+                    TimeSpan.FromMilliseconds(400), MachineFaultKind.Crash, FaultTarget.Leader, 0, TimeSpan.FromMilliseconds(300), -5),
                 new PlannedFault(
-                    TimeSpan.FromMilliseconds(900), FaultKind.Pause, FaultTarget.Follower, 1, TimeSpan.FromMilliseconds(100), 0),
+                    TimeSpan.FromMilliseconds(900), MachineFaultKind.Pause, FaultTarget.Follower, 1, TimeSpan.FromMilliseconds(100), 0),
             ],
         };
         FailingCase made = FailingCase.Of(77, plan);

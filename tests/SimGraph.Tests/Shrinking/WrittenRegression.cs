@@ -4,6 +4,7 @@ using SimGraph.Replication;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -30,8 +31,8 @@ public sealed class WrittenRegression
             },
             Faults =
             [
-                new PlannedFault(TimeSpan.FromMilliseconds(400), FaultKind.Crash, FaultTarget.Leader, 0, TimeSpan.FromMilliseconds(300), -5),
-                new PlannedFault(TimeSpan.FromMilliseconds(900), FaultKind.Pause, FaultTarget.Follower, 1, TimeSpan.FromMilliseconds(100), 0),
+                new PlannedFault(TimeSpan.FromMilliseconds(400), MachineFaultKind.Crash, FaultTarget.Leader, 0, TimeSpan.FromMilliseconds(300), -5),
+                new PlannedFault(TimeSpan.FromMilliseconds(900), MachineFaultKind.Pause, FaultTarget.Follower, 1, TimeSpan.FromMilliseconds(100), 0),
             ],
         };
         Violation? violation = new ClusterScenario().Run(new ScenarioRequest { Seed = 77UL, Choices = FixedSites.Of(

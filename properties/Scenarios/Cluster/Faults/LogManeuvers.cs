@@ -8,6 +8,7 @@ using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace;
@@ -16,7 +17,7 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Properties.Cluster.Faults;
 
 /// <summary>Plays the maneuvers of a plan, one after the other.</summary>
-internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster, NodeFaults faults)
+internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster, ClusterFaultPlayer faults)
 {
     /// <summary>The event at which the log, commit index or role of a node has changed.</summary>
     public const string NodeChanged = "node-changed";
@@ -68,7 +69,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     {
         ulong term = cluster.Elections.NewestTerm;
         ClusterNode? successor = null;
-        faults.CutFromPeers(former);
+        faults.CutPeerLinks(former);
         bool isSucceeded = await HappensAsync(
             () =>
                 cluster.Commits.At(cluster.Commits.Newest).Term > term && (successor = cluster.Leader) is not null && successor != former,
@@ -76,12 +77,12 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
             cancellationToken);
         if (!isSucceeded)
         {
-            faults.RejoinPeers(former);
+            faults.HealPeerLinks(former);
             return false;
         }
 
-        await faults.DownAsync([successor!], static machine => machine.Crash(), duration, cancellationToken);
-        faults.RejoinPeers(successor!);
+        await faults.PlayAsync(new(MachineFaultKind.Crash, successor!.Machine, successor.Machine, duration), cancellationToken);
+        faults.HealPeerLinks(successor!);
         return true;
     }
 
@@ -89,7 +90,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     {
         ulong firstTerm = cluster.Elections.NewestTerm;
         ClusterNode? second = null;
-        faults.CutFromPeers(first);
+        faults.CutPeerLinks(first);
 
         // The second is cut off when its first entry is on its own disk, and before it has sent it.
         bool alternates =
@@ -108,7 +109,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         first.IsHeldDown = true;
         first.Machine.Crash();
         Rejoin(first, second);
-        await faults.UpAsync([first], duration, cancellationToken);
+        await faults.RecoverAsync([first.Machine], duration, cancellationToken);
         return true;
     }
 
@@ -151,7 +152,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         ulong term = cluster.Elections.NewestTerm;
         former.ClockCrawls = true;
         former.Machine.Clock.SetDrift(former.Machine, CrawlPartsPerMillion);
-        faults.CutFromPeers(former);
+        faults.CutPeerLinks(former);
         try
         {
             bool isSucceeded = await HappensAsync(
@@ -163,7 +164,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         {
             former.Machine.Clock.SetDrift(former.Machine, partsPerMillion: 0);
             former.ClockCrawls = false;
-            faults.RejoinPeers(former);
+            faults.HealPeerLinks(former);
         }
     }
 
@@ -178,7 +179,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
 
         ClusterNode decisive = followers[0];
         ClusterNode[] rest = followers[needed..];
-        Array.ForEach(rest, faults.CutFromPeers);
+        Array.ForEach(rest, faults.CutPeerLinks);
 
         // Shorter than the leader waits for its quorum.
         TimeSpan stall = plan.ElectionTimeout / 2;
@@ -188,11 +189,11 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         if (waits)
         {
             await harness.Clock.DelayAsync(plan.Network.LatencyBase * 2, cancellationToken);
-            await faults.StopAsync(decisive, plan.StopLimit);
+            await faults.EndAsync(MachineFaultKind.Stop, decisive.Machine);
         }
 
-        Array.ForEach(rest, faults.RejoinPeers);
-        await faults.UpAsync(waits ? [decisive] : [], duration, cancellationToken);
+        Array.ForEach(rest, faults.HealPeerLinks);
+        await faults.RecoverAsync(waits ? [decisive.Machine] : [], duration, cancellationToken);
         return waits;
     }
 
@@ -228,10 +229,10 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         // A stop waits for the state. Only one that is late refuses the requests.
         TimeSpan duringStop = leader.Options.StopLimit * (3 * harness.Random.Get("maneuver.hang").NextDouble());
         leader.HangDisk((plan.ElectionTimeout * 3) + duringStop, leader.Options.State.Tree.Folder);
-        await faults.UpAsync([follower], plan.ElectionTimeout, cancellationToken);
+        await faults.RecoverAsync([follower.Machine], plan.ElectionTimeout, cancellationToken);
         await harness.Clock.DelayAsync(plan.ElectionTimeout * 2, cancellationToken);
-        await faults.StopAsync(leader, plan.StopLimit);
-        await faults.UpAsync([leader], plan.ElectionTimeout, cancellationToken);
+        await faults.EndAsync(MachineFaultKind.Stop, leader.Machine);
+        await faults.RecoverAsync([leader.Machine], plan.ElectionTimeout, cancellationToken);
         return leads;
     }
 
@@ -276,16 +277,16 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     /// <summary>Cuts one node off and lets another, which was cut off, join the rest.</summary>
     private void Replace(ClusterNode gone, ClusterNode by)
     {
-        faults.RejoinPeers(by);
-        faults.CutFromPeers(gone);
+        faults.HealPeerLinks(by);
+        faults.CutPeerLinks(gone);
     }
 
     private void Rejoin(ClusterNode first, ClusterNode? second)
     {
-        faults.RejoinPeers(first);
+        faults.HealPeerLinks(first);
         if (second is not null)
         {
-            faults.RejoinPeers(second);
+            faults.HealPeerLinks(second);
         }
     }
 }

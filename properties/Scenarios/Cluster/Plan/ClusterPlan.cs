@@ -137,7 +137,7 @@ public sealed record ClusterPlan
     public IReadOnlyList<PlannedFault> Faults { get; init; } = [];
 
     /// <summary>Faults that wait for events.</summary>
-    public IReadOnlyList<TriggeredFault<FaultKind>> Triggers { get; init; } = [];
+    public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
 
     /// <summary>Whether the nodes keep only one session for each client, and short-lived clients evict them.</summary>
     public bool EvictsSessions { get; init; }

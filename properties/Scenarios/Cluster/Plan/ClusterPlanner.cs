@@ -178,8 +178,7 @@ public sealed class ClusterPlanner
 
     private List<PlannedFault> DrawScript(ClusterPlan plan)
     {
-        var kinds = Enum.GetValues<FaultKind>().Except(SeparateDraws.Kinds).Except(SiteFaults.Kinds)
-            .Where(kind => _faults.Enabled($"script.{kind}")).ToList();
+        var kinds = ClusterFaults.Scripted.Where(kind => _faults.Enabled($"script.{ClusterFaults.All.KeyOf(kind)}")).ToList();
         var script = new List<PlannedFault>();
         if (kinds.Count == 0)
         {
@@ -191,7 +190,7 @@ public sealed class ClusterPlanner
         double at = 200 + Draw("script.first", 2_000);
         while (at < plan.SafetyTime.TotalMilliseconds)
         {
-            FaultKind kind = kinds[Draw("script.kind", kinds.Count)];
+            MachineFaultKind kind = kinds[Draw("script.kind", kinds.Count)];
             int half = Draw("script.target", 4);
             FaultTarget target = half == 0 ? FaultTarget.Numbered : half == 1 ? FaultTarget.Follower : FaultTarget.Leader;
             script.Add(new PlannedFault(

@@ -1,7 +1,6 @@
 // What is drawn after everything else, each thing by names of its own: whether a run has it changes nothing else in its plan, so a new
 // kind of fault leaves the seeds as they are.
 
-using System.Collections.Immutable;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
@@ -31,12 +30,6 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     // Long enough for the leader to cut its log after the last entry of an absent follower.
     private static readonly TimeSpan AbsenceTime = TimeSpan.FromSeconds(8);
 
-    private static readonly ImmutableArray<FaultKind> TriggeredKinds = [.. Enum.GetValues<FaultKind>().Except(SiteFaults.Kinds)];
-
-    /// <summary>The kinds of faults that are drawn here, and not with the rest of the script.</summary>
-    public static IReadOnlyList<FaultKind> Kinds { get; } =
-        [FaultKind.Suspend, FaultKind.StartTwice, FaultKind.FailingDevice, FaultKind.NamesFail];
-
     /// <summary>Adds them to some of the runs with faults.</summary>
     public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan
         : draw("state-stalls", 20) == 0 ? StallState(plan)
@@ -47,7 +40,8 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
 
     private ClusterPlan AddTriggers(ClusterPlan plan) => IsCalm(plan) ? plan : plan with
     {
-        Triggers = new FaultDraws(profile, draw).AtEvents(plan.SafetyTime, ClusterProbes.OfNodes, TriggeredKinds),
+        Triggers = new FaultDraws(profile, draw)
+            .AtEvents(plan.SafetyTime, ClusterProbes.OfNodes, [.. ClusterFaults.Scripted, .. ClusterFaults.Separate]),
     };
 
     private ClusterPlan AddSites(ClusterPlan plan) => IsCalm(plan) ? plan : SiteFaults.AddTo(plan, profile, draw);
@@ -126,9 +120,9 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     private ClusterPlan AddFaults(ClusterPlan plan)
     {
         var added = new List<PlannedFault>();
-        foreach (FaultKind kind in IsCalm(plan) ? [] : Kinds)
+        foreach (MachineFaultKind kind in IsCalm(plan) ? [] : ClusterFaults.Separate)
         {
-            if (profile is Profiles.Brutal or Profiles.Lite || draw($"separate.{kind}", 6) == 0)
+            if (profile is Profiles.Brutal or Profiles.Lite || draw($"separate.{ClusterFaults.All.KeyOf(kind)}", 6) == 0)
             {
                 AddLines(plan, kind, added);
             }
@@ -158,17 +152,18 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         };
     }
 
-    private void AddLines(ClusterPlan plan, FaultKind kind, List<PlannedFault> added)
+    private void AddLines(ClusterPlan plan, MachineFaultKind kind, List<PlannedFault> added)
     {
-        for (int left = 1 + draw($"separate.{kind}.lines", LinesMax); left > 0; left--)
+        string key = ClusterFaults.All.KeyOf(kind);
+        for (int left = 1 + draw($"separate.{key}.lines", LinesMax); left > 0; left--)
         {
             added.Add(new PlannedFault(
-                TimeSpan.FromMilliseconds(draw($"separate.{kind}.at", (int)plan.SafetyTime.TotalMilliseconds)),
+                TimeSpan.FromMilliseconds(draw($"separate.{key}.at", (int)plan.SafetyTime.TotalMilliseconds)),
                 kind,
-                draw($"separate.{kind}.target", 3) == 0 ? FaultTarget.Numbered : FaultTarget.Leader,
-                draw($"separate.{kind}.ordinal", 7),
-                plan.ElectionTimeout * ((1 + draw($"separate.{kind}.duration", DurationElectionTimeoutsMax * 10)) / 10.0),
-                draw($"separate.{kind}.amount", 2 * AmountMax) - AmountMax));
+                draw($"separate.{key}.target", 3) == 0 ? FaultTarget.Numbered : FaultTarget.Leader,
+                draw($"separate.{key}.ordinal", 7),
+                plan.ElectionTimeout * ((1 + draw($"separate.{key}.duration", DurationElectionTimeoutsMax * 10)) / 10.0),
+                draw($"separate.{key}.amount", 2 * AmountMax) - AmountMax));
         }
     }
 

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Faults;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties.Cluster.Plan;
 
@@ -10,17 +11,14 @@ internal static class SiteFaults
     // Without faults and pauses, clients write so much that one run can take minutes.
     private static readonly TimeSpan ThinkTimeMin = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>The kinds of faults that occur only at sites.</summary>
-    public static IReadOnlyList<FaultKind> Kinds { get; } = [FaultKind.FailedDiskCall, FaultKind.SlowDiskCall, FaultKind.ResetConnections];
-
-    public static IReadOnlyList<TriggeredFault<FaultKind>> Draw(FaultDraws faults, TimeSpan during) => faults.AtRareSites(
+    public static IReadOnlyList<TriggeredFault<MachineFaultKind>> Draw(FaultDraws faults, TimeSpan during) => faults.AtRareSites(
         during,
-        [FaultKind.FailedDiskCall, FaultKind.SlowDiskCall, FaultKind.Crash, FaultKind.PowerLoss, FaultKind.GracefulRestart],
-        [FaultKind.ResetConnections, FaultKind.ResetConnections, FaultKind.Crash, FaultKind.GracefulRestart, FaultKind.CutFromPeers]);
+        [FailedDiskCall, SlowDiskCall, Crash, PowerLoss, Stop],
+        [ResetConnections, ResetConnections, Crash, Stop, CutFromPeers]);
 
     public static ClusterPlan AddTo(ClusterPlan plan, string profile, Func<string, int, int> draw)
     {
-        IReadOnlyList<TriggeredFault<FaultKind>> faults = Draw(new FaultDraws(profile, draw), plan.SafetyTime);
+        IReadOnlyList<TriggeredFault<MachineFaultKind>> faults = Draw(new FaultDraws(profile, draw), plan.SafetyTime);
         if (faults.Count == 0 || plan.Nodes < 3 || draw("sites.alone", 4) != 1)
         {
             return plan with { Triggers = [.. plan.Triggers, .. faults] };

@@ -14,6 +14,7 @@ namespace SimGraph.Simulation.Exploration.Guidance;
 public sealed class GuidedCampaign
 {
     private const int BatchLength = 32;
+    private const int CorpusMax = 1_000;
     private const ulong VariantSalt = 0x677569646564;
 
     /// <summary>Equal to the default of <see cref="ExplorerOptions.RunTimeMax"/> for a single run.</summary>
@@ -21,10 +22,9 @@ public sealed class GuidedCampaign
 
     private readonly IPlannedScenario _scenario;
     private readonly GuidedOptions _options;
-    private readonly GuidedCorpus _corpus = new();
+    private readonly GuidedCorpus _corpus = new(CorpusMax);
     private readonly PairCensus _census = new();
     private readonly HashSet<ushort> _pairs = [];
-    private readonly HashSet<int> _levels = [];
     private readonly List<GuidedFinding> _findings = [];
     private readonly Stopwatch _clock = new();
     private long _created;
@@ -89,24 +89,14 @@ public sealed class GuidedCampaign
     private GuidedCandidate Next()
     {
         var draws = new PlanChoices(new SeededChoices(Seeds.Derive(_options.FromSeed ^ VariantSalt, (ulong)_created++)));
+        ulong seed = Seeds.Derive(_options.FromSeed, (ulong)_created);
         return _corpus.Count == 0 || draws.Draw("fresh", 100) < _options.FreshPercent
             ? new GuidedCandidate(Fresh(_options.FromSeed + (ulong)_fresh++), IsFresh: true)
-            : new GuidedCandidate(Variant(_corpus.Choose(draws), draws), IsFresh: false);
+            : new GuidedCandidate(GuidedCorpus.Vary(() => _corpus.Choose(draws), Fresh, seed, draws), IsFresh: false);
     }
 
     private FailingCase Fresh(ulong seed) =>
         FailingCase.Of(seed, _scenario.Plan(new ScenarioRequest { Seed = seed, Profile = _options.Profile }));
-
-    private FailingCase Variant(FailingCase kept, PlanChoices draws)
-    {
-        ulong seed = Seeds.Derive(_options.FromSeed, (ulong)_created);
-        return draws.Draw("variant", 3) switch
-        {
-            0 => kept with { Seed = seed },
-            1 => kept with { Plan = PlanCrossing.Cross(kept.Plan, Fresh(seed).Plan, draws) },
-            _ => kept with { Seed = seed, Plan = PlanCrossing.Cross(kept.Plan, _corpus.Choose(draws).Plan, draws) },
-        };
-    }
 
     private (RunDigest Run, Coverage Shown) RunOnce(GuidedCandidate candidate, CancellationToken cancellation)
     {
@@ -145,19 +135,12 @@ public sealed class GuidedCampaign
         }
 
         int pairsBefore = _pairs.Count;
-        int levelsBefore = _levels.Count;
         _pairs.UnionWith(shown.Pairs);
-        _levels.UnionWith(shown.Levels);
-        bool isNewPair = _pairs.Count > pairsBefore;
-        bool isNewLevel = _levels.Count > levelsBefore;
-        _lastNew = isNewPair ? _runs : _lastNew;
+        _lastNew = _pairs.Count > pairsBefore ? _runs : _lastNew;
+        _corpus.Offer(candidate.Case, shown, hasPassed: run.Violation is null);
         if (run.Violation is { } violation)
         {
             CountViolation(candidate, run, violation);
-        }
-        else if (isNewPair || isNewLevel)
-        {
-            _corpus.Add(candidate.Case);
         }
     }
 

@@ -1,40 +1,79 @@
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Exploration.Guidance;
 
-/// <summary>The runs that added coverage. Not thread-safe.</summary>
-internal sealed class GuidedCorpus
+/// <summary>Keeps the runs that reached new coverage, for <c>guide</c> and for the guided turns of <c>soak</c>. Thread-safe.</summary>
+internal sealed class GuidedCorpus(int capacity)
 {
-    private const int EntriesMax = 1_000;
+    private readonly Lock _gate = new();
+    private readonly HashSet<int> _levels = [];
     private readonly List<Entry> _entries = [];
 
     public int Count => _entries.Count;
 
-    public void Add(FailingCase shown)
+    /// <summary>Derives a run from a kept one: its plan with a new seed, or its plan crossed with a fresh or another kept plan.</summary>
+    public static FailingCase Vary(Func<FailingCase> choose, Func<ulong, FailingCase> fresh, ulong seed, PlanChoices draws)
     {
-        if (_entries.Count == EntriesMax)
+        FailingCase kept = choose();
+        return draws.Draw("variant", 3) switch
         {
-            // Evict the entry that was chosen most often, and the oldest one in a tie.
-            _entries.Remove(_entries.MaxBy(static entry => entry.Chosen)!);
-        }
-
-        _entries.Add(new Entry(shown));
+            0 => kept with { Seed = seed },
+            1 => kept with { Plan = PlanCrossing.Cross(kept.Plan, fresh(seed).Plan, draws) },
+            _ => kept with { Seed = seed, Plan = PlanCrossing.Cross(kept.Plan, choose().Plan, draws) },
+        };
     }
 
-    /// <summary>Draws two entries and returns the one that was chosen less often. The corpus must not be empty.</summary>
+    /// <summary>Keeps a run if it passed, and reached a level of coverage that no earlier run reached.</summary>
+    public void Offer(FailingCase run, Coverage coverage, bool hasPassed)
+    {
+        lock (_gate)
+        {
+            int before = _levels.Count;
+            _levels.UnionWith(coverage.Levels);
+            if (!hasPassed || _levels.Count == before)
+            {
+                return;
+            }
+
+            if (_entries.Count == capacity)
+            {
+                // Evicts the oldest of the entries that were chosen most often.
+                _entries.Remove(_entries.MaxBy(static entry => entry.Chosen)!);
+            }
+
+            _entries.Add(new Entry(run));
+        }
+    }
+
+    /// <summary>Draws two entries, and returns the one that was chosen less often. The corpus must not be empty.</summary>
     public FailingCase Choose(PlanChoices draws)
     {
-        Entry one = _entries[draws.Draw("corpus", _entries.Count)];
-        Entry two = _entries[draws.Draw("corpus", _entries.Count)];
-        Entry chosen = two.Chosen < one.Chosen ? two : one;
-        chosen.Chosen++;
-        return chosen.Case;
+        lock (_gate)
+        {
+            Entry first = _entries[draws.Draw("corpus", _entries.Count)];
+            Entry second = _entries[draws.Draw("corpus", _entries.Count)];
+            Entry chosen = second.Chosen < first.Chosen ? second : first;
+            chosen.Chosen++;
+            return chosen.Case;
+        }
     }
 
-    private sealed class Entry(FailingCase shown)
+    /// <summary>Removes all entries and returns their seeds, oldest first. Their coverage still counts as reached.</summary>
+    public ulong[] TakeSeeds()
     {
-        public FailingCase Case => shown;
+        lock (_gate)
+        {
+            ulong[] seeds = [.. _entries.Select(static entry => entry.Case.Seed)];
+            _entries.Clear();
+            return seeds;
+        }
+    }
+
+    private sealed class Entry(FailingCase run)
+    {
+        public FailingCase Case => run;
 
         public int Chosen { get; set; }
     }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
@@ -8,7 +9,7 @@ public static class PlanText
 {
     private static readonly JsonSerializerOptions Options = new()
     {
-        Converters = { new JsonStringEnumConverter() },
+        Converters = { new FaultNames(), new JsonStringEnumConverter() },
         RespectRequiredConstructorParameters = true,
     };
 

@@ -1,4 +1,5 @@
 using SimGraph.Properties.Discovery;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -8,9 +9,9 @@ namespace SimGraph.Tests.Properties.Plans;
 public sealed class CrossedPlanTests
 {
     [Theory]
-    [InlineData(DiscoveryFaultKind.Pause)]
-    [InlineData(DiscoveryFaultKind.Isolate)]
-    public void A_fault_of_a_node_that_a_smaller_cluster_lacks_happens_to_another_one(DiscoveryFaultKind kind)
+    [InlineData(MachineFaultKind.Pause)]
+    [InlineData(MachineFaultKind.CutOff)]
+    public void A_fault_of_a_node_that_a_smaller_cluster_lacks_happens_to_another_one(MachineFaultKind kind)
     {
         var plan = new DiscoveryPlan
         {

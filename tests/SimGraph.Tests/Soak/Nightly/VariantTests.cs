@@ -1,5 +1,6 @@
 using SimGraph.Properties.Discovery;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Guidance;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Tests.Guidance;
@@ -14,10 +15,10 @@ public sealed class VariantTests
     public void A_guided_turn_finds_what_no_drawn_plan_shows_and_its_recording_needs_no_corpus()
     {
         var stairs = new StairScenario();
-        var behaviour = new SeenBehaviour();
-        Assert.Empty(Explore(Variant.Parse(Variant.Guide).Apply(stairs, behaviour), 1_000).Violations);
+        var corpus = new GuidedCorpus(Variant.CorpusMax);
+        Assert.Empty(Explore(Variant.Parse(Variant.Guide).Apply(stairs, corpus), 1_000).Violations);
 
-        var variant = Variant.Parse(new Variant(Variant.Guide, behaviour.TakeNovelSeeds()).ToString());
+        var variant = Variant.Parse(new Variant(Variant.Guide, corpus.TakeSeeds()).ToString());
         ViolationGroup found = Assert.Single(Explore(variant.Apply(stairs), 20_000).Violations);
 
         using var folder = new TemporaryFolder();
@@ -38,7 +39,7 @@ public sealed class VariantTests
     [Fact]
     public void A_varied_plan_keeps_a_list_that_has_one_item_for_each_node()
     {
-        var guided = new GuidedRuns(new DiscoveryScenario(), [1, 2, 3, 4], behaviour: null);
+        var guided = new GuidedRuns(new DiscoveryScenario(), [1, 2, 3, 4], corpus: null);
         IEnumerable<DiscoveryPlan> plans = Enumerable.Range(1, 200).Select(seed => (DiscoveryPlan)guided.PlanOf((ulong)seed, "swarm"));
         Assert.All(plans, static plan => Assert.Equal(plan.Nodes, plan.Seeds.Count));
     }

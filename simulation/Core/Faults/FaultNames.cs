@@ -1,0 +1,25 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace SimGraph.Simulation.Faults;
+
+/// <summary>Reads and writes the names of faults. It also accepts the former names that recordings and regression tests contain.</summary>
+internal sealed class FaultNames : JsonConverter<MachineFaultKind>
+{
+    public static MachineFaultKind Parse(string name) => name switch
+    {
+        "GracefulRestart" or "Restart" => MachineFaultKind.Stop,
+        "Isolate" => MachineFaultKind.CutOff,
+        "NamesFail" => MachineFaultKind.DnsFailure,
+        "NamesHang" => MachineFaultKind.DnsStall,
+        "SecondStart" => MachineFaultKind.StartTwice,
+        _ => Enum.IsDefined(typeof(MachineFaultKind), name) ? Enum.Parse<MachineFaultKind>(name)
+            : throw new NotSupportedException($"there is no fault named '{name}'"),
+    };
+
+    public override MachineFaultKind Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        Parse(reader.GetString() ?? "null");
+
+    public override void Write(Utf8JsonWriter writer, MachineFaultKind value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(value.ToString());
+}
