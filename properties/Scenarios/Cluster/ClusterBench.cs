@@ -6,9 +6,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Cluster;
 
-/// <summary>
-/// Three nodes under a stated load, with the time-outs that the product has by default; the faults are those of the profile.
-/// </summary>
+/// <summary>Three nodes under a given load, with the product's default timeouts and the faults of the profile.</summary>
 public sealed class ClusterBench : IClusterBench
 {
     public ScenarioOutcome Run(ScenarioRequest request, ClusterBenchLoad load)

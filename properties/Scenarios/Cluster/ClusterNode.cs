@@ -1,6 +1,3 @@
-// A node of the cluster under test: a machine, the program it boots, and the observer that tells the checkers what the node decides. The
-// supervisor starts a process again that aborted because of its disk, as a service manager would.
-
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Replication;
@@ -15,10 +12,12 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Cluster;
 
-/// <summary>A node of the cluster under test.</summary>
+/// <summary>
+/// A node of the cluster under test: its machine, its program, and the observer that reports its decisions to the checkers.
+/// </summary>
 internal sealed class ClusterNode
 {
-    /// <summary>Entries that leaders write of their own, whatever the log holds.</summary>
+    /// <summary>Room for the entries that a leader appends by itself, even to a full log.</summary>
     private const int LogSlackBytes = 16 * 1024;
 
     private readonly World _world;
@@ -26,7 +25,7 @@ internal sealed class ClusterNode
     private ReplicaOptions _options;
     private bool _bootedBefore;
     private TimeSpan _diskHangsUntil;
-    private bool _wasToldToStop;
+    private bool _isStopRequested;
     private bool _folderMayBeTaken;
     private int _startsBefore;
     private AsyncSignal _inspectionWanted = new();
@@ -45,50 +44,49 @@ internal sealed class ClusterNode
 
     public NodeId Id => _options.Self;
 
-    /// <summary>How it runs.</summary>
     public ReplicaOptions Options => _options;
 
-    /// <summary>The process that was started beside it; null if none ever was.</summary>
+    /// <summary>The second process on the same disk; null if none was ever started.</summary>
     public SecondProcess? Second { get; private set; }
 
     /// <summary>The running node; null while its machine is off.</summary>
     public ReplicaNode? Replica { get; private set; }
 
-    /// <summary>The state that the running process applies to; null until it has recovered.</summary>
+    /// <summary>The state machine of the running process; null until it has recovered.</summary>
     public ReplicatedStateMachine? State { get; private set; }
 
-    /// <summary>True once what <see cref="Inspect"/> asked for was done.</summary>
+    /// <summary>True once the inspection passed to <see cref="Inspect"/> has completed.</summary>
     public bool IsInspected { get; private set; }
 
     /// <summary>True while the script keeps the machine off.</summary>
     public bool IsHeldDown { get; set; }
 
-    /// <summary>Whether the number of entries alone says when its state is flushed: no run holds enough bytes of small commands.</summary>
+    /// <summary>Whether only the number of entries triggers a flush of the state. Small commands never reach the limit in bytes.</summary>
     public bool FlushesByEntries { get; init; }
 
-    /// <summary>Whether its disk may fail it, so that an abort is no violation.</summary>
+    /// <summary>Whether its disk may return errors. An abort because of such an error is not a violation.</summary>
     public bool DiskMayFail { get; set; }
 
-    /// <summary>True while a script slows its clock down so far that its own limits are far from the script's.</summary>
+    /// <summary>True while a maneuver slows its clock so much that its timeouts no longer match those of the script.</summary>
     public bool ClockCrawls { get; set; }
 
-    /// <summary>Says how a node runs that boots again; null: as before.</summary>
+    /// <summary>Changes the options for each restart; null keeps them.</summary>
     public Func<ReplicaOptions, ReplicaOptions>? Relocate { get; init; }
 
-    /// <summary>True once the machine is lost with its disk: it never comes back, as a node without its vote must not.</summary>
+    /// <summary>True once the machine and its disk are destroyed. The node never restarts, because it has forgotten its votes.</summary>
     public bool IsGone { get; private set; }
 
-    /// <summary>The data folder that it had before it lost its disk, until the operator has replaced it; 0 for none.</summary>
+    /// <summary>The identity of the data folder that was lost, until the operator has replaced the node; otherwise 0.</summary>
     public ulong LostFolder { get; private set; }
 
-    /// <summary>True from the moment at which its process is told to stop until that has ended.</summary>
-    public bool IsStopping => _wasToldToStop && Machine.IsOn;
+    /// <summary>True from a stop request until the process has ended.</summary>
+    public bool IsStopping => _isStopRequested && Machine.IsOn;
 
     public void Boot()
     {
         if (!IsGone)
         {
-            _wasToldToStop = false;
+            _isStopRequested = false;
             _folderMayBeTaken = Second is { IsOn: true };
             _startsBefore = Second?.Starts ?? 0;
             State = null;
@@ -98,10 +96,10 @@ internal sealed class ClusterNode
         }
     }
 
-    /// <summary>Starts its program a second time, beside the process that may run.</summary>
+    /// <summary>Starts a second process on the same disk, whether or not the first one runs.</summary>
     public void StartAgain() => (Second ??= new SecondProcess(_world, this)).Start();
 
-    /// <summary>The log in memory must stay within its limit, but for what is not committed where it holds nothing else.</summary>
+    /// <summary>The log in memory may exceed its limit only by one request and the leader's own entries.</summary>
     public void CheckMemory()
     {
         long most = _options.LogBytesMax + _options.RequestBytesMax + LogSlackBytes;
@@ -113,7 +111,7 @@ internal sealed class ClusterNode
         }
     }
 
-    /// <summary>The machine burns down.</summary>
+    /// <summary>Destroys the machine permanently.</summary>
     public void Lose()
     {
         IsGone = true;
@@ -123,11 +121,8 @@ internal sealed class ClusterNode
         State = null;
     }
 
-    /// <summary>
-    /// The disk is lost. The node starts again on an empty one, with the options that it was founded with, and as if nothing had
-    /// happened.
-    /// </summary>
-    /// <param name="folder">What the membership says of its data folder.</param>
+    /// <summary>Replaces the disk. The node restarts on the empty one with its original options.</summary>
+    /// <param name="folder">The identity of its data folder in the membership.</param>
     public void LoseDisk(ulong folder)
     {
         LostFolder = folder;
@@ -139,23 +134,22 @@ internal sealed class ClusterNode
         _cluster.Memberships.Forget(Id);
     }
 
-    /// <summary>The operator has replaced the node that had lost its disk.</summary>
     public void Replaced()
     {
         LostFolder = 0;
         _cluster.Logs.Replace(Id);
     }
 
-    /// <summary>Stops it gracefully within the limit, and as much later as its disk still hangs.</summary>
+    /// <summary>Stops the node gracefully. The timeout is extended by the time for which its disk still hangs.</summary>
     public Task StopAsync(TimeSpan limit)
     {
-        _wasToldToStop = true;
+        _isStopRequested = true;
         return Machine.StopAsync(DiskHangs ? limit + (_diskHangsUntil - _world.Now) : limit);
     }
 
     public bool DiskHangs => _diskHangsUntil > _world.Now;
 
-    /// <summary>Its disk, or one folder of it, answers nothing for so long.</summary>
+    /// <summary>Stalls the disk, or one folder of it.</summary>
     public void HangDisk(TimeSpan time, string? folder = null)
     {
         TimeSpan until = _world.Now + time;
@@ -170,7 +164,7 @@ internal sealed class ClusterNode
         }
     }
 
-    /// <summary>Lets the running process look at its own state.</summary>
+    /// <summary>Runs an inspection of the state inside the running process.</summary>
     public void Inspect(Func<ReplicatedStateMachine, CancellationToken, Task> inspection)
     {
         _inspection = inspection;
@@ -203,7 +197,7 @@ internal sealed class ClusterNode
             stop);
     }
 
-    /// <summary>A stop that a hung disk made late says so and is asked for again: once the disk answers it comes to its end.</summary>
+    /// <summary>Repeats a stop that timed out because the disk hung. It must complete once the disk responds.</summary>
     private async Task StopReplicaAsync(IPlatform platform, ReplicaNode replica, Random random)
     {
         while (true)
@@ -229,7 +223,7 @@ internal sealed class ClusterNode
         IsInspected = true;
     }
 
-    /// <summary>A node that has stopped stays so, and says so: one that seemed to start again would accept what it never sends.</summary>
+    /// <summary>A stopped node must refuse to start again. Otherwise it would accept requests that it never processes.</summary>
     private async Task RefuseStartAsync(ReplicaNode replica)
     {
         try
@@ -240,7 +234,7 @@ internal sealed class ClusterNode
         }
         catch (OperationCanceledException)
         {
-            // As it must be.
+            // Expected.
         }
     }
 
@@ -282,7 +276,7 @@ internal sealed class ClusterNode
             Check();
             if (node.LostFolder == 0 || index > 0)
             {
-                // What a node without its disk takes for the membership decides nothing.
+                // A node that has lost its disk falls back to its initial membership, which must not count.
                 node._cluster.Memberships.Follow(node.Id, membership, index);
             }
         }
@@ -329,7 +323,7 @@ internal sealed class ClusterNode
             node._cluster.Commits.SnapshotInstalled(node.Id, position, state);
         }
 
-        /// <summary>Only a chance point may let a state be flushed sooner than the options say.</summary>
+        /// <summary>Only a chance point may cause a flush earlier than the options specify.</summary>
         private void CheckFlushIsDue(LogPosition position)
         {
             if (_flushed is { } before && node.FlushesByEntries && !node._world.Options.ChancePoints
@@ -338,7 +332,7 @@ internal sealed class ClusterNode
                 node._world.Fail(
                     ViolationClass.Safety, "state.flushed-too-soon",
                     $"node {node.Id.Value} flushed its state at entry {before.Index} and at {position.Index}, where "
-                        + $"{node._options.FlushEntries} entries must lie between");
+                        + $"{node._options.FlushEntries} entries must lie in between");
             }
 
             _flushed = position;

@@ -1,6 +1,6 @@
-// The operator of the cluster under test: a program on a machine of its own that plays the operator's script with the administrator's
-// client. It is sane: it takes one machine's disk away only while the others can go on without it, and removes the dead before anything
-// else. What it is told nothing about, it asks again.
+// A program on its own machine that changes the cluster through the administrator's client. It acts responsibly: it destroys a disk only
+// while the other nodes can continue without it, and it removes dead members before any other change. It repeats requests whose outcome is
+// unknown.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Plan;
@@ -21,10 +21,9 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
 
     public Machine Machine => machine;
 
-    /// <summary>Why its last attempt to promote somebody failed.</summary>
+    /// <summary>Why the last attempt to promote a learner failed.</summary>
     public string LastRefusal { get; private set; } = "nothing";
 
-    /// <summary>Plays the script until it is asked to stop.</summary>
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         await using var watching = new TaskScope(platform.Tasks, "watching");
@@ -51,7 +50,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         await administrator.StopAsync();
     }
 
-    /// <summary>Gives every learner that lives its vote, for as long as that takes.</summary>
+    /// <summary>Promotes every live learner, and retries until that succeeds.</summary>
     public async Task PromoteAllAsync(IPlatform platform, CancellationToken stop)
     {
         var administrator = new ClusterAdministrator(platform, cluster.Client);
@@ -59,7 +58,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         {
             try
             {
-                Membership members = (await AskAsync(administrator.DescribeAsync(stop))).Membership;
+                Membership members = (await CheckAnswerAsync(administrator.DescribeAsync(stop))).Membership;
                 if (WithoutDisk is { } renewed)
                 {
                     await RenewAsync(administrator, members, renewed, stop);
@@ -73,7 +72,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
                     break;
                 }
 
-                await AskAsync(administrator.PromoteAsync(learner.Id, stop));
+                await CheckAnswerAsync(administrator.PromoteAsync(learner.Id, stop));
                 Done("promoted at last", learner);
             }
             catch (Exception exception) when (exception is TimeoutException or RequestRefusedException)
@@ -90,7 +89,9 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         await administrator.StopAsync();
     }
 
-    /// <summary>A second client only asks for the membership. So it stays with a former leader while the first one changes that.</summary>
+    /// <summary>
+    /// A second client only reads the membership, so it stays connected to a former leader while the first client makes changes.
+    /// </summary>
     private async Task WatchAsync(IPlatform platform, CancellationToken stop)
     {
         var administrator = new ClusterAdministrator(platform, cluster.Client);
@@ -101,7 +102,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
                 await platform.Clock.DelayAsync(plan.ElectionTimeout / 2, stop);
                 try
                 {
-                    await AskAsync(administrator.DescribeAsync(stop));
+                    await CheckAnswerAsync(administrator.DescribeAsync(stop));
                 }
                 catch (Exception exception) when (exception is TimeoutException or RequestRefusedException)
                 {
@@ -119,10 +120,10 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     {
         try
         {
-            Membership members = (await AskAsync(administrator.DescribeAsync(stop))).Membership;
+            Membership members = (await CheckAnswerAsync(administrator.DescribeAsync(stop))).Membership;
             if (members.Voters.FirstOrDefault(voter => NodeOf(voter).IsGone) is { } dead)
             {
-                await AskAsync(administrator.RemoveAsync(dead.Id, stop));
+                await CheckAnswerAsync(administrator.RemoveAsync(dead.Id, stop));
                 Done("removed the dead", dead);
                 return;
             }
@@ -137,7 +138,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         }
         catch (Exception exception) when (exception is TimeoutException or RequestRefusedException)
         {
-            // The next line begins with what the cluster says by then.
+            // The next change starts from the membership that the cluster reports then.
             world.Count("operator.failures");
         }
     }
@@ -152,7 +153,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
                 break;
             case ChangeKind.Replace when members.Voters.Length >= 3:
                 NodeOf(chosen).Lose();
-                await AskAsync(administrator.RemoveAsync(chosen.Id, stop));
+                await CheckAnswerAsync(administrator.RemoveAsync(chosen.Id, stop));
                 Done("removed the dead", chosen);
                 await GrowAsync(administrator, members, stop);
                 break;
@@ -161,11 +162,11 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
                 await RenewAsync(administrator, members, NodeOf(chosen), stop);
                 break;
             case ChangeKind.Remove when members.Voters.Length >= 2:
-                await AskAsync(administrator.RemoveAsync(chosen.Id, stop));
+                await CheckAnswerAsync(administrator.RemoveAsync(chosen.Id, stop));
                 Done("removed", chosen);
                 break;
             case ChangeKind.RemoveLeader when members.Voters.Length >= 2 && cluster.Leader is { } leader && members.IsVoter(leader.Id):
-                await AskAsync(administrator.RemoveAsync(leader.Id, stop));
+                await CheckAnswerAsync(administrator.RemoveAsync(leader.Id, stop));
                 Done("removed the leader", members.Find(leader.Id)!);
                 break;
             case ChangeKind.Transfer:
@@ -177,12 +178,12 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         }
     }
 
-    /// <summary>The node that runs without the data that the cluster expects of it; one at a time.</summary>
+    /// <summary>The node that has lost its disk and is not replaced yet. There is at most one.</summary>
     private ClusterNode? WithoutDisk => cluster.Nodes.FirstOrDefault(static node => node.LostFolder != 0);
 
     /// <summary>
-    /// Every node must know the data folders of the voters that it counts: one that does not takes a node without its disk for a founder.
-    /// A sole founder on an empty disk is a cluster of its own at once.
+    /// Every node must know the data folders of its voters, or it mistakes a node with an empty disk for a founder. A sole founder with an
+    /// empty disk would form a new cluster at once.
     /// </summary>
     private bool MayLoseDisk(Membership members) =>
         members.Voters.Length >= 3 && cluster.Founders.Count > 1 && cluster.Nodes.All(node => node.IsGone || KnowsFolders(node));
@@ -191,26 +192,26 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         ? followed.Membership.Voters.All(static voter => voter.Incarnation != 0)
         : !cluster.Founders.Contains(node);
 
-    /// <summary>Goes on where an attempt before broke off.</summary>
+    /// <summary>Replaces a node that has lost its disk. It resumes an earlier attempt that was interrupted.</summary>
     private async Task RenewAsync(ClusterAdministrator administrator, Membership members, ClusterNode renewed, CancellationToken stop)
     {
         if (members.Find(renewed.Id) is { } former && former.Incarnation == renewed.LostFolder)
         {
-            members = (await AskAsync(administrator.RemoveAsync(renewed.Id, stop))).Membership;
+            members = (await CheckAnswerAsync(administrator.RemoveAsync(renewed.Id, stop))).Membership;
         }
 
         if (!members.Contains(renewed.Id))
         {
             byte priority = ClusterUnderTest.PriorityOf(plan, renewed.Id);
-            await AskAsync(administrator.AddLearnerAsync(renewed.Id, ClusterUnderTest.AddressOf(renewed.Id.Value), priority, stop));
+            await CheckAnswerAsync(administrator.AddLearnerAsync(renewed.Id, ClusterUnderTest.AddressOf(renewed.Id.Value), priority, stop));
         }
 
-        members = (await AskAsync(administrator.PromoteAsync(renewed.Id, stop))).Membership;
+        members = (await CheckAnswerAsync(administrator.PromoteAsync(renewed.Id, stop))).Membership;
         renewed.Replaced();
         Done("replaced the disk", members.Find(renewed.Id)!);
     }
 
-    /// <summary>A learner that waits for its vote comes first, then the next spare.</summary>
+    /// <summary>Promotes a waiting learner, or else adds and promotes the next spare.</summary>
     private async Task GrowAsync(ClusterAdministrator administrator, Membership members, CancellationToken stop)
     {
         Member? learner = members.Learners.FirstOrDefault();
@@ -224,28 +225,30 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
             }
 
             byte priority = ClusterUnderTest.PriorityOf(plan, spare.Id);
-            learner = (await AskAsync(administrator.AddLearnerAsync(spare.Id, ClusterUnderTest.AddressOf(spare.Id.Value), priority, stop)))
+            learner = (await CheckAnswerAsync(administrator.AddLearnerAsync(spare.Id, ClusterUnderTest.AddressOf(spare.Id.Value), priority, stop)))
                 .Membership.Find(spare.Id);
         }
 
         if (learner is not null)
         {
-            await AskAsync(administrator.PromoteAsync(learner.Id, stop));
+            await CheckAnswerAsync(administrator.PromoteAsync(learner.Id, stop));
             Done("promoted", learner);
         }
     }
 
-    /// <summary>What the cluster says about itself is committed, and not older than what was committed when it was asked.</summary>
-    private async Task<ClusterDescription> AskAsync(Task<ClusterDescription> asked)
+    /// <summary>
+    /// Checks that the reported membership is committed, and not older than the one that was committed at the time of the request.
+    /// </summary>
+    private async Task<ClusterDescription> CheckAnswerAsync(Task<ClusterDescription> request)
     {
         ulong committed = cluster.Commits.MembershipIndex;
-        ClusterDescription described = await asked;
+        ClusterDescription described = await request;
         if (described.Index < committed || described.Index > cluster.Commits.Newest)
         {
             world.Fail(
                 ViolationClass.Safety,
                 "membership.wrong-answer",
-                $"the operator asked after the membership of entry {committed} was committed, and was told that of entry "
+                $"the operator asked after the membership of entry {committed} was committed, and received that of entry "
                     + $"{described.Index}: '{described.Membership}'; entry {cluster.Commits.Newest} is the newest committed one");
         }
 

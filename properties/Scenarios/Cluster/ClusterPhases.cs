@@ -1,5 +1,3 @@
-// What every run with a cluster has: its nodes, clients that write to it, and the faults of its plan.
-
 using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Workload;
@@ -11,7 +9,7 @@ using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Cluster;
 
-/// <summary>The phases of a run with a cluster. Its machines are the nodes.</summary>
+/// <summary>The phases shared by all runs with a cluster: it starts the nodes, the clients and the faults of the plan.</summary>
 internal abstract class ClusterPhases : PhasedRun
 {
     private readonly ClusterPlan _plan;
@@ -33,7 +31,6 @@ internal abstract class ClusterPhases : PhasedRun
 
     protected ClusterUnderTest Cluster { get; }
 
-    /// <summary>What the clients did.</summary>
     protected WorkloadHistory Work { get; }
 
     public override void Boot(Machine machine) => Cluster.NodeOf(machine).Boot();
@@ -62,7 +59,7 @@ internal abstract class ClusterPhases : PhasedRun
 
     protected override Task StopAsync(Machine machine) => Cluster.NodeOf(machine).StopAsync(Times.Stop);
 
-    /// <summary>Every client must get some more operations through. Then it stops.</summary>
+    /// <summary>Waits until every client has completed more operations, and then stops the clients.</summary>
     protected async Task EndWorkAsync()
     {
         _clients.ForEach(static client => client.Workload.GoOn());

@@ -1,9 +1,9 @@
 namespace SimGraph.Properties.Cluster;
 
-/// <summary>What a campaign of some hundred faulty cluster runs must reach, or it proves too little.</summary>
+/// <summary>The probes that a campaign of cluster runs with faults must hit. Otherwise it tests too little.</summary>
 internal static class ClusterProbes
 {
-    /// <summary>A node said that its stop was late.</summary>
+    /// <summary>A node's stop timed out.</summary>
     public const string LateStop = "cluster.stop-late";
 
     /// <summary>A client sent a command near the largest size.</summary>
@@ -15,19 +15,19 @@ internal static class ClusterProbes
     /// <summary>The disk of a running node has begun to fail every flush.</summary>
     public const string DeviceFailed = "cluster.device-failed";
 
-    /// <summary>Names did not resolve when nodes and clients connect by them.</summary>
+    /// <summary>Name lookups failed in a run that connects by name.</summary>
     public const string NamesFailed = "cluster.names-failed";
 
-    /// <summary>In this run, to dispose a connection while it is read from resets it.</summary>
+    /// <summary>In this run, disposing a connection during a read resets it.</summary>
     public const string PendingReadResets = "cluster.pending-read-resets";
 
-    /// <summary>In this run, some connections deliver nothing of what their client sends.</summary>
+    /// <summary>In this run, some connections deliver none of their client's data.</summary>
     public const string MuteConnections = "cluster.mute-connections";
 
-    /// <summary>In this run, a sender that hears nothing gives up as late as on Linux.</summary>
+    /// <summary>In this run, a sender without acknowledgements times out as late as on Linux.</summary>
     public const string LateGiveUp = "cluster.late-give-up";
 
-    /// <summary>A machine was suspended on which a node ran.</summary>
+    /// <summary>The machine of a running node was suspended.</summary>
     public const string Suspended = "cluster.machine-suspended";
 
     public static IReadOnlyList<string> Required { get; } =
@@ -85,7 +85,7 @@ internal static class ClusterProbes
         "wal.tail-cut",
     ];
 
-    /// <summary>The probes that nodes hit, and not clients or the scenario.</summary>
+    /// <summary>The probes that nodes hit, as opposed to clients or the scenario.</summary>
     public static IReadOnlyList<string> OfNodes { get; } =
         [.. Required.Where(static name => name.Split('.')[0] is not ("cluster" or "client"))];
 }

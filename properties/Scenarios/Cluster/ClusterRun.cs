@@ -1,5 +1,5 @@
-// One run of the cluster scenario. Every checker watches while the script plays. Then each client's write must commit within a stated
-// time, all replicas must be equal, and what the clients saw must be linearizable.
+// One run of the cluster scenario. The checkers observe it during the faults. After healing, each client's write must commit within a
+// timeout, all replicas must be equal, and the client history must be linearizable.
 
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
@@ -64,8 +64,8 @@ internal sealed class ClusterRun : ClusterPhases
     }
 
     /// <summary>
-    /// A node that was added must catch up and get its vote, once nobody writes: with a log as short as some runs have it, writers may be
-    /// faster than states are sent.
+    /// An added node must catch up and become a voter. This is checked after the clients have stopped, because with a very short log,
+    /// writers can outpace the transfer of snapshots.
     /// </summary>
     private async Task PromoteLearnersAsync()
     {
@@ -79,7 +79,7 @@ internal sealed class ClusterRun : ClusterPhases
     }
 
     /// <summary>
-    /// Each node reads its whole state and proves its digest from it; one of them is compared with what clients received.
+    /// Each node reads its whole state and verifies its digest. One node's state is also compared with the clients' results.
     /// </summary>
     private async Task InspectAsync()
     {
@@ -97,7 +97,7 @@ internal sealed class ClusterRun : ClusterPhases
 
                 if (node == members[0])
                 {
-                    // Writes whose clients gave up may still be committed, and applied meanwhile.
+                    // Writes that their clients abandoned may still be committed and applied during the audit.
                     using var view = new GraphView(state.Graph);
                     await Work.AuditAsync(view, cancellationToken);
                 }
@@ -106,12 +106,11 @@ internal sealed class ClusterRun : ClusterPhases
 
         await UntilAsync(
             () => members.All(static node => node.IsInspected), "liveness.no-inspection",
-            static () => "a node does not get through its own state");
+            static () => "a node does not finish reading its own state");
     }
 
     /// <summary>
-    /// A state that is never brought into tables keeps its whole log for ever. Operators see it in the node's status, which is therefore
-    /// checked too.
+    /// A state that is never flushed to tables keeps its whole log forever. The check uses the node's status, as operators do.
     /// </summary>
     private async Task FlushStatesAsync()
     {
@@ -125,8 +124,8 @@ internal sealed class ClusterRun : ClusterPhases
     }
 
     /// <summary>
-    /// A connection that outlives its age is one that nobody watches: were it dead or stuck, it would be kept as well. Discovery keeps its
-    /// own for as long as they serve.
+    /// A connection that outlives its age limit is unsupervised, so it would also be kept if it were dead or stuck. Runs with discovery are
+    /// exempt, because discovery keeps its connections as long as they work.
     /// </summary>
     private async Task RenewConnectionsAsync()
     {
@@ -141,7 +140,7 @@ internal sealed class ClusterRun : ClusterPhases
         .SelectMany(static node => node.Machine.Process?.Ledger.Snapshot() ?? [])
         .Where(entry => entry.Kind == LedgerKind.Connection && World.Now - entry.CreatedAt > age && !IsToGoneNode(entry));
 
-    // Only an attempt, which lasts as long as its timeout: no machine answers there any more.
+    // A connection attempt to a destroyed machine lasts until its own timeout.
     private bool IsToGoneNode(LedgerEntry connection) =>
         Cluster.Nodes.Where(static node => node.IsGone).Select(static node => ClusterUnderTest.AddressOf(node.Id.Value))
             .Any(address => connection.Name.EndsWith($" to {address}", StringComparison.Ordinal));

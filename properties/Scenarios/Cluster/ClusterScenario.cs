@@ -6,9 +6,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Cluster;
 
-/// <summary>
-/// 1 to 7 nodes of the graph database and several clients under faults; checked for safety all the time and for liveness after healing.
-/// </summary>
+/// <summary>1 to 7 database nodes and several clients under faults. Safety is checked throughout, and liveness after healing.</summary>
 public sealed class ClusterScenario : WorldScenario<ClusterPlan>
 {
     public override string Name => "cluster";
@@ -18,7 +16,7 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>
 
     public override IReadOnlyList<string> RequiredProbes => ClusterProbes.Required;
 
-    /// <summary>The rarest ones, a torn end of a log for instance, are hit once in about a hundred runs.</summary>
+    /// <summary>The rarest probes, such as a torn end of the log, are hit once in about a hundred runs.</summary>
     public override long RunsForProbes => 2000;
 
     public override ScenarioOutcome Run(ScenarioRequest request, ClusterPlan plan)

@@ -15,7 +15,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Cluster;
 
-/// <summary>The nodes of a run, the checkers that watch them, and ways to name them by role.</summary>
+/// <summary>The nodes of a run and the checkers that observe them.</summary>
 internal sealed class ClusterUnderTest
 {
     private const int Port = 7000;
@@ -65,24 +65,22 @@ internal sealed class ClusterUnderTest
 
     public FollowedMemberships Memberships { get; } = new();
 
-    /// <summary>Those that the cluster begins with.</summary>
+    /// <summary>The initial members.</summary>
     public IReadOnlyList<ClusterNode> Founders { get; }
 
-    /// <summary>Those that the operator may add to it.</summary>
+    /// <summary>The nodes that the operator may add.</summary>
     public IReadOnlyList<ClusterNode> Spares { get; }
 
-    /// <summary>All of them, node i at i - 1.</summary>
+    /// <summary>All nodes; node i has the index i - 1.</summary>
     public IReadOnlyList<ClusterNode> Nodes { get; }
 
-    /// <summary>Those that belong to the cluster by what is committed, and have a disk.</summary>
+    /// <summary>The nodes of the committed membership that have not been destroyed.</summary>
     public IEnumerable<ClusterNode> Members =>
         Nodes.Where(
             node => !node.IsGone && (Commits.Membership is { } membership ? membership.Contains(node.Id) : Founders.Contains(node)));
 
-    /// <summary>Those of them that have a vote.</summary>
     public IEnumerable<ClusterNode> Voters => Members.Where(node => Commits.Membership?.IsVoter(node.Id) ?? true);
 
-    /// <summary>How clients reach the cluster.</summary>
     public ClientOptions Client { get; }
 
     /// <summary>The running node that leads the newest term; null if there is none.</summary>
@@ -97,7 +95,7 @@ internal sealed class ClusterUnderTest
 
     public ClusterNode NodeOf(Machine machine) => Nodes.First(node => node.Machine == machine);
 
-    /// <summary>The node that a line of the script means now.</summary>
+    /// <summary>The node that currently matches the target of a fault.</summary>
     public ClusterNode Resolve(PlannedFault fault)
     {
         ClusterNode? leader = Leader;
@@ -113,11 +111,10 @@ internal sealed class ClusterUnderTest
         }
     }
 
-    /// <summary>What every node is doing, for a report.</summary>
+    /// <summary>The status of every node, for the report of a violation.</summary>
     public string Describe() => string.Join(" | ", Nodes.Select(node =>
         $"n{node.Id.Value}: {(node.Machine.IsOn ? node.Replica?.Status.ToString() ?? "starting" : "off")}"));
 
-    /// <summary>The priority that a plan gives to a node.</summary>
     public static byte PriorityOf(ClusterPlan plan, NodeId node) => (byte)((plan.Priorities >> (2 * (node.Value - 1))) & 3);
 
     public static NetworkAddress AddressOf(int number) => new($"n{number}", Port);
@@ -210,6 +207,6 @@ internal sealed class ClusterUnderTest
         };
     }
 
-    /// <summary>From -1000 to 1000.</summary>
+    /// <summary>Draws a number from -1000 to 1000.</summary>
     private int Within(ChoiceSite site) => (int)_world.Choose(site, _world.Harness, 2001) - 1000;
 }

@@ -1,5 +1,3 @@
-// A node of the discovery scenario: a machine, the program that it boots, and the observer whose calls are checked.
-
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
 using SimGraph.Replication.Discovery;
@@ -13,10 +11,10 @@ namespace SimGraph.Properties.Discovery;
 /// <summary>A node under test, or a clone of one.</summary>
 internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine machine, DiscoveryPlan plan, NodeId id)
 {
-    /// <summary>Port of nodes that are seeds; the others take a new one at every boot.</summary>
+    /// <summary>The port of seed nodes. Other nodes use a new port at every boot.</summary>
     public const int SeedPort = 9200;
 
-    /// <summary>The name that stands for the first node.</summary>
+    /// <summary>The DNS name of the first node.</summary>
     public const string Name = "seed.discovery.test";
 
     private const int UpdateMillisecondsMax = 3_000;
@@ -26,10 +24,10 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
 
     public Machine Machine => machine;
 
-    /// <summary>Its identity; a wiped node needs a new one.</summary>
+    /// <summary>A wiped node needs a new identity.</summary>
     public NodeId Id { get; set; } = id;
 
-    /// <summary>Whether others have it as their seed.</summary>
+    /// <summary>Whether other nodes use this one as a seed.</summary>
     public bool IsSeed { get; init; }
 
     public IReadOnlyList<NetworkAddress> Seeds { get; init; } = [];
@@ -45,7 +43,6 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
     /// <summary>The running service; null while the machine is off or it has not started.</summary>
     public DiscoveryService? Service { get; private set; }
 
-    /// <summary>Checks what the running service says.</summary>
     public DiscoveryWatch? Watch { get; private set; }
 
     public void Boot()
@@ -92,7 +89,7 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
             Service = service;
             Watch = watch;
 
-            // Later updates meet gossip about the earlier ones.
+            // Repeated updates race with gossip about the earlier ones.
             for (int left = 1 + chance.Next(4); left > 0; left--)
             {
                 service.UpdateSelf((MemberRole)(1 + chance.Next(3)), (ulong)_boots, chance.Next(3));
@@ -115,9 +112,7 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
         watch.HasStopped = true;
     }
 
-    /// <summary>
-    /// A service that is stopped while it starts, and before: nothing of it may be left, and it can never be started again.
-    /// </summary>
+    /// <summary>Stops a service while it starts. It must leak nothing, and must refuse to start again.</summary>
     private async Task StartAndStopAsync(IPlatform platform)
     {
         var watch = new DiscoveryWatch(world, platform.Probes, truth, machine, plan);
@@ -142,7 +137,7 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
         }
         catch (OperationCanceledException)
         {
-            // As it must be.
+            // Expected.
         }
     }
 

@@ -1,5 +1,4 @@
-// Draws a plan from the run's choices: the shape, then which kinds of faults the run has at all (swarm testing: Groce and others, 2012),
-// then the script.
+// Draws the shape of the cluster first, then the kinds of faults that the run has (swarm testing: Groce et al., 2012), and then the script.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
@@ -15,7 +14,7 @@ public sealed class DiscoveryPlanner
     private readonly string _profile;
     private readonly FaultDraws _faults;
 
-    /// <param name="choices">Answers the draws.</param>
+    /// <param name="choices">The source of the draws.</param>
     /// <param name="profile">One of <see cref="Profiles"/>.</param>
     public DiscoveryPlanner(PlanChoices choices, string profile)
     {
@@ -25,7 +24,6 @@ public sealed class DiscoveryPlanner
         _faults = new FaultDraws(profile, Draw);
     }
 
-    /// <summary>Draws a plan.</summary>
     public DiscoveryPlan Draw()
     {
         int nodes = 3 + Draw("nodes", 5);
@@ -44,7 +42,7 @@ public sealed class DiscoveryPlanner
         return _profile == Profiles.Performance ? plan : AddFaults(plan);
     }
 
-    /// <summary>Every node but the first is given some of those before it, so that the seeds connect all of them.</summary>
+    /// <summary>Every node but the first has some earlier nodes as seeds, so the seeds connect all nodes.</summary>
     private List<IReadOnlyList<int>> DrawSeeds(int nodes)
     {
         var seeds = new List<IReadOnlyList<int>> { Array.Empty<int>() };

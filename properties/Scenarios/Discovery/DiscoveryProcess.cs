@@ -3,13 +3,13 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Discovery;
 
-/// <summary>One boot of a node, as the scenario knows it: the truth that observers are held to.</summary>
+/// <summary>One boot of a node, as recorded by the scenario. The views of other nodes are checked against it.</summary>
 internal sealed class DiscoveryProcess(Machine machine, MemberRecord record)
 {
     public Machine Machine => machine;
 
     public MemberRecord Record => record;
 
-    /// <summary>What the clock of each machine showed when this process ended, by the machine's index; null while it runs.</summary>
+    /// <summary>The clock of each machine, by its index, when this process ended; null while it runs.</summary>
     public long[]? EndedAt { get; set; }
 }

@@ -1,6 +1,6 @@
-// One run. While the script plays, every running service is compared with the truth ten times a second. Then everything heals, clones are
-// gone, and an operator gives wiped nodes a new identity and restarts those that are fenced; within a stated time every node must see
-// exactly the others, healthy, where they are now.
+// One run of the discovery scenario. During the faults, every running service is compared with the ground truth ten times a second. Then
+// everything heals, the clones end, and an operator gives wiped nodes a new identity and restarts fenced ones. Within a timeout, every node
+// must see exactly the other nodes, healthy and at their current addresses.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
@@ -17,7 +17,7 @@ namespace SimGraph.Properties.Discovery;
 internal sealed class DiscoveryRun : PhasedRun
 {
     private const string RetiredHost = "retired";
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
     private readonly DiscoveryPlan _plan;
     private readonly DiscoveryTruth _truth;
     private readonly List<DiscoveryNode> _nodes = [];
@@ -64,7 +64,7 @@ internal sealed class DiscoveryRun : PhasedRun
     protected override void Start(TaskScope faults)
     {
         BootAll();
-        faults.Run("look", LookAsync);
+        faults.Run("look", CheckNodesAsync);
         faults.Run("name", UpdateNameAsync);
         faults.Run("machines", token => PlayAsync(faults, ofLinks: false, token));
         faults.Run("links", token => PlayAsync(faults, ofLinks: true, token));
@@ -82,7 +82,7 @@ internal sealed class DiscoveryRun : PhasedRun
     protected override async Task RecoverAsync()
     {
         await using var watching = new TaskScope(Harness.Tasks, "watch");
-        watching.Run("look", LookAsync);
+        watching.Run("look", CheckNodesAsync);
         watching.Run("operate", OperateAsync);
         await UntilAsync(() => _nodes.TrueForAll(node => WhatIsMissing(node) is null), "liveness.not-all-see-all", () =>
         {
@@ -102,7 +102,7 @@ internal sealed class DiscoveryRun : PhasedRun
         World.Network.Names.Set(DiscoveryNode.Name, "n1");
     }
 
-    private async Task LookAsync(CancellationToken cancellationToken)
+    private async Task CheckNodesAsync(CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -111,15 +111,15 @@ internal sealed class DiscoveryRun : PhasedRun
                 if (node is { Machine.IsOn: true, Service: not null })
                 {
                     node.Watch!.Look();
-                    LookAtFence(node);
+                    CheckFence(node);
                 }
             }
 
-            await Harness.Clock.DelayAsync(LookInterval, cancellationToken);
+            await Harness.Clock.DelayAsync(CheckInterval, cancellationToken);
         }
     }
 
-    private void LookAtFence(DiscoveryNode node)
+    private void CheckFence(DiscoveryNode node)
     {
         if (node.Service!.FencedBecause is { } reason && !node.IsWiped && _player.Clones.All(clone => clone.Id != node.Id))
         {
@@ -137,7 +137,7 @@ internal sealed class DiscoveryRun : PhasedRun
             DiscoveryFault.Supported.Report(Machines[fault.Node], fault.Kind, fault.Duration, fault);
             if (ofLinks)
             {
-                // One after the other, because a heal of the network heals whatever cut the link.
+                // Link faults must not overlap, because healing a link ends every cut of it.
                 await _player.PlayAsync(fault, cancellationToken);
             }
             else
@@ -147,10 +147,7 @@ internal sealed class DiscoveryRun : PhasedRun
         }
     }
 
-    /// <summary>
-    /// What an operator does who reads the log: a machine that lost its disk gets a new identity, and one that shares its identity is
-    /// restarted.
-    /// </summary>
+    /// <summary>Restarts fenced nodes, as an operator would. A node that has lost its disk gets a new identity.</summary>
     private async Task OperateAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -163,7 +160,7 @@ internal sealed class DiscoveryRun : PhasedRun
                 node.Boot();
             }
 
-            await Harness.Clock.DelayAsync(LookInterval, cancellationToken);
+            await Harness.Clock.DelayAsync(CheckInterval, cancellationToken);
         }
     }
 

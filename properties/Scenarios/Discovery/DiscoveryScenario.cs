@@ -5,7 +5,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Discovery;
 
-/// <summary>3 to 7 nodes find each other by some seeds and watch over each other, under faults, with clones and lost disks.</summary>
+/// <summary>3 to 7 nodes find each other through seeds and detect failures, under faults that include clones and lost disks.</summary>
 public sealed class DiscoveryScenario : WorldScenario<DiscoveryPlan>
 {
     public override string Name => "discovery";

@@ -1,19 +1,18 @@
-// What is true in the world, for the checks: which processes run, since when the others do not, and since when links are cut. Moments are
-// kept as what every machine's own monotonic clock showed, because an observer is held to its own clock.
-
 using SimGraph.Cluster.Discovery;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Discovery;
 
-/// <summary>The truth about processes and links.</summary>
+/// <summary>
+/// The ground truth for the checks: when processes ended, and when links were cut. Each time is stored as a reading of every machine's
+/// monotonic clock, because an observer is judged by its own clock.
+/// </summary>
 internal sealed class DiscoveryTruth(World world)
 {
     private readonly List<DiscoveryProcess> _processes = [];
     private readonly SortedDictionary<(int Observer, int Subject), long[]> _cuts = [];
 
-    /// <summary>A process has started with this record.</summary>
     public DiscoveryProcess Started(Machine machine, MemberRecord record)
     {
         var process = new DiscoveryProcess(machine, record);
@@ -21,7 +20,6 @@ internal sealed class DiscoveryTruth(World world)
         return process;
     }
 
-    /// <summary>The machine's process, if it had one, has ended.</summary>
     public void Ended(Machine machine)
     {
         foreach (DiscoveryProcess process in _processes)
@@ -35,7 +33,7 @@ internal sealed class DiscoveryTruth(World world)
 
     public DiscoveryProcess? Find(MemberRecord record) => _processes.FindLast(process => process.Record.IsSameProcess(record));
 
-    /// <summary>Cuts a link, in both directions or one: an observer needs both.</summary>
+    /// <summary>Cuts a link. A cut in one direction counts for both machines, because an exchange needs both directions.</summary>
     public void Cut(Machine first, Machine second, PartitionDirection direction = PartitionDirection.Both)
     {
         world.Network.Partition(first, second, direction);
@@ -50,10 +48,9 @@ internal sealed class DiscoveryTruth(World world)
         _cuts.Remove((second.Index, first.Index));
     }
 
-    /// <summary>Every link works again.</summary>
     public void ForgetCuts() => _cuts.Clear();
 
-    /// <summary>Since when, on the observer's clock, nothing the subject says can be an answer to the observer; null if it can.</summary>
+    /// <summary>The time, on the observer's clock, since which the subject cannot have answered it; null if it still can.</summary>
     public long? SilentSince(Machine observer, DiscoveryProcess subject)
     {
         long? ended = subject.EndedAt?[observer.Index];
@@ -63,7 +60,7 @@ internal sealed class DiscoveryTruth(World world)
 
     private long[] ReadClocks()
     {
-        // Position 0 is the harness. A machine that joins later observes nothing of before.
+        // Index 0 is the harness. A machine that is added later cannot have observed earlier events.
         long[] clocks = new long[world.Machines.Count + 1];
         foreach (Machine machine in world.Machines)
         {

@@ -1,10 +1,10 @@
-// Holds one running service to the truth. What it must not do:
-// - call a process healthy that cannot have answered it within the failure time on its own clock, because it had ended or a link between
-//   them was cut. Gossip about the dead, old answers and clocks that jump all show here;
-// - call itself anything but alive, or leave itself out;
-// - go back to an older epoch or revision, or follow another machine with the epoch of one that it has heard;
-// - keep for ever whom it does not hear;
-// - tell its observer another story than the members show, or anything after the stop.
+// Checks one running service against the ground truth. The service must not:
+// - report a process as healthy that cannot have answered within the failure timeout, because it had ended or their link was cut.
+// This catches gossip about dead members, stale answers and clock jumps;
+// - omit itself, or report itself as anything but alive;
+// - return to an older epoch or revision, or accept another machine with the epoch of a member that has answered it;
+// - keep a silent member forever;
+// - send events to its observer that contradict its members, or any event after the stop.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
@@ -14,18 +14,17 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Discovery;
 
-/// <summary>Checks one service from its start to its stop.</summary>
 internal sealed class DiscoveryWatch(
     World world, IProbes probes, DiscoveryTruth truth, Machine machine, DiscoveryPlan plan) : IDiscoveryObserver
 {
-    /// <summary>Beyond the tick that notices: the time that a busy scheduler and four ticks take.</summary>
-    private static readonly TimeSpan TellingLimit = TimeSpan.FromSeconds(1);
+    /// <summary>Allows for four ticks of the service, and for a busy scheduler.</summary>
+    private static readonly TimeSpan NotificationTimeout = TimeSpan.FromSeconds(1);
 
-    private readonly SortedDictionary<NodeId, MemberState> _told = [];
+    private readonly SortedDictionary<NodeId, MemberState> _notified = [];
     private readonly SortedDictionary<NodeId, ulong> _epochs = [];
-    private readonly SortedDictionary<NodeId, MemberRecord> _heard = [];
+    private readonly SortedDictionary<NodeId, MemberRecord> _answered = [];
     private readonly SortedDictionary<NodeId, MemberRecord> _updated = [];
-    private readonly SortedDictionary<NodeId, (MemberState? Shown, TimeSpan Since)> _untold = [];
+    private readonly SortedDictionary<NodeId, (MemberState? Shown, TimeSpan Since)> _unnotified = [];
     private TimeSpan _pausedUntil = TimeSpan.MinValue / 2;
     private DiscoveryService? _service;
 
@@ -44,40 +43,40 @@ internal sealed class DiscoveryWatch(
         }
 
         NodeId node = change.Record.Node;
-        bool isKnown = _told.TryGetValue(node, out MemberState state);
+        bool isKnown = _notified.TryGetValue(node, out MemberState state);
         CheckRevision(change);
         switch (change.Kind)
         {
             case MemberEventKind.Joined:
                 Check(!isKnown, "discovery.told-twice", change);
-                _told[node] = MemberState.Unheard;
+                _notified[node] = MemberState.Unheard;
                 break;
             case MemberEventKind.Alive:
                 Check(isKnown && state != MemberState.Alive, "discovery.told-out-of-order", change);
                 Probe(state == MemberState.Dead, "discovery.member-came-back");
-                _told[node] = MemberState.Alive;
+                _notified[node] = MemberState.Alive;
                 break;
             case MemberEventKind.Suspect:
                 Check(isKnown && state != MemberState.Suspect, "discovery.told-out-of-order", change);
-                _told[node] = MemberState.Suspect;
+                _notified[node] = MemberState.Suspect;
                 break;
             case MemberEventKind.Dead:
                 Check(isKnown && state != MemberState.Dead, "discovery.told-out-of-order", change);
                 Probe(true, "discovery.member-died");
-                _told[node] = MemberState.Dead;
+                _notified[node] = MemberState.Dead;
                 break;
             case MemberEventKind.Removed:
                 Check(isKnown && state is not MemberState.Alive and not MemberState.Suspect, "discovery.living-removed", change);
                 Probe(true, "discovery.member-removed");
-                _told.Remove(node);
+                _notified.Remove(node);
 
-                // The identity of who was forgotten may be taken by another.
-                _heard.Remove(node);
+                // Another machine may take the identity of a forgotten member.
+                _answered.Remove(node);
                 break;
             case MemberEventKind.Restarted or MemberEventKind.AddressChanged:
                 Check(isKnown, "discovery.told-out-of-order", change);
                 Probe(change.Kind == MemberEventKind.AddressChanged, "discovery.address-changed");
-                _told[node] = MemberState.Unheard;
+                _notified[node] = MemberState.Unheard;
                 break;
             case MemberEventKind.Fenced:
                 Probe(
@@ -89,7 +88,7 @@ internal sealed class DiscoveryWatch(
         }
     }
 
-    /// <summary>Looks at the members as they are now.</summary>
+    /// <summary>Checks the current members.</summary>
     public void Look()
     {
         _pausedUntil = machine.IsPaused ? world.Now : _pausedUntil;
@@ -99,16 +98,16 @@ internal sealed class DiscoveryWatch(
             Fail("discovery.table-too-large", $"knows {members.All.Count} members, and may know {plan.MembersMax}");
         }
 
-        LookAtSelf(members);
+        CheckSelf(members);
         foreach (ObservedMember member in members.All)
         {
             if (member.Node != members.Self)
             {
-                LookAt(member, members.At);
+                CheckMember(member, members.At);
             }
         }
 
-        LookAtTold(members);
+        CheckNotifications(members);
     }
 
     private void CheckRevision(MemberEvent change)
@@ -123,7 +122,7 @@ internal sealed class DiscoveryWatch(
         }
     }
 
-    private void LookAtSelf(MemberSnapshot members)
+    private void CheckSelf(MemberSnapshot members)
     {
         ObservedMember? self = members.Find(members.Self);
         if (self is not { State: MemberState.Alive } || self.LastHeard != members.At || !members.Healthy.Contains(self))
@@ -131,14 +130,14 @@ internal sealed class DiscoveryWatch(
             Fail("discovery.not-alive-to-itself", $"sees itself as {self?.State.ToString() ?? "unknown"}");
         }
 
-        // Alone among the dead there is no quorum; alone with itself there is.
+        // A node whose peers are all dead has no quorum, but a node without peers has one.
         if (members.HasQuorum != (members.Healthy.Count > members.All.Count / 2))
         {
-            Fail("discovery.quorum", $"counts {members.Healthy.Count} of {members.All.Count} and says quorum {members.HasQuorum}");
+            Fail("discovery.quorum", $"counts {members.Healthy.Count} of {members.All.Count} and reports quorum {members.HasQuorum}");
         }
     }
 
-    private void LookAt(ObservedMember member, TimeSpan now)
+    private void CheckMember(ObservedMember member, TimeSpan now)
     {
         MemberRecord record = member.Record;
         if (_epochs.TryGetValue(member.Node, out ulong epoch) && record.Epoch < epoch)
@@ -149,29 +148,29 @@ internal sealed class DiscoveryWatch(
         _epochs[member.Node] = record.Epoch;
         if (member.LastHeard is not null)
         {
-            if (_heard.TryGetValue(member.Node, out MemberRecord? before) && before.Epoch == record.Epoch && !before.IsSameProcess(record))
+            if (_answered.TryGetValue(member.Node, out MemberRecord? before) && before.Epoch == record.Epoch && !before.IsSameProcess(record))
             {
                 Fail(
                     "discovery.identity-changed-hands",
                     $"node {member.Node}, epoch {epoch}: {record.DiscoveryAddress} after {before.DiscoveryAddress}");
             }
 
-            _heard[member.Node] = record;
+            _answered[member.Node] = record;
         }
 
         if (member.IsHealthy)
         {
-            LookAtHealthy(member, now);
+            CheckHealthy(member, now);
         }
 
         TimeSpan silence = now - (member.LastHeard ?? member.KnownSince);
-        if (silence > plan.ExpireAfter + TellingLimit && world.Now - _pausedUntil > TellingLimit)
+        if (silence > plan.ExpireAfter + NotificationTimeout && world.Now - _pausedUntil > NotificationTimeout)
         {
             Fail("discovery.never-expires", $"node {member.Node} is silent for {silence.TotalSeconds:0.###} s and still known");
         }
     }
 
-    private void LookAtHealthy(ObservedMember member, TimeSpan now)
+    private void CheckHealthy(ObservedMember member, TimeSpan now)
     {
         if (truth.Find(member.Record) is not { } process)
         {
@@ -188,30 +187,30 @@ internal sealed class DiscoveryWatch(
             Fail(
                 "discovery.dead-look-alive",
                 $"node {member.Node}, epoch {member.Record.Epoch} is {member.State}, though it cannot have answered for {silence} s; last "
-                    + $"heard {(now - member.LastHeard)?.TotalSeconds:0.###} s ago");
+                    + $"answered {(now - member.LastHeard)?.TotalSeconds:0.###} s ago");
         }
     }
 
-    /// <summary>What the observer was told of a member may lag behind what the members show, by little.</summary>
-    private void LookAtTold(MemberSnapshot members)
+    /// <summary>The observer's events may lag the members only briefly.</summary>
+    private void CheckNotifications(MemberSnapshot members)
     {
-        foreach (NodeId node in members.All.Select(static member => member.Node).Concat(_told.Keys).Where(node => node != members.Self)
+        foreach (NodeId node in members.All.Select(static member => member.Node).Concat(_notified.Keys).Where(node => node != members.Self)
             .Distinct().ToArray())
         {
             MemberState? shown = members.Find(node)?.State;
-            MemberState? told = _told.TryGetValue(node, out MemberState state) ? state : null;
+            MemberState? told = _notified.TryGetValue(node, out MemberState state) ? state : null;
             if (machine.IsPaused || shown == told)
             {
-                _untold.Remove(node);
+                _unnotified.Remove(node);
                 continue;
             }
 
-            if (!_untold.TryGetValue(node, out (MemberState? Shown, TimeSpan Since) untold) || untold.Shown != shown)
+            if (!_unnotified.TryGetValue(node, out (MemberState? Shown, TimeSpan Since) untold) || untold.Shown != shown)
             {
-                _untold[node] = untold = (shown, world.Now);
+                _unnotified[node] = untold = (shown, world.Now);
             }
 
-            if (world.Now - untold.Since > TellingLimit)
+            if (world.Now - untold.Since > NotificationTimeout)
             {
                 Fail("discovery.not-told", $"the observer was not told that node {node} is {shown?.ToString() ?? "forgotten"}, which the "
                     + "members have shown for a second");
@@ -223,7 +222,7 @@ internal sealed class DiscoveryWatch(
     {
         if (!condition)
         {
-            Fail(name, $"was told {change.Kind} of node {change.Record.Node}, epoch {change.Record.Epoch}");
+            Fail(name, $"reported {change.Kind} for node {change.Record.Node}, epoch {change.Record.Epoch}");
         }
     }
 

@@ -20,7 +20,7 @@ public sealed class FaultDraws(string profile, Func<string, int, int> draw)
     private static readonly ImmutableArray<string> Events =
         ["boot", "stop", "listen", "connect", "connected", "send", "deliver", "close", "reset", "file", "write", "read", "flush"];
 
-    /// <summary>The kinds that <see cref="OfMachines"/> draws: those that have an effect at any time.</summary>
+    /// <summary>The kinds that <see cref="OfMachines"/> draws.</summary>
     public static IReadOnlyList<MachineFaultKind> ScriptKinds { get; } =
         [.. Enum.GetValues<MachineFaultKind>().Where(static kind => kind < MachineFaultKind.FailedDiskCall)];
 

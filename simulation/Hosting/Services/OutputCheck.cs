@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Services;
 
-/// <summary>Passes output on, and fails the run if it contains <see cref="ServicePlan.ForbiddenOutput"/>.</summary>
+/// <summary>Forwards output, and fails the run if it contains <see cref="ServicePlan.ForbiddenOutput"/>.</summary>
 internal sealed class OutputCheck(World world, IReadOnlyList<string> forbidden, IProgramOutput next) : IProgramOutput
 {
     public void Write(TimeSpan time, string machine, bool isError, string text)

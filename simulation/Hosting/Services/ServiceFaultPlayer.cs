@@ -5,7 +5,9 @@ using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Hosting.Services;
 
-/// <summary>Adds faults of system calls and second processes to the library's faults. The <see cref="Supervisor"/> does restarts.</summary>
+/// <summary>
+/// Adds faults of system calls and second processes to the library's faults. The <see cref="Supervisor"/> restarts services.
+/// </summary>
 internal sealed class ServiceFaultPlayer(
     World world, TimeProvider clock, List<Machine> services, ServiceMachines starter, SystemCallFaults calls)
     : MachineFaultPlayer(world, clock, services, StopTimeout, boot: static _ => { })
@@ -20,7 +22,7 @@ internal sealed class ServiceFaultPlayer(
         var fault = new InjectedFault(line.Kind, machine, Machines[(line.Service + 1) % Machines.Count], line.Duration);
         await (line.Kind switch
         {
-            // A disk fault ends after its duration, even if no call has met it.
+            // A disk fault ends after its duration, even if it has not affected any call.
             DiskFull or DiskStall or ReadError or WriteError or FailedFlush => ForAsync(() => Begin(fault), machine.Disk.Heal),
             StatError => FailCallsAsync(SystemCallFault.StatError),
             DnsFailure => FailCallsAsync(SystemCallFault.DnsFailure),

@@ -16,7 +16,7 @@ internal sealed class ServiceMachines(World world, Func<Machine, HostedCommand, 
 
     public Machine Get(string name) => world.Machines.FirstOrDefault(known => known.Name == name) ?? Add(name);
 
-    /// <summary>Kills what runs on the machine of the command first.</summary>
+    /// <summary>Kills the running program of the command's machine, and starts the command.</summary>
     public Incarnation Start(HostedCommand command)
     {
         Machine machine = Get(command.Machine);

@@ -5,11 +5,13 @@ namespace SimGraph.Hosting.Services;
 /// <summary>Treats all programs of a run but the last as services: they suffer planned faults, and are restarted when they end.</summary>
 internal sealed record ServicePlan
 {
-    /// <summary>The exit code of a service or job that gives up in order. A violation only if it persists after the faults.</summary>
+    /// <summary>
+    /// The exit code of a service or job that fails in an orderly way. It is a violation only if it recurs after the faults.
+    /// </summary>
     [KeptInShrinking]
     public int FailureCode { get; init; }
 
-    /// <summary>Texts that no program may print: they tell a defect from a failure that a fault explains.</summary>
+    /// <summary>Texts that no program may print. They distinguish a defect from a failure that a fault explains.</summary>
     [KeptInShrinking]
     public IReadOnlyList<string> ForbiddenOutput { get; init; } = [];
 
@@ -21,13 +23,13 @@ internal sealed record ServicePlan
     [KeptInShrinking]
     public IReadOnlyList<ScriptStep> Incident { get; init; } = [];
 
-    /// <summary>When all faults end, counted from the end of the incident.</summary>
+    /// <summary>The time at which all faults end, counted from the end of the incident.</summary>
     [KeptInShrinking]
     public TimeSpan FaultTime { get; init; }
 
     public IReadOnlyList<ServiceFault> Faults { get; init; } = [];
 
-    /// <summary>Run one after the other, during the faults. When both are over, the last program gets SIGTERM.</summary>
+    /// <summary>Run one after the other during the faults. When jobs and faults have ended, the last program receives SIGTERM.</summary>
     [KeptInShrinking]
     public IReadOnlyList<OperatorJob> Jobs { get; init; } = [];
 }

@@ -13,7 +13,7 @@ internal sealed class Supervisor(ServicePlan plan, World world, IPlatform harnes
     private const int FailuresMax = 3;
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(2);
 
-    // The client checks the recovery when it is told to stop, and has shorter limits of its own.
+    // The client checks the recovery when it is stopped, and has shorter timeouts of its own.
     private static readonly TimeSpan ClientStopLimit = TimeSpan.FromMinutes(30);
 
     // The number of failures that each machine has had since the faults ended.
@@ -24,7 +24,7 @@ internal sealed class Supervisor(ServicePlan plan, World world, IPlatform harnes
     private bool _haveFaultsBegun;
     private bool _isHealed;
 
-    /// <summary>To be called before the services start.</summary>
+    /// <summary>Must be called before the services start.</summary>
     public Task SetUpAsync()
     {
         if (plan.Setup.Count + plan.Incident.Count > 0)
@@ -60,7 +60,7 @@ internal sealed class Supervisor(ServicePlan plan, World world, IPlatform harnes
         }
     }
 
-    /// <summary>Whether a program may end with this code, which is not 0.</summary>
+    /// <summary>Whether a program may exit with this nonzero code.</summary>
     public bool Tolerates(Machine machine, int code)
     {
         if (!_haveFaultsBegun)

@@ -1,6 +1,8 @@
 namespace SimGraph.Hosting.Services;
 
-/// <summary>Faults outside the disk and network models. Those of DNS spare a machine's own name, which is in its hosts file.</summary>
+/// <summary>
+/// Faults outside the disk and network models. DNS faults do not affect a machine's own name, which is in its hosts file.
+/// </summary>
 internal enum SystemCallFault
 {
     None,

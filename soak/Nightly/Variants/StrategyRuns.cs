@@ -4,7 +4,9 @@ using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Soak.Nightly.Variants;
 
-/// <summary>Runs whose seed also selects a strategy. Only fair ones: under the others, code that polls exceeds the step limit.</summary>
+/// <summary>
+/// Runs whose seed also selects a strategy. Only fair strategies are used, because polling code exceeds the step limit under others.
+/// </summary>
 internal sealed class StrategyRuns(IScenario scenario) : ScenarioDecorator<IScenario>(scenario)
 {
     public static IChoiceSource ChoicesOf(ulong seed) => (seed % 3) switch
@@ -12,7 +14,7 @@ internal sealed class StrategyRuns(IScenario scenario) : ScenarioDecorator<IScen
         0 => new RandomWalk(new SeededChoices(seed)),
         1 => new PartialOrderSampling(new SeededChoices(seed)),
 
-        // The length of the run is not known: from 16 to 16,384 steps have priorities.
+        // The length of the run is unknown, so the seed selects how many steps have priorities: 16 to 16,384.
         _ => new FairPriorityChangePoints(new SeededChoices(seed), new StrategyOptions().Depth, 16L << (int)(seed % 11)),
     };
 

@@ -5,10 +5,10 @@ using SimGraph.Simulation.Exploration.Guidance;
 namespace SimGraph.Soak.Nightly.Variants;
 
 /// <summary>
-/// How the seeds of a turn become runs. Each run depends only on its seed and on this, so it can be repeated in other commits.
+/// Defines how the seeds of a turn become runs. A run depends only on its seed and its variant, so it can be repeated in other commits.
 /// </summary>
 /// <param name="Method">One of <see cref="Methods"/>.</param>
-/// <param name="Corpus">For <see cref="Guide"/>: seeds whose runs have shown new behaviour.</param>
+/// <param name="Corpus">For <see cref="Guide"/>: the seeds whose runs reached new coverage.</param>
 internal sealed record Variant(string Method, IReadOnlyList<ulong> Corpus)
 {
     public const string Run = "run";
@@ -21,7 +21,7 @@ internal sealed record Variant(string Method, IReadOnlyList<ulong> Corpus)
     public static Variant Plain { get; } = new(Run, []);
 
     /// <summary>Reads the text of <see cref="ToString"/>.</summary>
-    /// <exception cref="UsageException">It is another text.</exception>
+    /// <exception cref="UsageException">The text is not a variant.</exception>
     public static Variant Parse(string text)
     {
         string[] words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -30,7 +30,7 @@ internal sealed record Variant(string Method, IReadOnlyList<ulong> Corpus)
             : throw new UsageException($"'{text}' is not a variant of a scenario");
     }
 
-    /// <param name="scenario">What to vary.</param>
+    /// <param name="scenario">The scenario to vary.</param>
     /// <param name="found">Collects the guided runs that reach new coverage.</param>
     public IScenario Apply(IScenario scenario, GuidedCorpus? found = null) => Method switch
     {

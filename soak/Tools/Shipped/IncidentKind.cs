@@ -6,7 +6,7 @@ internal enum IncidentKind
     /// <summary>The last node joins the others, and one of those is removed.</summary>
     Membership,
 
-    /// <summary>A node loses its disk, and then meets only the nodes that lack its latest writes.</summary>
+    /// <summary>A node loses its disk, and can then reach only the nodes that lack its latest writes.</summary>
     WipedDisk,
 
     /// <summary>The cluster is created again, but one node still has its old folder.</summary>
@@ -21,7 +21,7 @@ internal enum IncidentKind
     /// <summary>Servers start with the wrong id, the wrong cluster, or files that cannot be examined.</summary>
     WrongStarts,
 
-    /// <summary>Unusual HTTP requests, peers that stall, and a log that nobody reads.</summary>
+    /// <summary>Unusual HTTP requests, peers that stall, and a log whose reader blocks.</summary>
     BadClients,
 
     /// <summary>The machine of a leader is suspended for longer than its lease.</summary>

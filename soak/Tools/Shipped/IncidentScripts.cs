@@ -6,10 +6,10 @@ namespace SimGraph.Soak.Tools.Shipped;
 /// <summary>The steps of each <see cref="IncidentKind"/>, and the operator's jobs that follow them under random faults.</summary>
 internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 {
-    /// <summary>Not the first node, which publishes to the read replica.</summary>
+    /// <summary>The id of the node that is removed. It is not the first node, which publishes to the read replica.</summary>
     public const int Removed = 2;
 
-    /// <summary>A cluster of one node, without TLS, for checks that need no more. It ends before the others start.</summary>
+    /// <summary>A cluster of one node without TLS, for simple checks. It ends before the other nodes start.</summary>
     public const string Single = "single";
 
     public const string UnknownHost = "unresolvable";
@@ -18,10 +18,10 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
     private const string Operator = "operator";
     private const string Probe = "probe";
 
-    // For an election, and for the leader to record the data folder of each member.
+    // Long enough for an election, and for the leader to record the data folder of each member.
     private const int SettleSeconds = 6;
 
-    // Half of the time that Kubernetes allows.
+    // Half of the default grace period of Kubernetes.
     private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan RefusalLimit = TimeSpan.FromSeconds(5);
 

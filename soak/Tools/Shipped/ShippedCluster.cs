@@ -4,8 +4,8 @@ using SimGraph.Runtime;
 namespace SimGraph.Soak.Tools.Shipped;
 
 /// <summary>Plans for a cluster of <c>simgraph-server</c>, its read replica, its operator and its clients.</summary>
-/// <param name="checkout">Root of a built checkout; otherwise a <see cref="UsageException"/> is thrown.</param>
-/// <param name="configuration">Of the build.</param>
+/// <param name="checkout">The root of a built checkout; otherwise a <see cref="UsageException"/> is thrown.</param>
+/// <param name="configuration">The build configuration.</param>
 internal sealed class ShippedCluster(string checkout, string configuration)
 {
     public const string Clients = "clients";
@@ -33,7 +33,7 @@ internal sealed class ShippedCluster(string checkout, string configuration)
             ],
             ChecksLeaks = true,
 
-            // They use NetMQ, whose internal sockets are still open when the server exits.
+            // These programs use NetMQ, whose internal sockets are still open when the server exits.
             MayLeak = ["n1", ShippedPrograms.Replica, IncidentScripts.Single],
             Variables = _programs.Variables,
             Services = new IncidentScripts(_programs, nodes).Of(incident) with

@@ -15,9 +15,9 @@ internal sealed class ShippedPrograms
     private readonly string _server;
     private readonly string _clients;
 
-    /// <param name="checkout">Root of a built checkout.</param>
-    /// <param name="configuration">Of the build.</param>
-    /// <exception cref="UsageException">It has not been built.</exception>
+    /// <param name="checkout">The root of a built checkout.</param>
+    /// <param name="configuration">The build configuration.</param>
+    /// <exception cref="UsageException">The checkout has not been built.</exception>
     public ShippedPrograms(string checkout, string configuration)
     {
         _server = Find("system/Server", "simgraph-server.dll");
@@ -33,7 +33,7 @@ internal sealed class ShippedPrograms
                 : throw new UsageException($"--shipped needs {file}: run `dotnet build -c {configuration} {project}`");
     }
 
-    /// <summary>Has the certificates and configuration files.</summary>
+    /// <summary>The folder of the certificates and configuration files.</summary>
     public string Folder { get; }
 
     /// <summary>A configuration file that makes a server log each request.</summary>
@@ -43,7 +43,7 @@ internal sealed class ShippedPrograms
     [
         $"OPENSSL_CONF={Path.Join(Folder, "openssl.cnf")}",
 
-        // Otherwise each process parses all root certificates of the real machine, again and again.
+        // Otherwise each process repeatedly parses all root certificates of the real machine.
         $"SSL_CERT_FILE={Path.Join(Folder, "ca.pem")}", $"SSL_CERT_DIR={Path.Join(Folder, "none")}",
 
         // Optimizing hot methods costs more than it saves, because each process has its own copies.

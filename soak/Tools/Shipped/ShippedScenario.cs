@@ -12,7 +12,7 @@ using static SimGraph.Simulation.Faults.MachineFaultKind;
 namespace SimGraph.Soak.Tools.Shipped;
 
 /// <summary>The database server as it ships, under faults. The history of its clients must be linearizable.</summary>
-/// <param name="cluster">Its programs.</param>
+/// <param name="cluster">The programs of the cluster.</param>
 /// <param name="runLimit">Real time that a run may take.</param>
 internal sealed class ShippedScenario(ShippedCluster cluster, TimeSpan runLimit)
     : HostedScenario(cluster.Plan(ShippedCluster.NodesMax, IncidentKind.Membership))

@@ -4,12 +4,12 @@ using System.Security.Cryptography.X509Certificates;
 namespace SimGraph.Soak.Tools.Shipped;
 
 /// <summary>
-/// An authority and one certificate for all simulated machines. RSA, because the length of a message is part of a run, and that of an
-/// ECDSA signature varies.
+/// An authority and one certificate for all simulated machines. The keys are RSA, because ECDSA signatures vary in length, which would make
+/// runs nondeterministic.
 /// </summary>
 internal static class TestCertificates
 {
-    // OpenSSL tests the primes whenever it loads a key. With 2048 bits it took a quarter of a run.
+    // OpenSSL tests the primes whenever it loads a key. With 2048 bits, that takes a quarter of a run.
     private const int KeyBits = 1024;
 
     private const string AllowsShortKeys =

@@ -1,8 +1,8 @@
 namespace SimGraph.Soak.Tools.Shipped;
 
 /// <summary>
-/// Each write with an unknown outcome can double the search for a linearization, and an outage causes hundreds. In a history of sets and
-/// gets, one whose value no read returned can count as failed: the verdict is the same.
+/// Each write with an unknown outcome can double the search for a linearization, and an outage causes hundreds of them. In a history of
+/// sets and gets, such a write can count as failed if no read returned its value: the verdict is the same.
 /// </summary>
 internal static class UnobservedWrites
 {

@@ -1,7 +1,6 @@
-// What an acknowledgement promises is there at the moment when it is given: on the leader's own disk; committed; or committed and on the
-// disk of every member of the leader's configuration, which must be committed as well, or nobody can say who they are. A node's disk is
-// known from what it says to be durable, before it tells anybody else. A machine that burns down later keeps no promise, and breaks none:
-// what it held counts.
+// Checks that an acknowledgement's promise holds when it is sent: the entry is on the leader's disk, or committed, or committed and on the
+// disk of every member. In the last case the leader's membership must be committed too, or the set of members is undefined. Disk contents
+// are known from the nodes' reports of durable writes. A machine that is destroyed later does not break the promise.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication;
@@ -12,10 +11,10 @@ namespace SimGraph.Properties.Cluster.Checkers;
 
 internal sealed class AcknowledgementChecker(World world, CommitChecker commits, DurableLogs logs, FollowedMemberships memberships)
 {
-    /// <summary>Told of every write that a node acknowledges by all.</summary>
+    /// <summary>Called for every write that a node acknowledges at the level <c>All</c>.</summary>
     public Action<LogPosition>? AcknowledgedByAll { get; set; }
 
-    /// <summary>A node is about to tell a client that its write is done.</summary>
+    /// <summary>Called just before a node acknowledges a write to its client.</summary>
     public void Acknowledged(NodeId node, LogPosition position, WriteAcknowledgement acknowledgement)
     {
         world.Count($"acknowledged.{acknowledgement}");

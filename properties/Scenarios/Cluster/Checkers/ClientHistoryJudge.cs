@@ -5,7 +5,7 @@ using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Properties.Cluster.Checkers;
 
-/// <summary>Judges what all clients of a run saw.</summary>
+/// <summary>Checks that the client history of a run is linearizable.</summary>
 internal static class ClientHistoryJudge
 {
     private const string Hint =

@@ -1,7 +1,7 @@
-// Committed entries are never lost or changed (Raft: state machine safety and leader completeness), every node applies them in order
-// without gaps, and replicas that applied the same prefix are in the same state. The first node that commits an index defines what is
-// there; everyone else is compared with it. At that moment a quorum holds it on disk, of a membership that may count it: one that some
-// node follows, or the newest committed one, from which a leader may have gone on since it counted.
+// Checks that committed entries are never lost or changed (Raft: state machine safety and leader completeness), that every node applies
+// them in order without gaps, and that replicas with the same applied prefix have the same state. The first node that commits an index
+// defines its entry, and all others are compared with it. At that moment a quorum must hold the entry on disk. The quorum may be of any
+// membership that a node follows, or of the newest committed one, which the leader may have left since it counted.
 
 using System.IO.Hashing;
 using SimGraph.Cluster.Consensus;
@@ -17,7 +17,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
     private readonly SortedDictionary<NodeId, ulong> _committed = [];
     private readonly SortedDictionary<NodeId, ulong> _applied = [];
 
-    /// <summary>Told of every entry when the first node commits it, in the order of the log.</summary>
+    /// <summary>Called in log order, when the first node commits an entry.</summary>
     public Action<LogEntry>? FirstCommitted { get; set; }
 
     /// <summary>The newest index that some node knows to be committed.</summary>
@@ -26,16 +26,15 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
     /// <summary>The newest membership that some node knows to be committed; null before the first.</summary>
     public Membership? Membership { get; private set; }
 
-    /// <summary>Index of the entry that holds it.</summary>
+    /// <summary>The index of the entry that holds <see cref="Membership"/>.</summary>
     public ulong MembershipIndex { get; private set; }
 
-    /// <summary>Whether this entry, and no other at its index, is known to be committed by some node.</summary>
+    /// <summary>Whether some node has committed this index with this term.</summary>
     public bool IsCommitted(LogPosition position) => position.Index <= Newest && _entries[(int)position.Index].Term == position.Term;
 
-    /// <summary>What this node has applied last, as far as it was seen.</summary>
     public ulong AppliedBy(NodeId node) => _applied.GetValueOrDefault(node);
 
-    /// <summary>Term of the committed entry at an index, and the digest of the state there, if some node was seen to apply it.</summary>
+    /// <summary>The term of the committed entry at an index, and the state's digest after it if a node has applied it.</summary>
     public (ulong Term, UInt128? Digest) At(ulong index)
     {
         CommittedEntry entry = _entries[(int)index];
@@ -108,7 +107,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "replica.applied-index",
-                $"node {node.Value} applied entry {entry.Index}, but its state says {state.AppliedIndex}");
+                $"node {node.Value} applied entry {entry.Index}, but its state reports {state.AppliedIndex}");
         }
 
         CommittedEntry first = _entries[(int)entry.Index];
@@ -120,7 +119,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "replica.diverged",
-                $"node {node.Value} is in another state than the first replica after entry {entry.Index}");
+                $"node {node.Value} differs from the first replica after entry {entry.Index}");
         }
     }
 
@@ -149,7 +148,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
     private static ulong Fingerprint(LogEntry entry) => XxHash3.HashToUInt64(entry.Payload.Span, (long)entry.Kind);
 
     /// <summary>
-    /// Memberships that follow each other differ by one voter at most, so that their quorums share a voter (dissertation 4.1).
+    /// Consecutive memberships differ by at most one voter, so that their quorums overlap (Raft dissertation, section 4.1).
     /// </summary>
     private void CheckMembership(LogEntry entry)
     {
@@ -186,7 +185,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         }
     }
 
-    // Counted here and not by the system's own rule: a wrong rule must not judge itself.
+    // Does not use the system's quorum rule, so that a defect in that rule cannot hide itself.
     private bool IsHeldByQuorum(Membership membership, LogPosition position) =>
         membership.Voters.Length > 0 && membership.Voters.Count(voter => logs.Holds(voter.Id, position)) > membership.Voters.Length / 2;
 
@@ -207,7 +206,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "replica.diverged",
-                $"node {node.Value} recovered another state at entry {position.Index} than the first replica had");
+                $"node {node.Value} recovered a state at entry {position.Index} that differs from the first replica's");
         }
     }
 

@@ -3,8 +3,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Cluster.Checkers;
 
 /// <summary>
-/// Finds leaks while a node runs: it has one task for each purpose, and each sender has one connection. The check after a stop misses
-/// what ends by itself, or is cleaned up by the stop.
+/// Finds leaks while a node runs: a node has one task for each purpose, and each sender has one connection. The check after a stop misses
+/// duplicates that end by themselves, or that the stop cleans up.
 /// </summary>
 internal sealed class DuplicateResources(World world)
 {
@@ -30,7 +30,7 @@ internal sealed class DuplicateResources(World world)
         }
     }
 
-    /// <summary>Null where several are right: a task for each accepted connection, and for each seed.</summary>
+    /// <summary>Returns null where duplicates are legal: there is a task for each accepted connection, and for each seed.</summary>
     private static string? PurposeOf(LedgerEntry entry) => entry.Kind switch
     {
         LedgerKind.Task when LastName(entry.Name) is not ("connection" or "client.write" or "seed") => entry.Name,

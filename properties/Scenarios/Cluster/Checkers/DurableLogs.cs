@@ -3,13 +3,12 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Cluster.Checkers;
 
-/// <summary>The log on the disk of each node, known from what it says to be durable, before it tells anybody else.</summary>
+/// <summary>Tracks the log on each node's disk. A node reports durable entries here before it sends any message about them.</summary>
 internal sealed class DurableLogs
 {
     private readonly SortedDictionary<NodeId, Terms> _logs = [];
     private readonly SortedDictionary<NodeId, Terms> _lost = [];
 
-    /// <summary>A node says what its disk holds.</summary>
     public void Persisted(NodeId node, LogPosition? start, IReadOnlyList<LogEntry> entries)
     {
         if (start is { } position)
@@ -21,8 +20,8 @@ internal sealed class DurableLogs
     }
 
     /// <summary>
-    /// A node has lost its disk. What it had acknowledged may still be on its way to a leader, which counts it rightly, until the node is
-    /// replaced.
+    /// Records the loss of a disk. Its entries still count until the node is replaced, because their acknowledgements may still be in
+    /// transit to a leader.
     /// </summary>
     public void Lose(NodeId node)
     {
@@ -32,7 +31,7 @@ internal sealed class DurableLogs
         }
     }
 
-    /// <summary>A node that had lost its disk has its vote back.</summary>
+    /// <summary>Forgets the lost disk of a node that is a voter again.</summary>
     public void Replace(NodeId node) => _lost.Remove(node);
 
     /// <summary>Whether a node's disk holds this entry, in its log or covered by its state.</summary>
@@ -40,10 +39,9 @@ internal sealed class DurableLogs
         (_logs.TryGetValue(node, out Terms? log) && log.Holds(position))
             || (_lost.TryGetValue(node, out Terms? lost) && lost.Holds(position));
 
-    /// <summary>The end of a node's log.</summary>
     public LogPosition LastOf(NodeId node) => _logs.TryGetValue(node, out Terms? log) ? log.Last : default;
 
-    /// <summary>The terms of the entries that a disk holds. What lies before them is covered by its state, and so was committed.</summary>
+    /// <summary>The terms of the entries on a disk. Earlier entries are covered by the node's state, so they were committed.</summary>
     private sealed class Terms(LogPosition start)
     {
         private readonly List<ulong> _terms = [];

@@ -4,13 +4,14 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Cluster.Checkers;
 
 /// <summary>
-/// At most one leader in a term (Raft, section 5.2); a node's term never goes back, and what it stood for in a term survives its restart.
+/// Checks that a term has at most one leader (Raft, section 5.2), that a node's term never decreases, and that a leader's term and vote
+/// survive its restart.
 /// </summary>
 internal sealed class ElectionChecker(World world, FollowedMemberships memberships)
 {
     private readonly SortedDictionary<ulong, NodeId> _leaders = [];
     private readonly SortedDictionary<NodeId, ulong> _terms = [];
-    private readonly SortedDictionary<NodeId, ulong> _stoodIn = [];
+    private readonly SortedDictionary<NodeId, ulong> _ledTerms = [];
 
     /// <summary>The leader of the newest term that has one.</summary>
     public NodeId? NewestLeader => _leaders.Count == 0 ? null : _leaders[NewestTerm];
@@ -20,23 +21,23 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
 
     public void Restarted(NodeId node, HardState hard)
     {
-        if (_stoodIn.TryGetValue(node, out ulong stood) && (hard.Term < stood || (hard.Term == stood && hard.Vote != node)))
+        if (_ledTerms.TryGetValue(node, out ulong led) && (hard.Term < led || (hard.Term == led && hard.Vote != node)))
         {
             world.Fail(
                 ViolationClass.Safety,
                 "election.vote-forgotten",
-                $"node {node.Value} led term {stood}, but restarted with term {hard.Term} and a vote for "
-                    + $"{hard.Vote?.Value.ToString(System.Globalization.CultureInfo.InvariantCulture) ?? "nobody"}");
+                $"node {node.Value} led term {led}, but restarted with term {hard.Term} and a vote for "
+                    + $"{hard.Vote?.Value.ToString(System.Globalization.CultureInfo.InvariantCulture) ?? "no node"}");
         }
 
         _terms[node] = hard.Term;
     }
 
-    /// <summary>A node has lost its disk, and its terms and votes with it.</summary>
+    /// <summary>Forgets the terms and votes of a node that has lost its disk.</summary>
     public void Forget(NodeId node)
     {
         _terms.Remove(node);
-        _stoodIn.Remove(node);
+        _ledTerms.Remove(node);
     }
 
     public void RoleChanged(NodeId node, ConsensusRole role, ulong term, NodeId? leader)
@@ -50,7 +51,7 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
         if (role == ConsensusRole.Leader)
         {
             CheckEligible(node, term);
-            _stoodIn[node] = Math.Max(term, _stoodIn.GetValueOrDefault(node));
+            _ledTerms[node] = Math.Max(term, _ledTerms.GetValueOrDefault(node));
             Elected(term, node);
         }
 
@@ -63,7 +64,7 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
         }
     }
 
-    /// <summary>Who never had a vote is never elected: learners, and nodes that wait to be added.</summary>
+    /// <summary>A learner must never be elected.</summary>
     private void CheckEligible(NodeId node, ulong term)
     {
         if (!_leaders.ContainsKey(term) && memberships.Of(node)?.Membership is { } membership

@@ -1,7 +1,3 @@
-// A client that writes all the time, and measures its own silence around a crash: the longest time between two of its acknowledgements,
-// from the last one before the crash to the first one of a write that it began after the crash. An answer that was on its way when the
-// leader died is no sign of life.
-
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
@@ -10,7 +6,10 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Cluster.Failover;
 
-/// <summary>A client of the failover benchmark.</summary>
+/// <summary>
+/// A client that writes continuously, and measures its outage around a crash: the longest gap between two acknowledgements, up to the first
+/// write that began after the crash. A response that was in transit when the leader died does not end the outage.
+/// </summary>
 internal sealed class FailoverClient(World world, ClientOptions options)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
@@ -18,23 +17,20 @@ internal sealed class FailoverClient(World world, ClientOptions options)
     private TimeSpan _lastAcknowledged;
     private TimeSpan _silence;
 
-    /// <summary>Writes that were acknowledged.</summary>
     public long Acknowledged { get; private set; }
 
     /// <summary>True until a write that began after the crash is acknowledged.</summary>
     public bool IsWaiting => _crashedAt is not null;
 
-    /// <summary>The silence around the last crash.</summary>
+    /// <summary>The longest gap between acknowledgements around the last crash.</summary>
     public TimeSpan Silence => _silence;
 
-    /// <summary>The leader crashes now.</summary>
     public void Crashed()
     {
         _crashedAt = world.Now;
         _silence = TimeSpan.Zero;
     }
 
-    /// <summary>Writes until it is asked to stop.</summary>
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         var client = new GraphClient(platform, options);

@@ -1,5 +1,5 @@
-// One run of the failover benchmark: the leader goes down, again and again, each time at another moment between two heartbeats, and comes
-// back after a while. Between two crashes everybody is up and every client has got a write acknowledged.
+// One run of the failover benchmark. The leader fails repeatedly, each time at a different moment between two heartbeats, and restarts
+// after a while. Between two crashes, all nodes run and every client completes a write.
 
 using SimGraph.Properties.Bench;
 using SimGraph.Properties.Cluster.Plan;
@@ -33,10 +33,10 @@ internal sealed class FailoverRun
         _moments = world.Site("failover.moment");
     }
 
-    /// <summary>For each crash, how long nobody led.</summary>
+    /// <summary>For each crash, how long the cluster had no leader.</summary>
     public IReadOnlyList<TimeSpan> Elections => _elections;
 
-    /// <summary>For each crash and each client, how long it was not served.</summary>
+    /// <summary>For each crash and each client, how long the client was not served.</summary>
     public IReadOnlyList<TimeSpan> Unavailability => _unavailability;
 
     public async Task RunAsync()
@@ -46,7 +46,7 @@ internal sealed class FailoverRun
             node.Boot();
         }
 
-        // The limits that users have by default.
+        // Clients use the default timeouts.
         var options = new Replication.Client.ClientOptions
         {
             Addresses = _cluster.Client.Addresses,
@@ -80,7 +80,7 @@ internal sealed class FailoverRun
     private async Task CrashAsync()
     {
         await _harness.Clock.DelayAsync(_plan.ElectionTimeout + UpTo(_plan.HeartbeatInterval * 2), CancellationToken.None);
-        await UntilAsync(() => _cluster.Leader is not null, "nobody leads");
+        await UntilAsync(() => _cluster.Leader is not null, "there is no leader");
         if (_cluster.Leader is not { } leader)
         {
             return;
@@ -103,11 +103,11 @@ internal sealed class FailoverRun
         TimeSpan crashedAt = _world.Now;
         ulong term = _cluster.Elections.NewestTerm;
         TimeSpan restartAt = crashedAt + UpTo(_plan.ElectionTimeout * 2);
-        await UntilAsync(() => _cluster.Elections.NewestTerm > term || _world.Now >= restartAt, "nobody leads after a crash");
+        await UntilAsync(() => _cluster.Elections.NewestTerm > term || _world.Now >= restartAt, "there is no leader after a crash");
         if (_cluster.Elections.NewestTerm == term)
         {
             leader.Boot();
-            await UntilAsync(() => _cluster.Elections.NewestTerm > term, "nobody leads after a crash");
+            await UntilAsync(() => _cluster.Elections.NewestTerm > term, "there is no leader after a crash");
         }
 
         _elections.Add(_world.Now - crashedAt);

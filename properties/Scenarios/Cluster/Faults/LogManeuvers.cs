@@ -1,7 +1,6 @@
-// Scripts that follow the log's state. A random script meets the orders of events in which a consensus algorithm may lose an entry far too
-// seldom: they need leaders that come and go, or members that stop, while entries are on some disks and not on others. These know from the
-// nodes' own words what is on which disk, and act in the very step in which it gets there. What is judged is judged by the checkers that
-// watch every run.
+// Scripts that react to the state of the logs. A random script rarely produces the orders of events in which a consensus algorithm can lose
+// an entry: leaders must change, or members stop, while entries are on only some disks. A maneuver knows from the nodes' reports which
+// entries are on which disk, and acts in the step in which an entry arrives there. The usual checkers judge the result.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Checkers;
@@ -19,25 +18,24 @@ namespace SimGraph.Properties.Cluster.Faults;
 /// <summary>Plays the maneuvers of a plan, one after the other.</summary>
 internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster, ClusterFaultPlayer faults)
 {
-    /// <summary>The event at which the log, commit index or role of a node has changed.</summary>
+    /// <summary>The event that reports a change of a node's log, commit index or role.</summary>
     public const string NodeChanged = "node-changed";
 
     private const int PatienceElectionTimeouts = 8;
-    private const int VotersLeast = 3;
+    private const int VotersMin = 3;
     private const int CrawlPartsPerMillion = -900_000;
 
     private TimeSpan Patience => plan.ElectionTimeout * PatienceElectionTimeouts;
 
     private DurableLogs Logs => cluster.Logs;
 
-    /// <summary>Plays all of them.</summary>
     public async Task PlayAsync(CancellationToken cancellationToken)
     {
         TimeSpan start = world.Now;
         foreach (PlannedManeuver maneuver in plan.Maneuvers)
         {
             await harness.Clock.DelayAsync(start + maneuver.At - world.Now, cancellationToken);
-            if (cluster.Leader is not { } leader || cluster.Nodes.Count < VotersLeast)
+            if (cluster.Leader is not { } leader || cluster.Nodes.Count < VotersMin)
             {
                 continue;
             }
@@ -70,12 +68,12 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         ulong term = cluster.Elections.NewestTerm;
         ClusterNode? successor = null;
         faults.CutPeerLinks(former);
-        bool isSucceeded = await HappensAsync(
+        bool hasSuccessor = await HappensAsync(
             () =>
                 cluster.Commits.At(cluster.Commits.Newest).Term > term && (successor = cluster.Leader) is not null && successor != former,
             () => Replace(former, by: successor!),
             cancellationToken);
-        if (!isSucceeded)
+        if (!hasSuccessor)
         {
             faults.HealPeerLinks(former);
             return false;
@@ -92,7 +90,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         ClusterNode? second = null;
         faults.CutPeerLinks(first);
 
-        // The second is cut off when its first entry is on its own disk, and before it has sent it.
+        // The second leader is cut off when its first entry is on its own disk, but not yet sent.
         bool alternates =
             await HappensAsync(() => HoldsAlone(first), static () => { }, cancellationToken) &&
             await HappensAsync(
@@ -104,7 +102,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
             return false;
         }
 
-        // Time for what was acknowledged to arrive, and to be counted.
+        // Lets the acknowledgements arrive and be counted.
         await harness.Clock.DelayAsync(plan.HeartbeatInterval, cancellationToken);
         first.IsHeldDown = true;
         first.Machine.Crash();
@@ -114,8 +112,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     }
 
     /// <summary>
-    /// Lets the first leader, which leads again, send others what it holds of its old term, and nothing of its new one, until with itself
-    /// they are a majority.
+    /// Lets the re-elected first leader replicate the entries of its old term, but none of its new term, until a majority holds them.
     /// </summary>
     private async Task<bool> ReplicateOldEntriesAsync(
         ClusterNode first, ClusterNode second, ulong firstTerm, CancellationToken cancellationToken)
@@ -155,10 +152,10 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         faults.CutPeerLinks(former);
         try
         {
-            bool isSucceeded = await HappensAsync(
+            bool hasSuccessor = await HappensAsync(
                 () => cluster.Commits.At(cluster.Commits.Newest).Term > term, static () => { }, cancellationToken);
             await harness.Clock.DelayAsync(duration, cancellationToken);
-            return isSucceeded;
+            return hasSuccessor;
         }
         finally
         {
@@ -181,7 +178,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         ClusterNode[] rest = followers[needed..];
         Array.ForEach(rest, faults.CutPeerLinks);
 
-        // Shorter than the leader waits for its quorum.
+        // Shorter than the time after which a leader without a quorum steps down.
         TimeSpan stall = plan.ElectionTimeout / 2;
         decisive.Machine.Disk.StallFor(stall);
         bool waits = await HappensAsync(
@@ -226,7 +223,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         await harness.Clock.DelayAsync(duration, cancellationToken);
         bool leads = cluster.Leader == leader;
 
-        // A stop waits for the state. Only one that is late refuses the requests.
+        // A stop waits for the state machine. It refuses the waiting requests only if it times out.
         TimeSpan duringStop = leader.Options.StopLimit * (3 * harness.Random.Get("maneuver.hang").NextDouble());
         leader.HangDisk((plan.ElectionTimeout * 3) + duringStop, leader.Options.State.Tree.Folder);
         await faults.RecoverAsync([follower.Machine], plan.ElectionTimeout, cancellationToken);
@@ -239,7 +236,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     private Task<bool> HappensAsync(Func<bool> condition, Action action, CancellationToken cancellationToken) =>
         HappensAsync(condition, action, Patience, cancellationToken);
 
-    /// <summary>Acts within the step of the node that makes the condition true; false if that takes longer than the limit.</summary>
+    /// <summary>Acts within the step of the node that makes the condition true. Returns false on a timeout.</summary>
     private async Task<bool> HappensAsync(Func<bool> condition, Action action, TimeSpan limit, CancellationToken cancellationToken)
     {
         using Deadline deadline = Deadline.After(harness.Clock, limit, cancellationToken);
@@ -274,7 +271,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
 
     private ClusterNode? LeaderByLog(ulong above) => cluster.Nodes.FirstOrDefault(node => Logs.LastOf(node.Id).Term > above);
 
-    /// <summary>Cuts one node off and lets another, which was cut off, join the rest.</summary>
+    /// <summary>Cuts one node off, and reconnects another one.</summary>
     private void Replace(ClusterNode gone, ClusterNode by)
     {
         faults.HealPeerLinks(by);

@@ -1,5 +1,5 @@
-// A node that is started twice, as by two containers with one volume. The second process must not get the data folder while the first one
-// has it. When the first is off, the second may take the folder: then the first, started again, is refused until the second has ended.
+// Starts a node twice, like two containers with one volume. The second process must not acquire the data folder while the first one owns
+// it. If the first is off, the second may take the folder, and a restart of the first is refused until the second has ended.
 
 using SimGraph.Replication.Folder;
 using SimGraph.Replication.Node;
@@ -15,13 +15,12 @@ internal sealed class SecondProcess(World world, ClusterNode node)
     private readonly Machine _machine = world.AddMachine(
         $"{node.Machine.Name}-again", StrictMachines.Options with { SharesDiskOf = node.Machine });
 
-    /// <summary>How often it was started. From then on it may have the data folder for a moment, also if its start fails.</summary>
+    /// <summary>The number of starts. Even a start that fails may hold the data folder for a moment.</summary>
     public int Starts { get; private set; }
 
-    /// <summary>True while it runs.</summary>
     public bool IsOn => _machine.IsOn;
 
-    /// <summary>Starts it, if it does not run. It ends by itself.</summary>
+    /// <summary>Starts the process unless it is running. It exits by itself.</summary>
     public void Start()
     {
         if (!_machine.IsOn)
@@ -51,7 +50,7 @@ internal sealed class SecondProcess(World world, ClusterNode node)
         }
         catch (DiskException)
         {
-            // Its disk may fail it as it may fail the first one.
+            // The shared disk may return errors to this process too.
         }
 
         await second.StopAsync();

@@ -1,23 +1,21 @@
 namespace SimGraph.Properties.Cluster.Plan;
 
-/// <summary>What the operator of the cluster does.</summary>
+/// <summary>A change that the operator makes to the cluster.</summary>
 public enum ChangeKind
 {
-    /// <summary>Add a new node and give it a vote.</summary>
+    /// <summary>Add a new node and promote it to a voter.</summary>
     Grow,
 
-    /// <summary>Remove a member.</summary>
     Remove,
 
-    /// <summary>Remove the leader.</summary>
     RemoveLeader,
 
-    /// <summary>A machine is lost with its disk: a new node takes the place of its node.</summary>
+    /// <summary>Destroy a machine and its disk, and add a new node in its place.</summary>
     Replace,
 
-    /// <summary>Let another voter lead.</summary>
+    /// <summary>Transfer the leadership to another voter.</summary>
     Transfer,
 
-    /// <summary>A node loses its disk and starts on an empty one: the operator replaces it under its own id.</summary>
+    /// <summary>Restart a node on an empty disk, and replace it under the same id.</summary>
     ReplaceDisk,
 }

@@ -1,6 +1,5 @@
-// Draws a plan from the run's choices: first the shape of the cluster, then which kinds of faults this run has at all (swarm testing:
-// Groce and others, ISSTA 2012), then how bad they are, then the script. Every draw is keyed by its own name, so a new option shifts no
-// other.
+// Draws the shape of the cluster first, then the kinds of faults that the run has (swarm testing: Groce et al., ISSTA 2012), their
+// severity, and the script. Every draw is keyed by its name, so a new option does not change the others.
 
 using SimGraph.Replication;
 using SimGraph.Simulation.Choices;
@@ -29,7 +28,7 @@ public sealed class ClusterPlanner
     private readonly string _profile;
     private readonly FaultDraws _faults;
 
-    /// <param name="choices">Answers the draws.</param>
+    /// <param name="choices">The source of the draws.</param>
     /// <param name="profile">One of <see cref="Profiles"/>.</param>
     public ClusterPlanner(PlanChoices choices, string profile)
     {
@@ -39,10 +38,9 @@ public sealed class ClusterPlanner
         _faults = new FaultDraws(profile, Draw);
     }
 
-    /// <summary>Draws a plan.</summary>
     public ClusterPlan Draw() => new SeparateDraws(_profile, Draw).AddTo(AddFinding(Draw(static shape => shape)));
 
-    /// <summary>Draws a plan whose shape is changed before the faults for it are drawn. Its nodes stay where they are.</summary>
+    /// <summary>Draws a plan without discovery or moving nodes. The caller changes its shape before the faults are drawn.</summary>
     public ClusterPlan Draw(Func<ClusterPlan, ClusterPlan> reshape)
     {
         ArgumentNullException.ThrowIfNull(reshape);
@@ -75,7 +73,7 @@ public sealed class ClusterPlanner
         };
     }
 
-    /// <summary>In half of the runs somebody changes the cluster; in others there are priorities, leases or small chunks.</summary>
+    /// <summary>Adds an operator to half of the runs. Priorities, leases and small snapshot chunks are drawn independently.</summary>
     private ClusterPlan AddOperator(ClusterPlan plan)
     {
         var changes = new List<PlannedChange>();
@@ -107,8 +105,8 @@ public sealed class ClusterPlanner
     }
 
     /// <summary>
-    /// In half of the runs clients want more or less than a quorum. Never all of them at all times: a member that is gone for good would
-    /// leave nothing to be acknowledged.
+    /// In half of the runs, some writes request more or less than a quorum. Only a share of them waits for all members, because a destroyed
+    /// member would otherwise block every write.
     /// </summary>
     private AcknowledgementPlan? DrawAcknowledgements() => Draw("acknowledgements", 2) == 0
         ? new AcknowledgementPlan(
@@ -120,7 +118,7 @@ public sealed class ClusterPlanner
         : null;
 
     /// <summary>
-    /// In half of the runs connections end because of their age; in half of those the clients wait for the nodes to do it.
+    /// In half of the runs, connections reach their age limit. In half of those, the clients leave the renewal to the nodes.
     /// </summary>
     private ClusterPlan AddRenewal(ClusterPlan plan)
     {
@@ -139,8 +137,8 @@ public sealed class ClusterPlanner
     }
 
     /// <summary>
-    /// In a quarter of the runs nodes find each other by discovery, and come back at other addresses. Not where it would spoil the moment
-    /// that a maneuver waits for.
+    /// In a quarter of the runs without maneuvers, nodes use discovery and may restart at other addresses. That would disturb the timing of
+    /// a maneuver.
     /// </summary>
     private ClusterPlan AddFinding(ClusterPlan plan) =>
         _profile != Profiles.Performance && plan.Maneuvers.Count == 0 && Draw("finding", 4) == 0
@@ -157,7 +155,7 @@ public sealed class ClusterPlanner
                 Draw("stops-while-writing.calm", 2) == 0 ? [] : DrawScript(plan));
         }
 
-        // A random fault in the middle of a maneuver mostly ends it: half of the runs with maneuvers have no others in their script.
+        // A random fault usually aborts a maneuver, so half of the runs with maneuvers have no other scripted faults.
         bool isCalm = maneuvers.Count > 0 && Draw("maneuvers.calm", 2) == 0;
         return AddFaults(plan, maneuvers, isCalm ? [] : DrawScript(plan));
     }
@@ -191,8 +189,8 @@ public sealed class ClusterPlanner
         while (at < plan.SafetyTime.TotalMilliseconds)
         {
             MachineFaultKind kind = kinds[Draw("script.kind", kinds.Count)];
-            int half = Draw("script.target", 4);
-            FaultTarget target = half == 0 ? FaultTarget.Numbered : half == 1 ? FaultTarget.Follower : FaultTarget.Leader;
+            int drawn = Draw("script.target", 4);
+            FaultTarget target = drawn == 0 ? FaultTarget.Numbered : drawn == 1 ? FaultTarget.Follower : FaultTarget.Leader;
             script.Add(new PlannedFault(
                 TimeSpan.FromMilliseconds(at),
                 kind,

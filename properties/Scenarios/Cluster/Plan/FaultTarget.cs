@@ -1,6 +1,6 @@
 namespace SimGraph.Properties.Cluster.Plan;
 
-/// <summary>Whom a fault hits: named by role, so that a script still means the same after a change of the code.</summary>
+/// <summary>Selects the node of a fault by its role, so that a script keeps its meaning after the code changes.</summary>
 public enum FaultTarget
 {
     /// <summary>The leader of the newest term, if there is one.</summary>
@@ -9,6 +9,6 @@ public enum FaultTarget
     /// <summary>A node that is not the leader.</summary>
     Follower,
 
-    /// <summary>The node with the ordinal.</summary>
+    /// <summary>The node at the fault's ordinal.</summary>
     Numbered,
 }

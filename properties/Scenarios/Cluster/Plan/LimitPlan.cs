@@ -2,13 +2,13 @@ using SimGraph.Replication.Node;
 
 namespace SimGraph.Properties.Cluster.Plan;
 
-/// <summary>Limits of the nodes that are so low that a run reaches them. Zero keeps a default.</summary>
-/// <param name="InboxEvents">Events that wait for the event loop.</param>
-/// <param name="OutboxBytes">Bytes that wait for a peer.</param>
-/// <param name="PipelinedRequests">Requests of one connection that wait for answers.</param>
-/// <param name="ClientConnections">Connections of clients.</param>
+/// <summary>Limits of the nodes that are low enough for a run to reach them. Zero keeps the default.</summary>
+/// <param name="InboxEvents">Events queued for the event loop.</param>
+/// <param name="OutboxBytes">Bytes queued for a peer.</param>
+/// <param name="PipelinedRequests">Unanswered requests of one connection.</param>
+/// <param name="ClientConnections">Open connections of clients.</param>
 /// <param name="PendingHandshakes">Accepted connections in their handshake.</param>
-/// <param name="IdleLimit">After which a silent connection is closed.</param>
+/// <param name="IdleLimit">The time after which a silent connection is closed.</param>
 public sealed record LimitPlan(
     int InboxEvents, int OutboxBytes, int PipelinedRequests, int ClientConnections, int PendingHandshakes, TimeSpan IdleLimit)
 {

@@ -4,32 +4,32 @@ namespace SimGraph.Properties.Cluster.Plan;
 public enum ManeuverKind
 {
     /// <summary>
-    /// Cut the leader from its peers, but not from its clients, until another has committed something; then crash that one and let the
-    /// first return, with a log that may be the longer and is the older.
+    /// Cut the leader off from its peers, but not from its clients, until a new leader has committed an entry. Then crash the new leader
+    /// and reconnect the old one, whose log is older but may be longer.
     /// </summary>
     FormerLeaderReturns,
 
     /// <summary>
-    /// Let two leaders alternate, each with entries that it alone holds, and the first replicate its old ones, but none of its new term,
-    /// before the second comes back (the Raft paper's figure 8).
+    /// Let two leaders alternate, each with entries that only it holds. The first replicates its old entries, but none of its new term,
+    /// before the second returns (figure 8 of the Raft paper).
     /// </summary>
     LeadersAlternate,
 
     /// <summary>
-    /// Slow the leader's clock down to a crawl and cut it from its peers, but not from its clients: it does not notice that it is alone,
-    /// while another leads. Only without leases, whose bound of drift it breaks.
+    /// Slow the leader's clock to a tenth and cut it off from its peers, but not from its clients. It does not notice that another node
+    /// leads. This exceeds the drift bound of leases, so it is used only without them.
     /// </summary>
     SlowLeaderStays,
 
     /// <summary>
-    /// Leave the leader no more followers than it needs, let the disk of one of them hang until entries wait for it, and stop that one
-    /// gracefully: what it then still acknowledges decides.
+    /// Leave the leader only the followers that its quorum needs, stall the disk of one until entries wait for it, and stop that follower
+    /// gracefully. Its last acknowledgements then decide the commit.
     /// </summary>
     FollowerStopsWhileItWrites,
 
     /// <summary>
-    /// Let all that the leader's state does on the disk hang, but not its log, for longer than an election timeout. Nothing else is wrong,
-    /// so it must stay the leader.
+    /// Stall the disk operations of the leader's state, but not of its log, for longer than an election timeout. There is no other fault,
+    /// so it must remain the leader.
     /// </summary>
     StateStalls,
 

@@ -3,9 +3,9 @@ using System.Globalization;
 namespace SimGraph.Properties.Cluster.Plan;
 
 /// <summary>One line of the operator's script.</summary>
-/// <param name="At">When to begin, since the start of the safety phase; later if the line before is not done.</param>
-/// <param name="Kind">What to do.</param>
-/// <param name="Ordinal">Chooses among the voters, modulo their number.</param>
+/// <param name="At">The earliest start, relative to the safety phase. A change waits for the previous one.</param>
+/// <param name="Kind">The kind of change.</param>
+/// <param name="Ordinal">Selects a voter, modulo the number of voters.</param>
 public sealed record PlannedChange(TimeSpan At, ChangeKind Kind, int Ordinal)
 {
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{At.TotalSeconds:0.000}s {Kind} #{Ordinal}");

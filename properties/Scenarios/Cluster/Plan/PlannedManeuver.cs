@@ -2,11 +2,10 @@ using System.Globalization;
 
 namespace SimGraph.Properties.Cluster.Plan;
 
-/// <summary>A script of several steps.</summary>
-/// <param name="At">When it begins at the earliest, since the start of the safety phase; one begins when the one before it is
-/// over.</param>
-/// <param name="Kind">What happens.</param>
-/// <param name="Duration">How long its last step lasts.</param>
+/// <summary>A maneuver of a plan.</summary>
+/// <param name="At">The earliest start, relative to the safety phase. A maneuver waits for the previous one.</param>
+/// <param name="Kind">The kind of maneuver.</param>
+/// <param name="Duration">The duration of its last step.</param>
 public sealed record PlannedManeuver(TimeSpan At, ManeuverKind Kind, TimeSpan Duration)
 {
     public override string ToString() =>

@@ -1,6 +1,3 @@
-// What is drawn after everything else, each thing by names of its own: whether a run has it changes nothing else in its plan, so a new
-// kind of fault leaves the seeds as they are.
-
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
@@ -8,34 +5,36 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Cluster.Plan;
 
-/// <summary>Adds large commands, small logs, and lines of separately drawn kinds to the fault script.</summary>
+/// <summary>
+/// Adds options and faults after the rest of the plan is drawn. Each has draws of its own, so a new one does not change the rest of a
+/// seed's plan.
+/// </summary>
 /// <param name="profile">One of <see cref="Profiles"/>.</param>
-/// <param name="draw">Answers a named draw with a number from 0 to below the bound.</param>
+/// <param name="draw">Returns a number from 0 up to, but excluding, the bound for a named draw.</param>
 internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
 {
     private const int LinesMax = 3;
     private const int DurationElectionTimeoutsMax = 12;
     private const int AmountMax = 100_000;
-    private const int LargeBytesLeast = 4 * 1024;
-    private const int LargeBytesMost = (1024 - 4) * 1024;
+    private const int LargeBytesMin = 4 * 1024;
+    private const int LargeBytesMax = (1024 - 4) * 1024;
     private const int LargePercentBytes = 4 * 1024 * 1024;
 
     private const int StallElectionTimeoutsMin = 3;
     private const int StallElectionTimeoutsSpread = 20;
 
-    // Longer than any election timeout of a plan, and shorter than a tree waits for room.
+    // Longer than any election timeout of a plan, and shorter than the tree's timeout for a stalled write.
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(25);
     private static readonly TimeSpan StallThinkTimeMin = TimeSpan.FromMilliseconds(200);
 
     // Long enough for the leader to cut its log after the last entry of an absent follower.
     private static readonly TimeSpan AbsenceTime = TimeSpan.FromSeconds(8);
 
-    /// <summary>Adds them to some of the runs with faults.</summary>
     public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan
         : draw("state-stalls", 20) == 0 ? StallState(plan)
         : AddLimits(AddOptions(AddMoves(AddSites(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan)))))))));
 
-    /// <summary>A run whose maneuvers nothing disturbs stays so.</summary>
+    /// <summary>Whether the run has maneuvers and no other faults. No faults are added to such a run.</summary>
     private static bool IsCalm(ClusterPlan plan) => plan.Maneuvers.Count > 0 && plan.Faults.Count == 0;
 
     private ClusterPlan AddTriggers(ClusterPlan plan) => IsCalm(plan) ? plan : plan with
@@ -46,7 +45,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
 
     private ClusterPlan AddSites(ClusterPlan plan) => IsCalm(plan) ? plan : SiteFaults.AddTo(plan, profile, draw);
 
-    /// <summary>With one pair in each chunk, a snapshot has many places at which it can break off.</summary>
+    /// <summary>With one key in each chunk, a snapshot transfer can be interrupted at many points.</summary>
     private ClusterPlan AddOptions(ClusterPlan plan) => plan with
     {
         SnapshotChunkBytes = draw("separate.chunks", 6) == 1 ? 1 : plan.SnapshotChunkBytes,
@@ -55,8 +54,8 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     };
 
     /// <summary>
-    /// A quarter of the runs have half of these limits. The clients fit, or one would starve. Half-open connections exceed that limit,
-    /// until they time out.
+    /// A quarter of the runs have low limits, each with a probability of one half. The connection limit admits all clients, so that none
+    /// starves. Half-open connections still exceed it until they time out.
     /// </summary>
     private ClusterPlan AddLimits(ClusterPlan plan)
     {
@@ -80,7 +79,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     private ClusterPlan AddMoves(ClusterPlan plan) =>
         plan with { NodesMove = !IsCalm(plan) && plan is { Finding: null, Changes.Count: 0 } && draw("separate.moves", 3) == 1 };
 
-    /// <summary>In one run in twenty, the leader's state hangs and everything else is well: then the leader has no reason to go.</summary>
+    /// <summary>In one run in twenty, the only fault is that the leader's state hangs. That must not cause an election.</summary>
     private ClusterPlan StallState(ClusterPlan plan)
     {
         TimeSpan at = plan.ElectionTimeout * 6;
@@ -102,7 +101,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
             // No fault slows the clients down. Without pauses they write so much that one run can take minutes.
             ThinkTimeMax = plan.ThinkTimeMax > StallThinkTimeMin ? plan.ThinkTimeMax : StallThinkTimeMin,
 
-            // So that the state is in tables, and most commands wait for the disk.
+            // Keeps the state in tables, so that most commands wait for the disk.
             FlushEntries = 8,
             ReadsFromDisk = true,
             ChancePoints = false,
@@ -116,7 +115,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         };
     }
 
-    /// <summary>Each kind to one run in six under swarm, to all under brutal and lite.</summary>
+    /// <summary>Adds each kind to one run in six under swarm, and to all runs under brutal and lite.</summary>
     private ClusterPlan AddFaults(ClusterPlan plan)
     {
         var added = new List<PlannedFault>();
@@ -132,8 +131,8 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     }
 
     /// <summary>
-    /// In a quarter of the runs connects resolve names; in a sixth each, a connection that is disposed while it is read from is reset,
-    /// connections are mute, and a sender gives up as late as Linux does.
+    /// A quarter of the runs resolve names. A sixth each have resets on disposal during a read, mute connections, and the long
+    /// retransmission timeout of Linux.
     /// </summary>
     private ClusterPlan AddNetwork(ClusterPlan plan)
     {
@@ -168,8 +167,8 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     }
 
     /// <summary>
-    /// In one run in three whose membership changes, nodes lose their disks. Not where nodes move: discovery refuses what a node says
-    /// that has forgotten how often it has started, so nobody would learn where it is.
+    /// Nodes lose their disks in a third of the runs with membership changes. Runs with discovery are excluded: it rejects the
+    /// announcements of a node that has lost its start counter, so the node's address would stay unknown.
     /// </summary>
     private ClusterPlan AddDisks(ClusterPlan plan)
     {
@@ -185,21 +184,21 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     }
 
     /// <summary>
-    /// One run in six has large commands, two thirds of those nodes that hold only some of them in memory. A command must get through a
-    /// healthy network in a fraction of the election time-out: no leader could replicate
-    /// a larger one. The largest that there are cost a run much of its time, so they are few.
+    /// One run in six has large commands, and in two thirds of those, nodes hold only a few of them in memory. A command must cross a
+    /// healthy network in a fraction of the election timeout, or no leader could replicate it. The largest commands are slow to simulate,
+    /// so they are rare.
     /// </summary>
     private ClusterPlan AddSizes(ClusterPlan plan)
     {
         NetworkOptions network = plan.Network;
         double bytesPerSecond = network.WindowBytes / (2 * (network.LatencyBase + network.LatencyJitter).TotalSeconds);
-        int largest = (int)Math.Min(LargeBytesMost, bytesPerSecond * plan.ElectionTimeout.TotalSeconds / 8);
-        if (largest < LargeBytesLeast || draw("sizes", 6) != 0)
+        int largest = (int)Math.Min(LargeBytesMax, bytesPerSecond * plan.ElectionTimeout.TotalSeconds / 8);
+        if (largest < LargeBytesMin || draw("sizes", 6) != 0)
         {
             return plan;
         }
 
-        int bytes = Math.Max(LargeBytesLeast, largest >> draw("sizes.scale", 8));
+        int bytes = Math.Max(LargeBytesMin, largest >> draw("sizes.scale", 8));
         int percent = Math.Clamp(LargePercentBytes / bytes, 3, 100);
         return plan with { Sizes = new SizePlan(percent, bytes, draw("sizes.small-log", 3) == 0 ? 0 : 1 + draw("sizes.log-commands", 3)) };
     }

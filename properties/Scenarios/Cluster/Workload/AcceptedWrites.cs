@@ -5,8 +5,8 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Properties.Cluster.Workload;
 
 /// <summary>
-/// Compares the acknowledgements that clients receive with those they requested. Writes that a leader only accepted may be lost, so the
-/// history calls them unknown; but where the entry that the answer named is committed, it must be this very write.
+/// Compares the acknowledgements that clients receive with those they requested. A write that a leader has only accepted may be lost, so
+/// the history treats it as unknown. But if the position in its response is committed, that entry must be this write.
 /// </summary>
 internal sealed class AcceptedWrites(World world)
 {
@@ -14,7 +14,7 @@ internal sealed class AcceptedWrites(World world)
     private readonly Dictionary<LogPosition, (ulong Session, ulong Request)> _committed = [];
     private readonly HashSet<(ulong Session, ulong Request)> _acknowledgedByAll = [];
 
-    /// <summary>A node acknowledges a committed entry by all.</summary>
+    /// <summary>Records that a node acknowledges a committed entry at the level <c>All</c>.</summary>
     public void AcknowledgedByAll(LogPosition position)
     {
         if (_committed.TryGetValue(position, out (ulong Session, ulong Request) write))
@@ -23,10 +23,10 @@ internal sealed class AcceptedWrites(World world)
         }
     }
 
-    /// <summary>A client has received the answer to a write.</summary>
-    /// <param name="write">Its name in the log.</param>
-    /// <param name="promised">What the request and the configuration of the nodes amount to.</param>
-    /// <param name="acceptedAt">Where the leader has it, if that is all that the answer says.</param>
+    /// <summary>Checks the response that a client has received to a write.</summary>
+    /// <param name="write">Identifies the write in the log.</param>
+    /// <param name="promised">The level that results from the request and the default of the nodes.</param>
+    /// <param name="acceptedAt">The position in the leader's log, if the write was only accepted.</param>
     public void Answered((ulong Session, ulong Request) write, WriteAcknowledgement promised, LogPosition? acceptedAt)
     {
         if (acceptedAt is { } position)
@@ -44,10 +44,9 @@ internal sealed class AcceptedWrites(World world)
         }
     }
 
-    /// <summary>The log has a new committed write.</summary>
     public void Committed(LogPosition position, ulong session, ulong request) => _committed.Add(position, (session, request));
 
-    /// <summary>Looks where every accepted write went, once nothing more is committed.</summary>
+    /// <summary>Checks every accepted write against the committed log. Call it after the last commit.</summary>
     public void Audit(ulong newest)
     {
         foreach ((ulong session, ulong request, LogPosition position) in _accepted)

@@ -1,9 +1,8 @@
-// What every client asked and was told, in the order of events, for the linearizability checker; and where the log put each write, which
-// is the witness. An event's number is its line in the file that is written of it. Between call and answer as the client's code sees them
-// lies all the time in which an operation can have taken effect.
+// Records the calls and results of all clients in order, for the linearizability checker. The log position of each write serves as a
+// witness. An event's number is its line in the history file. An operation can take effect only between its call and its result.
 //
-// Items are named by their owner and number, which the client chose. An item whose creation was never answered gets its name when the
-// final graph is read; a node that is seen and that nobody created has no name, so no order explains it.
+// Items are named by their owner and a number that the owner chose. An item whose creation was never acknowledged is named when the final
+// graph is read. A node that no client created has no name, so no order of operations explains it.
 
 using SimGraph.Properties.Linearizability.Formats;
 using SimGraph.Properties.Linearizability.Models;
@@ -16,7 +15,6 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Cluster.Workload;
 
-/// <summary>The history of a run.</summary>
 internal sealed class ClientHistory(AcceptedWrites? accepted = null)
 {
     private readonly List<Recorded> _operations = [];
@@ -32,10 +30,10 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null)
         Unknown,
     }
 
-    /// <summary>Gives a node its name; the first one stays.</summary>
+    /// <summary>Names a graph node, unless it has a name.</summary>
     public void Name(ElementId node, string name) => _names.TryAdd(node.Value, name);
 
-    /// <summary>A client asks for something; the result names the operation.</summary>
+    /// <summary>Records a call, and returns the number of the operation.</summary>
     public int Call(int client, GraphAction action)
     {
         _events.Add((_operations.Count, true));
@@ -43,30 +41,29 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null)
         return _operations.Count - 1;
     }
 
-    /// <summary>It was answered.</summary>
     public void Return(int operation, GraphAction answered)
     {
         _operations[operation].Action = answered;
         End(operation, Ending.Answered);
     }
 
-    /// <summary>It was answered with nodes, whose names may not be known yet.</summary>
+    /// <summary>Records a result that consists of nodes, whose names may not be known yet.</summary>
     public void Return(int operation, IReadOnlyList<ElementId> nodes)
     {
         _operations[operation].Nodes = nodes;
         End(operation, Ending.Answered);
     }
 
-    /// <summary>It certainly did not happen, or only read and was not answered.</summary>
+    /// <summary>Ends a write that certainly had no effect, or a read without a result.</summary>
     public void NotApplied(int operation) => End(operation, Ending.NotApplied);
 
-    /// <summary>Nobody knows.</summary>
+    /// <summary>Ends an operation whose outcome is unknown.</summary>
     public void GaveUp(int operation) => End(operation, Ending.Unknown);
 
-    /// <summary>What names the operation in the log.</summary>
+    /// <summary>Records the identity of the operation in the log.</summary>
     public void Sent(int operation, ulong session, ulong request) => _operations[operation].Request = (session, request);
 
-    /// <summary>The log has a new committed entry. A retried write is in it more than once; the first one counts.</summary>
+    /// <summary>Records a newly committed entry. A retried write may be in the log more than once; the first entry counts.</summary>
     public void Committed(LogEntry entry)
     {
         if (entry.Kind != LogEntryKind.Command)
@@ -85,11 +82,10 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null)
         }
         catch (FormatException)
         {
-            // No client's write: the state machine refuses it as well.
+            // The entry is not a client's write. The state machine rejects it too.
         }
     }
 
-    /// <summary>What the checker judges.</summary>
     public IReadOnlyList<Operation<GraphAction>> Operations() =>
     [
         .. _operations.Where(static recorded => recorded.Ending != Ending.NotApplied).Select(recorded => new Operation<GraphAction>(
@@ -100,7 +96,7 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null)
         }),
     ];
 
-    /// <summary>The same as lines of a file (docs/histories.md).</summary>
+    /// <summary>The lines of the history file (docs/histories.md).</summary>
     public IEnumerable<string> Lines()
     {
         yield return GraphFormat.Header;

@@ -13,9 +13,9 @@ namespace SimGraph.Properties.Cluster.Workload;
 
 internal sealed partial class ClientWorkload
 {
-    /// <param name="command">What to do.</param>
-    /// <param name="action">The same for the history; null for what happens before it.</param>
-    /// <param name="stop">Gives it up.</param>
+    /// <param name="command">The command to send.</param>
+    /// <param name="action">Its entry in the history; null for setup commands.</param>
+    /// <param name="stop">Abandons the write.</param>
     private async Task<WriteResult> WriteAsync(GraphCommand command, GraphAction? action, CancellationToken stop)
     {
         int operation = action is null ? -1 : history.Clients.Call(number + 1, action);
@@ -43,7 +43,7 @@ internal sealed partial class ClientWorkload
         return result;
     }
 
-    /// <summary>Null for the plain way. What the workload builds upon must be known to be there.</summary>
+    /// <summary>Null selects the overload without a level. Setup commands use a quorum, because the workload depends on them.</summary>
     private WriteAcknowledgement? NextAcknowledgement(GraphAction? action)
     {
         if (options.Acknowledgements is not { } plan || action is null)
@@ -51,12 +51,12 @@ internal sealed partial class ClientWorkload
             return options.Acknowledgements is null ? null : WriteAcknowledgement.Quorum;
         }
 
-        // Both the plain way and ClusterDefault leave it to the nodes.
+        // Both that overload and ClusterDefault use the default of the nodes.
         int drawn = _acknowledgements!.Next(100);
         return drawn < plan.DefaultPercent / 2 ? null : plan.Of(drawn);
     }
 
-    /// <summary>Null: it was only accepted.</summary>
+    /// <summary>Returns null if the write was only accepted.</summary>
     private async Task<GraphOutcome?> SendAsync(
         GraphCommand command, WriteAcknowledgement? acknowledgement, CancellationToken cancellationToken)
     {

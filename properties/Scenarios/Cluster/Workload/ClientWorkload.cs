@@ -1,5 +1,5 @@
-// One client: a program on a machine of its own that does one operation after the other and tells the history what it was told. An
-// operation ends in one of three ways: acknowledged, certainly not applied, or unknown; the history knows what each of them permits.
+// A client on its own machine. It runs one operation at a time, and records the results in the history. An operation ends as acknowledged,
+// certainly not applied, or unknown.
 
 using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Replication;
@@ -18,7 +18,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
     : IAsyncDisposable
 {
     private static readonly TimeSpan SetUpPollInterval = TimeSpan.FromMilliseconds(20);
-    private readonly AsyncSignal _goOn = new();
+    private readonly AsyncSignal _resumed = new();
     private GraphClient? _client;
     private SharedConnections? _shared;
     private IPlatform? _platform;
@@ -26,10 +26,10 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
     private Random? _acknowledgements;
     private Random? _sizes;
 
-    /// <summary>Operations that were acknowledged.</summary>
+    /// <summary>The number of acknowledged operations.</summary>
     public long Acknowledged { get; private set; }
 
-    /// <summary>Runs operations until it is asked to stop; the current one is then given up.</summary>
+    /// <summary>Runs operations until it is stopped, and then abandons the current one.</summary>
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         _platform = platform;
@@ -45,7 +45,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
             {
                 if (done == options.OperationsMax)
                 {
-                    await _goOn.WaitAsync(stop);
+                    await _resumed.WaitAsync(stop);
                 }
 
                 await StepAsync(stop);
@@ -63,10 +63,9 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
         await DisposeAsync();
     }
 
-    /// <summary>Lets it do more operations than its options say.</summary>
-    public void GoOn() => _goOn.Set();
+    /// <summary>Lets the client continue beyond <see cref="WorkloadOptions.OperationsMax"/>.</summary>
+    public void GoOn() => _resumed.Set();
 
-    /// <summary>Stops the client.</summary>
     public async ValueTask DisposeAsync()
     {
         if (_client is not null)
@@ -163,7 +162,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
         }
     }
 
-    /// <summary>Now and then, what makes a command large and leaves the state as small as it was.</summary>
+    /// <summary>Occasionally returns operations that make a command large without growing the state.</summary>
     private IEnumerable<GraphOperation> NextLoad()
     {
         if (options.Sizes is not { } sizes || _sizes!.Next(100) >= sizes.LargePercent)
@@ -298,7 +297,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
             }
         }
 
-        // Pages are read one after the other, so only a single one is what was there at one moment.
+        // Pages are read one after the other, so only a result of one page is atomic.
         if (pages == 1)
         {
             history.Clients.Return(operation, nodes);

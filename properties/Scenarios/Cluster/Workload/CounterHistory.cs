@@ -3,8 +3,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Cluster.Workload;
 
 /// <summary>
-/// What clients did to a shared counter, and what that allows them to see. Every increment is by one, so the values that increments return
-/// are distinct, and in real time no completed operation is followed by one that sees less.
+/// Checks the values that clients see of a shared counter. Every increment adds one, so increments return distinct values, and no operation
+/// sees less than one that completed before it began.
 /// </summary>
 internal sealed class CounterHistory(World world, string name)
 {
@@ -13,13 +13,13 @@ internal sealed class CounterHistory(World world, string name)
     private long _acknowledged;
     private long _seen;
 
-    /// <summary>An operation begins. The result goes back into the call that ends it.</summary>
+    /// <summary>Returns the lowest value that an operation starting now may see.</summary>
     public long Begin() => _seen;
 
-    /// <summary>An increment is sent: from now on it may be applied.</summary>
+    /// <summary>Counts an increment that may be applied from now on.</summary>
     public void Sent() => _possible++;
 
-    /// <summary>An increment was not applied, and its client was told so.</summary>
+    /// <summary>Takes back an increment that was certainly not applied.</summary>
     public void NotApplied() => _possible--;
 
     public void Incremented(long floor, long value)

@@ -3,17 +3,17 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Cluster.Workload;
 
-/// <summary>The items that one client created and deleted, one operation at a time: what must, may and must not be there.</summary>
+/// <summary>Tracks the items that one client creates and deletes, and checks which of them must, may and must not exist.</summary>
 internal sealed class ItemHistory(World world, string owner)
 {
     private readonly List<Item> _items = [];
     private readonly Dictionary<ulong, int> _byNode = [];
     private readonly List<int> _present = [];
 
-    /// <summary>Items that were created for certain and that nobody has tried to delete.</summary>
+    /// <summary>The number of items that certainly exist, and whose deletion has not begun.</summary>
     public int PresentCount => _present.Count;
 
-    /// <summary>A creation begins; the result is the item's number.</summary>
+    /// <summary>Returns the number of the new item.</summary>
     public int BeginCreate()
     {
         _items.Add(new Item());
@@ -30,7 +30,7 @@ internal sealed class ItemHistory(World world, string owner)
 
     public void NotCreated(int number) => _items[number].State = ItemState.Absent;
 
-    /// <summary>Chooses an item that is present; the deletion of it begins.</summary>
+    /// <summary>Selects an existing item, and marks it as being deleted.</summary>
     public (int Number, ElementId Node) BeginDelete(int ordinal)
     {
         int number = _present[ordinal];
@@ -48,7 +48,7 @@ internal sealed class ItemHistory(World world, string owner)
         _present.Add(number);
     }
 
-    /// <summary>Checks what the owner reads of its own items between two of its operations.</summary>
+    /// <summary>Checks the items that the owner reads between two of its operations.</summary>
     public void CheckRead(IEnumerable<ElementId> nodes)
     {
         int present = 0;
@@ -67,7 +67,7 @@ internal sealed class ItemHistory(World world, string owner)
         }
     }
 
-    /// <summary>Checks the final graph: every item exactly as it must be, none twice, none invented.</summary>
+    /// <summary>Checks the final graph for lost, duplicated, deleted and unknown items.</summary>
     public void Audit(IEnumerable<(int Number, ElementId Node)> found)
     {
         var seen = new SortedSet<int>();
@@ -104,7 +104,7 @@ internal sealed class ItemHistory(World world, string owner)
     {
         if (_items[number].State == ItemState.Absent)
         {
-            Fail("history.came-back", $"item {number} is there, although its client was told that it is deleted or was never created");
+            Fail("history.came-back", $"item {number} is there, although it was reported as deleted or never created");
         }
     }
 

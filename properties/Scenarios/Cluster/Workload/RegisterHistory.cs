@@ -3,8 +3,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Cluster.Workload;
 
 /// <summary>
-/// What one client wrote to its own register, in rising values, and what others may read there: never less than was seen before they
-/// began.
+/// Checks a register to which one client writes increasing values. A read must not return less than any value seen before it began.
 /// </summary>
 internal sealed class RegisterHistory(World world, string name)
 {

@@ -9,8 +9,8 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Properties.Cluster.Workload;
 
 /// <summary>
-/// Clients that come and go. Each opens a session, which evicts that of another client from a full table. Several callers share it, more
-/// than it admits, and it is often stopped while they wait. Their commands fail, so the history of the other clients stays complete.
+/// Short-lived clients. Each opens a session, which evicts another client's session from a full table. More callers share a client than it
+/// admits, and it is often stopped while they wait. Their commands change nothing, so the history of the other clients stays complete.
 /// </summary>
 internal sealed class ShortLivedClients(World world, ClusterPlan plan, ClientOptions options)
 {
@@ -55,7 +55,7 @@ internal sealed class ShortLivedClients(World world, ClusterPlan plan, ClientOpt
             }
             catch (RequestRefusedException exception)
             {
-                Require(others >= _operationsMax, $"a call is refused beside {others} others: {exception.Message}");
+                Require(others >= _operationsMax, $"a call is refused with only {others} others in progress: {exception.Message}");
                 return;
             }
             catch (Exception exception) when (

@@ -6,7 +6,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Cluster.Workload;
 
-/// <summary>What all clients did, what they may see, and the audit of the final graph.</summary>
+/// <summary>The histories of all clients, and the audit of the final graph.</summary>
 internal sealed class WorkloadHistory
 {
     public const string OwnerKey = "owner";
@@ -30,7 +30,7 @@ internal sealed class WorkloadHistory
         Clients = new ClientHistory(Accepted);
     }
 
-    /// <summary>What clients asked and were told, for the linearizability checker.</summary>
+    /// <summary>The calls and results of all clients, for the linearizability checker.</summary>
     public ClientHistory Clients { get; }
 
     /// <summary>Writes that were acknowledged before they were replicated.</summary>
@@ -42,22 +42,18 @@ internal sealed class WorkloadHistory
 
     public IReadOnlyList<ItemHistory> Items { get; }
 
-    /// <summary>Node of each counter; empty until they are created.</summary>
+    /// <summary>The graph node of each counter; empty until they are created.</summary>
     public IReadOnlyList<ElementId> CounterNodes { get; set; } = [];
 
-    /// <summary>Node of each client, which carries its register and owns its items; null until created.</summary>
+    /// <summary>The graph node of each client, which holds its register and owns its items; null until it is created.</summary>
     public ElementId?[] Roots { get; }
 
-    /// <summary>A counter, as histories name it.</summary>
     public static GraphAction OnCounter(GraphActionKind kind, int counter) => new(kind, $"counter{counter}", CounterKey);
 
-    /// <summary>The register of a client, as histories name it.</summary>
     public static GraphAction OnRegister(GraphActionKind kind, int client) => new(kind, RootName(client), RegisterKey);
 
-    /// <summary>The node of a client, as histories name it.</summary>
     public static string RootName(int client) => $"client{client + 1}";
 
-    /// <summary>An item, as histories name it.</summary>
     public static string ItemName(int client, int item) => $"client{client + 1}/{item}";
 
     /// <summary>Checks a final graph against everything that was acknowledged, refused or left unknown.</summary>
@@ -83,7 +79,7 @@ internal sealed class WorkloadHistory
         await AuditItemsAsync(graph, cancellationToken);
     }
 
-    /// <summary>The final state is one more read of everything, by one more client.</summary>
+    /// <summary>Records the final state as reads by an additional client.</summary>
     private void Record(GraphAction read, long number) => Clients.Return(Clients.Call(Roots.Length + 1, read), read.Answered(number));
 
     private static long NumberOf(GraphNode? node, string key) =>

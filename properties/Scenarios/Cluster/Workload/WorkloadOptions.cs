@@ -3,15 +3,15 @@ using SimGraph.Replication.Client;
 
 namespace SimGraph.Properties.Cluster.Workload;
 
-/// <summary>How a client works.</summary>
-/// <param name="Client">How it reaches the cluster.</param>
-/// <param name="OperationLimit">How long it waits for one operation.</param>
-/// <param name="ThinkTimeMax">Longest pause between operations.</param>
-/// <param name="ReadPercent">Share of reads.</param>
-/// <param name="LeaseReadPercent">Share of the reads that ask for the lease.</param>
-/// <param name="OperationsMax">Operations until it is told to go on.</param>
-/// <param name="Acknowledgements">How it wants its writes acknowledged; null for the plain way.</param>
-/// <param name="Sizes">How large its commands are; null for small ones.</param>
+/// <summary>The options of a <see cref="ClientWorkload"/>.</summary>
+/// <param name="Client">How the client reaches the cluster.</param>
+/// <param name="OperationLimit">The timeout of one operation.</param>
+/// <param name="ThinkTimeMax">The longest pause between operations.</param>
+/// <param name="ReadPercent">The share of reads among the operations.</param>
+/// <param name="LeaseReadPercent">The share of reads that use the lease.</param>
+/// <param name="OperationsMax">The number of operations after which the client waits to be resumed.</param>
+/// <param name="Acknowledgements">The levels that its writes request; null for the default.</param>
+/// <param name="Sizes">The size of its commands; null for small ones.</param>
 /// <param name="SharesConnections">Whether it writes through a pool of connections.</param>
 internal sealed record WorkloadOptions(
     ClientOptions Client, TimeSpan OperationLimit, TimeSpan ThinkTimeMax, int ReadPercent, int LeaseReadPercent, int OperationsMax,
