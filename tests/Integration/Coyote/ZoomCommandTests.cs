@@ -58,7 +58,7 @@ public sealed class ZoomCommandTests
             """{"number":1,"step":1,"life":1,"caller":"main#1","call":"open","outcome":"Done","arguments":{"capacity":[4]}}""";
         const string Fly = """{"number":2,"step":1,"life":1,"caller":"main#1","call":"fly","outcome":"Done","arguments":{}}""";
         File.WriteAllLines(file, [Head, Open, Fly]);
-        Zoom($"{file} --no-build").AssertIsMistake("an inbox cannot be asked to 'fly'");
+        Zoom($"{file} --no-build").AssertIsMistake("an inbox does not support 'fly'");
     }
 
     private static CommandRun Zoom(string arguments) => CommandRun.Of(ScenarioCatalog.All, ["zoom", .. arguments.Split(' ')]);

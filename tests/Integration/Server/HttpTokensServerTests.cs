@@ -40,9 +40,11 @@ public sealed class HttpTokensServerTests : IDisposable
             node, ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(node, _node), Path.Combine(_directory, "data"), "--http",
             $"{_http}", "--http-tokens", _file);
         await server.Leads;
-        Assert.Equal(HttpStatusCode.OK, await AskAsync("/health/ready", null));
         Assert.Equal(HttpStatusCode.Unauthorized, await AskAsync("/count", null));
         Assert.Equal(HttpStatusCode.OK, await AskAsync("/count", "first"));
+
+        // After a read, because the node logs that it leads before its status shows it.
+        Assert.Equal(HttpStatusCode.OK, await AskAsync("/health/ready", null));
         Assert.Equal(HttpStatusCode.Forbidden, await AskAsync("/status", "first"));
 
         await File.WriteAllTextAsync(_file, $"{TokenLine.Of("ada", "operate", "second")}\nada", Cancellation);

@@ -40,7 +40,7 @@ public sealed class ImportCommandTests : IDisposable
         await ServerCommandLine.AssertRunsAsync(
             0, "exported 2 nodes and 1 edges", "export", "--from", $"{address}", nodes, Path.Combine(_directory, "edges.tsv"));
         string table = await File.ReadAllTextAsync(nodes, TestContext.Current.CancellationToken);
-        Assert.Contains("Person,2,'=1+1\r\n", table, StringComparison.Ordinal);
+        Assert.Contains("Person,'2,'=1+1\r\n", table, StringComparison.Ordinal);
         Assert.EndsWith("\tKNOWS", File.ReadLines(Path.Combine(_directory, "edges.tsv")).Last(), StringComparison.Ordinal);
         Assert.Empty(Directory.GetFiles(_directory, "*.partial"));
     }

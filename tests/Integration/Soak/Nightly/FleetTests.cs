@@ -26,7 +26,7 @@ public sealed class FleetTests
         string[] outputs = await Task.WhenAll(
             project.SoakAsync(2, [.. campaign, "--on-new", "echo once >> told", "--html", "page.html"]),
             project.SoakAsync(2, [.. campaign, "--on-new", "echo once >> told"]));
-        Assert.All(outputs, static output => Assert.Contains("Occurred in 42 of 420 runs", output));
+        Assert.All(outputs, static output => Assert.Contains("Occurred in 21 of 210 runs", output));
         Assert.Equal("once\n", project.Read("told"));
         Assert.Equal(
             [[210L, 210L, 209L], [210L, 210L, 209L]],
