@@ -154,7 +154,7 @@ internal sealed class Workspace : IDisposable
         [
             "build", project, "-c", "Release", "-v", "q", "-nologo", "-nodeReuse:false",
             string.Create(CultureInfo.InvariantCulture, $"-maxCpuCount:{jobs}"),
-            "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false",
+            "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false", "-p:Precompile=false",
         ];
         return await RunInTreeAsync(Dotnet, arguments, BuildLimit, cancellation);
     }

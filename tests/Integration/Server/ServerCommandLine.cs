@@ -17,6 +17,8 @@ internal static class ServerCommandLine
             start.Environment.Remove(name);
         }
 
+        // A server of a test lives for seconds, too short for profiled code to pay.
+        start.Environment["DOTNET_TieredPGO"] = "0";
         return start;
     }
 

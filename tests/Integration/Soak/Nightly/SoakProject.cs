@@ -13,6 +13,12 @@ internal sealed class SoakProject : IDisposable
 
     public SoakProject() => Directory.CreateSymbolicLink(PathOf("bin"), AppContext.BaseDirectory);
 
+    /// <summary>The runtime settings of <c>simgraph</c> suit long campaigns. These suit a process that ends after a few runs.</summary>
+    public static IReadOnlyDictionary<string, string?> ShortRuns { get; } = new Dictionary<string, string?>
+    {
+        ["DOTNET_TC_QuickJit"] = "1", ["DOTNET_TieredPGO"] = "0", ["DOTNET_EnableWriteXorExecute"] = "0",
+    };
+
     /// <summary>The value of <c>--build</c>.</summary>
     public static string Build => $"test ! -e unbuildable && ln -sfn '{AppContext.BaseDirectory}' bin";
 
@@ -55,9 +61,6 @@ internal sealed class SoakProject : IDisposable
         _folder.Path,
         Limit)
     {
-        Environment = new Dictionary<string, string?>
-        {
-            ["DOTNET_TC_QuickJit"] = "1", ["DOTNET_TieredPGO"] = "0", ["TMPDIR"] = _folder.Path,
-        },
+        Environment = new Dictionary<string, string?>(ShortRuns) { ["TMPDIR"] = _folder.Path },
     };
 }

@@ -36,7 +36,7 @@ public sealed class SuiteTests : IDisposable
 
     [Theory]
     [InlineData("coyote", "planted-lost-wakeup", 3, "Deadlock detected", 2)]
-    [InlineData("stops", "planted-TasksEnd", 6, "the stop has returned, and alive are", 1)]
+    [InlineData("stops", "planted-TasksEnd", 6, "the stop has returned; still alive", 1)]
     public async Task A_failure_has_a_signature_a_row_and_commands_that_repeat_it(
         string suite, string test, int exitCode, string signature, int commands)
     {
@@ -116,7 +116,10 @@ public sealed class SuiteTests : IDisposable
     {
         var command = new ChildCommand(
             ChildCommand.Dotnet, ["exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), .. arguments], _checkout.Path,
-            Timeout.InfiniteTimeSpan);
+            Timeout.InfiniteTimeSpan)
+        {
+            Environment = SoakProject.ShortRuns,
+        };
         ChildResult result = await ChildProcess.RunAsync(command, TestContext.Current.CancellationToken);
         string output = string.Join('\n', result.Out.Concat(result.Error));
         Assert.True(result.ExitCode == exitCode, $"exit code {result.ExitCode}:\n{output}");
