@@ -1,6 +1,6 @@
 // Checks one running service against the ground truth. The service must not:
 // - report a process as healthy that cannot have answered within the failure timeout, because it had ended or their link was cut.
-// This catches gossip about dead members, stale answers and clock jumps;
+//   This catches gossip about dead members, stale answers and clock jumps;
 // - omit itself, or report itself as anything but alive;
 // - return to an older epoch or revision, or accept another machine with the epoch of a member that has answered it;
 // - keep a silent member forever;
@@ -212,7 +212,7 @@ internal sealed class DiscoveryWatch(
 
             if (world.Now - untold.Since > NotificationTimeout)
             {
-                Fail("discovery.not-told", $"the observer was not told that node {node} is {shown?.ToString() ?? "forgotten"}, which the "
+                Fail("discovery.not-told", $"the observer missed that node {node} is {shown?.ToString() ?? "forgotten"}, which the "
                     + "members have shown for a second");
             }
         }

@@ -49,7 +49,7 @@ internal sealed class ScriptPlayer(World world, TimeProvider clock, ServiceMachi
                 machines.Get(step.Target).PowerLoss();
                 machines.Get(step.Target).Wipe();
                 break;
-            case ScriptStepKind.Disconnect:
+            case ScriptStepKind.CutOff:
                 world.Network.CutAll(machines.Get(step.Target));
                 break;
             case ScriptStepKind.Inject:

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace SimGraph.Hosting.Services;
 
 /// <summary>What a <see cref="ScriptStep"/> does.</summary>
@@ -17,10 +19,12 @@ internal enum ScriptStepKind
 
     /// <summary>Cuts the power, and replaces the disk by an empty one.</summary>
     Wipe,
-    Disconnect,
+
+    [JsonStringEnumMemberName("Disconnect")] // The name in recordings.
+    CutOff,
     Inject,
 
-    /// <summary>Ends <see cref="Disconnect"/>, <see cref="Inject"/> and <see cref="Suspend"/>.</summary>
+    /// <summary>Ends <see cref="CutOff"/>, <see cref="Inject"/> and <see cref="Suspend"/>.</summary>
     Heal,
     Suspend,
 

@@ -65,8 +65,8 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
         {
             Incident =
             [
-                Wait(SettleSeconds), .. Each(lagging, Disconnect), Wait(SettleSeconds),
-                .. Each(current, Disconnect), Wipe(_last), StartNode(nodes),
+                Wait(SettleSeconds), .. Each(lagging, CutOff), Wait(SettleSeconds),
+                .. Each(current, CutOff), Wipe(_last), StartNode(nodes),
                 .. Each(lagging, Heal), Wait(2 * SettleSeconds), .. Each(current, Heal),
             ],
             Jobs = [ReplaceLast()],
@@ -167,7 +167,7 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     private static ScriptStep Wipe(string machine) => new(ScriptStepKind.Wipe, machine);
 
-    private static ScriptStep Disconnect(string machine) => new(ScriptStepKind.Disconnect, machine);
+    private static ScriptStep CutOff(string machine) => new(ScriptStepKind.CutOff, machine);
 
     private static ScriptStep Suspend(string machine) => new(ScriptStepKind.Suspend, machine);
 
