@@ -13,32 +13,6 @@ namespace SimGraph.Soak;
 /// <summary>The command <c>simgraph</c>.</summary>
 internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBench? clusterBench, Terminal terminal)
 {
-    private const string Description =
-        """
-        Tests a cluster of the graph database, or your own programs, in simulated runs: in one process, in virtual time, with faults.
-        The same seed and build repeat a run step by step, also in a debugger.
-
-        Exit codes: 0 all checks passed, 1 wrong usage, 2 safety violated, 3 liveness violated, 4 something outlived a stop,
-        5 nondeterminism, 6 unhandled exception in the system, 7 the simulator failed, 130 interrupted.
-        """;
-
-    private static readonly Example[] Examples =
-    [
-        new("simgraph run", "explore for 30 seconds on all cores"),
-        new("simgraph run --time 10m --keep-going", "count violations instead of ending at the first"),
-        new("simgraph run --seeds 1000 --from 5000", "a fixed range of seeds: the same result on every machine"),
-        new("simgraph soak --time 8h", "all scenarios for a night, with what earlier nights found"),
-        new("simgraph repro 42", "replay seed 42 and print its events"),
-        new("simgraph repro 42 --twice --no-events", "check that seed 42 is deterministic"),
-        new("simgraph repro FILE.simgraph", "replay a recorded run"),
-        new("simgraph shrink FILE.simgraph --test Bug.cs", "make a failed run as small as possible, and write it as an xunit test"),
-        new("simgraph cause FILE.simgraph", "show which faults and which random choice a failure needs"),
-        new("simgraph zoom FILE.simgraph --machine NAME --component wal", "repeat the calls of one component under Coyote"),
-        new("simgraph check --model register FILE", "check whether a recorded history is linearizable"),
-        new("simgraph host --machine \"shop=Shop.dll\" --machine \"me=Client.dll shop\"", "test .NET programs as they were built"),
-        new("simgraph mutants", "plant known defects one by one, and report whether they are found"),
-    ];
-
     public int Run(string[] args) => Invoke(Build, args, terminal);
 
     /// <summary>Parses and runs a command line, and turns what goes wrong into messages and exit codes.</summary>
@@ -82,7 +56,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
 
     internal RootCommand Build()
     {
-        var root = new RootCommand(Description)
+        var root = new RootCommand
         {
             RunCommand.Create(scenarios, terminal),
             SoakCommand.Create(scenarios, terminal),
@@ -103,7 +77,6 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
         };
         HelpWithExamples.AddTo(root, new Dictionary<string, Example[]>
         {
-            [root.Name] = Examples,
             [RunCommand.Name] = RunCommand.Examples,
             [SoakCommand.Name] = SoakCommand.Examples,
             [ExploreCommand.Name] = ExploreCommand.Examples,
@@ -119,9 +92,8 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
             [CoverageCommand.Name] = CoverageCommand.Examples,
             [StatesCommand.Name] = StatesCommand.Examples,
         });
-        string commands = string.Join(", ", root.Subcommands.Select(static command => command.Name));
         root.Add(WorkerCommand.Create(scenarios, terminal));
-        root.SetAction(int (_) => throw new UsageException($"say what to do: {commands} (see simgraph --help)"));
+        root.SetAction(int (_) => throw new UsageException("a command is required, such as run or host (see simgraph --help)"));
         return root;
     }
 

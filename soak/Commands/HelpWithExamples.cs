@@ -4,7 +4,7 @@ using System.CommandLine.Invocation;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The ordinary help, and examples after it: lists of commands stay short, and each command still teaches.</summary>
+/// <summary>Prints the overview for <c>simgraph --help</c>, and the standard help followed by examples for a command.</summary>
 internal sealed class HelpWithExamples : SynchronousCommandLineAction
 {
     private readonly SynchronousCommandLineAction _help;
@@ -26,6 +26,12 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
 
     public override int Invoke(ParseResult parseResult)
     {
+        if (parseResult.CommandResult.Command is RootCommand root)
+        {
+            Overview.Write(root, parseResult.InvocationConfiguration.Output);
+            return ExitCodes.Held;
+        }
+
         int exitCode = _help.Invoke(parseResult);
         if (_examples.TryGetValue(parseResult.CommandResult.Command.Name, out Example[]? examples))
         {

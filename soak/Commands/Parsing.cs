@@ -64,8 +64,7 @@ internal static class Parsing
     /// <exception cref="UsageException">There is none.</exception>
     public static IScenario Find(IReadOnlyList<IScenario> scenarios, string name) =>
         scenarios.FirstOrDefault(scenario => scenario.Name == name)
-        ?? throw new UsageException(
-            $"there is no scenario '{name}'; there are: {string.Join(", ", scenarios.Select(scenario => scenario.Name))}");
+        ?? throw new UsageException($"there is no scenario '{name}'; there are: {ScenariosCommand.Names(scenarios)}");
 
     /// <summary>
     /// A new file for output, opened before the work begins, so that a mistake shows at once; null when none is asked for.

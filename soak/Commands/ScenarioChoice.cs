@@ -11,11 +11,9 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> All, string? Name
     public IScenario Wanted => (Name, All) switch
     {
         (null, [IScenario only]) => only,
-        (null, _) => throw new UsageException($"say which scenario with --scenario NAME; there are: {Names}"),
+        (null, _) => throw new UsageException($"say which scenario with --scenario NAME; there are: {ScenariosCommand.Names(All)}"),
         _ => Parsing.Find(All, Name),
     };
-
-    private string Names => string.Join(", ", All.Select(static scenario => scenario.Name));
 
     /// <summary>The scenario of a recording.</summary>
     /// <param name="artifact">The recording.</param>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Properties;
 using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -232,6 +233,29 @@ public sealed class CommandLineTests
         CommandRun run = CommandRun.Of(Scenarios, line.Split(' '));
         Assert.Equal((0, string.Empty), (run.ExitCode, run.Error));
         Assert.Contains(expected, run.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_overview_fits_on_one_screen_and_names_every_command()
+    {
+        string help = CommandRun.Of(Scenarios, "--help").Out;
+        string[] lines = help.Split(Environment.NewLine);
+
+        Assert.InRange(lines.Length, 1, 24);
+        Assert.All(lines, static line => Assert.InRange(line.Length, 0, 80));
+        Assert.Equal(
+            ["run", "host", "repro", "shrink", "cause", "soak", "check"],
+            lines.Where(static line => line.StartsWith(' ')).Select(static line => line.Split(' ')[2]));
+        Assert.Contains("Advanced: explore guide coyote zoom scenarios bench mutants coverage states", lines);
+    }
+
+    [Fact]
+    public void The_interleavings_are_one_entry_unless_all_are_requested()
+    {
+        static int Entries(params string[] arguments) => CommandRun.Of(ScenarioCatalog.All, arguments).Out.Split(Environment.NewLine)
+            .Count(static line => line.StartsWith("interleavings-", StringComparison.Ordinal));
+
+        Assert.Equal((1, 26), (Entries("scenarios"), Entries("scenarios", "--all")));
     }
 
     [Fact]

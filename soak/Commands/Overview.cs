@@ -1,0 +1,37 @@
+using System.CommandLine;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary>The text of <c>simgraph --help</c>, which fits on a terminal of 24 lines and 80 columns.</summary>
+internal static class Overview
+{
+    private static readonly (string Name, string Summary)[] MainCommands =
+    [
+        (RunCommand.Name, "Explore seeds of a scenario until a check fails"),
+        (HostCommand.Name, "Test unmodified .NET programs on simulated machines"),
+        (ReproCommand.Name, "Replay a seed or a recording, and print its events"),
+        (ShrinkCommand.Name, "Minimize a failed run, and write it as an xunit test"),
+        (CauseCommand.Name, "Find the faults and choices that a failure needs"),
+        (SoakCommand.Name, "Explore for hours, and track new, known and fixed failures"),
+        (CheckCommand.Name, "Check whether a recorded history is linearizable"),
+    ];
+
+    public static void Write(Command root, TextWriter output)
+    {
+        IEnumerable<string> others = root.Subcommands.Where(static command => !command.Hidden).Select(static command => command.Name)
+            .Except(MainCommands.Select(static command => command.Name));
+        output.WriteLine(
+            $"""
+            Tests distributed .NET systems in virtual time, with faults that a seed repeats.
+
+            Usage: simgraph COMMAND [options]   simgraph COMMAND --help   simgraph --version
+
+            {string.Join(Environment.NewLine, MainCommands.Select(static command => $"  {command.Name,-8}{command.Summary}"))}
+
+            Advanced: {string.Join(' ', others)}
+
+            Exit codes: 0 passed, 1 wrong usage, 2 safety, 3 liveness, 4 leak after a stop,
+            5 nondeterminism, 6 unhandled exception, 7 simulator failure, 130 interrupted.
+            """);
+    }
+}
