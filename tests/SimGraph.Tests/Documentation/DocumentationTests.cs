@@ -11,6 +11,8 @@ public sealed class DocumentationTests
     private static readonly string[] Readmes =
     [
         "README.md",
+        "CONTRIBUTING.md",
+        "properties/README.md",
         "simulation/Core/README.md",
         "simulation/Hosting/README.md",
         "simulation/samples/LockService/README.md",
