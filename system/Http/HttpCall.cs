@@ -193,7 +193,7 @@ internal sealed class HttpCall(
         }
         catch (OperationCanceledException) when (!Exchange.Aborted.IsCancellationRequested)
         {
-            throw TooSlow("it was not whole when the time for the request was over");
+            throw TooSlow("it was incomplete when the request timed out");
         }
     }
 

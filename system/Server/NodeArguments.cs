@@ -58,7 +58,7 @@ internal static class NodeArguments
     public static NetworkAddress ReadAddress(string option, string text)
     {
         NetworkAddress address = NetworkAddress.Parse(text);
-        return address.Port > 0 ? address : throw new FormatException($"{option} {text}: nobody can be reached at port 0");
+        return address.Port > 0 ? address : throw new FormatException($"{option} {text}: no node can be reached at port 0");
     }
 
     /// <summary>Parses a duration such as 30s, 10m or 1h.</summary>
@@ -76,7 +76,7 @@ internal static class NodeArguments
         bool isNumber = text.Length > 0 && ushort.TryParse(text[..^1], NumberStyles.None, CultureInfo.InvariantCulture, out count);
         return isNumber && unit * count > TimeSpan.Zero
             ? unit * count
-            : throw new FormatException($"{option} {text}: not a length of time such as 30s, 10m or 1h");
+            : throw new FormatException($"{option} {text}: not a duration such as 30s, 10m or 1h");
     }
 
     public static NodeId ReadId(string text, string where) =>

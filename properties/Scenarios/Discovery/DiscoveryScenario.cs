@@ -11,7 +11,7 @@ public sealed class DiscoveryScenario : WorldScenario<DiscoveryPlan>
     public override string Name => "discovery";
 
     public override string Description =>
-        "3 to 7 nodes that know only some seeds find each other and notice who fails, under network, clock and machine faults, clones and "
+        "3 to 7 nodes that know only some seeds find each other and detect failures, under network, clock and machine faults, clones and "
             + "lost disks";
 
     public override IReadOnlyList<string> RequiredProbes { get; } =

@@ -86,7 +86,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
         new("GET /imports", "", 200, "\"imports\":["),
         new("POST /import?format=jsonl", IndexFile, 200, "\"nodes\":0,"),
         new("POST /import?format=csv", ":ID,:LABEL,b:boolean,t:string[]\n1,shared,true,x;y\n", 200, "\"nodes\":1,"),
-        new("POST /import?format=csv", ":ID\n1\n1\n", 422, "comes twice"),
+        new("POST /import?format=csv", ":ID\n1\n1\n", 422, "is duplicated"),
         new("PATCH /nodes", "", 405, "GET, HEAD, OPTIONS, POST"),
         new("POST /nodes", """{"labels":5}""", 400, "not an array of texts"),
         new("POST /nodes", "[]", 400, "not an array"),

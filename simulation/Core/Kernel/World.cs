@@ -254,7 +254,7 @@ public sealed class World
         ViolationClass.Liveness,
         "liveness.stop-unheard",
         $"task {task.Path} on {task.Incarnation.Machine.Name} begins to {call} with a token that "
-            + $"{(task.Stopping.IsCancellationRequested ? "does not say that it was told to stop" : "will never tell it to stop")}");
+            + $"{(task.Stopping.IsCancellationRequested ? "ignores its stop request" : "can never be cancelled")}");
 
     internal void ReportChangeNotAwaited(Machine machine, string changed, string what) => Fail(
         ViolationClass.Safety, "disk.change-not-awaited", $"a change of {changed} on {machine.Name} is in progress when {what}");

@@ -100,7 +100,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
                 RequestArrived();
                 break;
             case Answer.Refusal when !_back.IsCut:
-                Fail(new NetworkException(NetworkError.Refused, $"connect to {_remote}: nobody listens there"));
+                Fail(new NetworkException(NetworkError.Refused, $"connect to {_remote}: nothing is listening there"));
                 break;
             case Answer.Acceptance when !_back.IsCut:
                 AcceptanceArrived();

@@ -33,7 +33,7 @@ internal static class SummaryWords
         TraceKind.DiskLoss when happened.First + happened.Second > 0 =>
             ($"{PowerLoss}, and with it what was not flushed: {LossOf(happened)}", SummaryWeight.Loss),
         TraceKind.Pause => (happened.First == 1 ? "is suspended" : "is paused", SummaryWeight.Fault),
-        TraceKind.Resume => ("goes on", SummaryWeight.Course),
+        TraceKind.Resume => ("resumes", SummaryWeight.Course),
         TraceKind.Wipe => ("gets an empty disk", SummaryWeight.Fault),
         TraceKind.ClockJump => ($"its clock jumps {EventLine.DetailOf(happened)}", SummaryWeight.Fault),
         _ => (string.Empty, SummaryWeight.None),

@@ -15,7 +15,7 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
 
     private const string Test = "SimGraph.Coyote.Tests.Zoom.ZoomTests.The_calls_of_a_file_are_answered_as_promised";
     private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
-    private static readonly string[] KnownProblems = [nameof(FormatException), "did not end within the limit of steps"];
+    private static readonly string[] KnownProblems = [nameof(FormatException), "did not end within the step limit"];
 
     public async Task<int> RunAsync(string path, ZoomFile file, int schedules)
     {

@@ -39,7 +39,7 @@ internal sealed class AccessControl(Func<AccessTokens>? tokens)
 
         if (token.Role < route.Role)
         {
-            throw new HttpProblemException(403, "role-missing", $"{need}; that of '{token.Owner}' has '{NameOf(token.Role)}'")
+            throw new HttpProblemException(403, "role-missing", $"{need}; the token of '{token.Owner}' has '{NameOf(token.Role)}'")
             {
                 Challenge = $"{Challenge}, error=\"insufficient_scope\", scope=\"{NameOf(route.Role)}\"",
             };

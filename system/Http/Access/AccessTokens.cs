@@ -80,7 +80,7 @@ public sealed class AccessTokens
     {
         if (fields is not [var owner, var role, var hash])
         {
-            throw new FormatException("a line is 'OWNER ROLE HASH', and this one has another number of fields");
+            throw new FormatException("a line is 'OWNER ROLE HASH', but this one has a different number of fields");
         }
 
         if (owner.Length > OwnerLengthMax || owner.Any(char.IsControl))

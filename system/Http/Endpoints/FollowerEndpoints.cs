@@ -40,7 +40,7 @@ internal sealed class FollowerEndpoints(ReadReplica replica, RequestGate gate)
 
         if (gate.IsClosed)
         {
-            reasons.Add("the read replica stops");
+            reasons.Add("the read replica is stopping");
         }
 
         return NodeEndpoints.HealthAsync(call, reasons);

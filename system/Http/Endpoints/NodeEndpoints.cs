@@ -47,7 +47,7 @@ internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAu
 
         if (gate.IsClosed)
         {
-            reasons.Add("the node stops");
+            reasons.Add("the node is stopping");
         }
 
         return HealthAsync(call, reasons);

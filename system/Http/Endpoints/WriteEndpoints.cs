@@ -106,7 +106,7 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize)
         catch (OperationCanceledException exception)
         {
             // Any other error response would imply that nothing was applied.
-            throw new OutcomeUnknownException("the change was made, and there was no time left to say so", exception);
+            throw new OutcomeUnknownException("the change was made, and the response could not be sent in time", exception);
         }
     }
 

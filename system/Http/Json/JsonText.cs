@@ -39,7 +39,7 @@ internal static class JsonText
             string reason = exception.Message.Split(PositionInMessage)[0].Replace(ReaderAdvice, string.Empty, StringComparison.Ordinal);
             (long line, long at) = (exception.LineNumber ?? 0, exception.BytePositionInLine ?? 0);
             string cause = Cause(Rest(text.Span, line, at));
-            throw new FormatException($"it is no JSON at line {line + 1}, byte {at + 1}: {reason}{cause}", exception);
+            throw new FormatException($"it is not JSON at line {line + 1}, byte {at + 1}: {reason}{cause}", exception);
         }
     }
 
@@ -72,11 +72,11 @@ internal static class JsonText
     {
         if (rest.StartsWith("NaN"u8) || rest.StartsWith("Infinity"u8) || rest.StartsWith("-Infinity"u8))
         {
-            return " JSON has no such number: say {\"float64\":\"NaN\"}, \"Infinity\" or \"-Infinity\".";
+            return " JSON has no such number: use {\"float64\":\"NaN\"}, \"Infinity\" or \"-Infinity\".";
         }
 
         return rest.StartsWith("'"u8) || rest.StartsWith("\u2018"u8) || rest.StartsWith("\u201C"u8) || rest.StartsWith("\u201D"u8)
-            ? " Texts and names are in straight double quotes."
+            ? " Strings and names go in straight double quotes."
             : string.Empty;
     }
 }

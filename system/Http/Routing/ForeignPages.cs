@@ -33,7 +33,7 @@ internal sealed class ForeignPages(ImmutableArray<string>? hostNames)
         if (exchange.AsksForChange && IsOfAnotherOrigin(exchange))
         {
             throw new HttpProblemException(
-                403, "foreign-page", "a browser asks for a page of another site, and those may not change the graph");
+                403, "foreign-page", "a browser sent this for a page of another site, which may not change the graph");
         }
 
         if (hostNames is { } names && exchange.Header("Host") is { } host && !IsKnown(NameOf(host), names) && IsBrowser(exchange))

@@ -53,7 +53,7 @@ internal sealed class OperationTurns
             if (operations > _operationsMax)
             {
                 throw new RequestRefusedException(
-                    $"{_operationsMax} operations of this client are under way: wait for some of them, or use more clients");
+                    $"{_operationsMax} operations of this client are in progress: wait for some of them, or use more clients");
             }
 
             using AsyncLock.Holder turn = operations == 1 ? await _turn.EnterAsync(token) : await WaitAsync(token);

@@ -67,7 +67,7 @@ public sealed record DiscoveryOptions
             $"ClusterId is longer than {HandshakeRequest.ClusterIdBytesMax} bytes");
         Require(IsHost(Address.Host) && Address.Port is >= 1 and <= 65535, "Address has no host or no port, or its host name is too long");
         Require(IsHost(AdvertisedHost ?? ListenAddress.Host), "ListenAddress has no host, or its name is too long");
-        Require(AdvertisedHost is not null || ListenAddress.Host != "*", "AdvertisedHost is missing: nobody can dial '*'");
+        Require(AdvertisedHost is not null || ListenAddress.Host != "*", "AdvertisedHost is missing: peers cannot dial '*'");
         Require(ListenAddress.Port is >= 0 and <= 65535, "ListenAddress has no valid port");
         Require(!string.IsNullOrEmpty(Folder), "Folder is empty");
         Require(AnnounceInterval > TimeSpan.Zero, "AnnounceInterval is not positive");

@@ -66,7 +66,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
                 && claim.RecordedAt <= _membershipIndex
                 ? $"the data folder of node {peer.Value} is not the one that the cluster knows: its disk was wiped, or another folder has "
                     + "replaced it; "
-                    + $"to go on with this folder, run 'simgraph-server member replace --id {peer.Value}'"
+                    + $"to continue with this folder, run 'simgraph-server member replace --id {peer.Value}'"
                 : null;
         }
     }

@@ -19,7 +19,7 @@ internal sealed partial class ClientRequestHandler(
     QueryRunner queries)
 {
     private static readonly byte[] OverloadedText = "the leader is overloaded: retry later"u8.ToArray();
-    private static readonly byte[] StoppingText = "the node stops"u8.ToArray();
+    private static readonly byte[] StoppingText = "the node is stopping"u8.ToArray();
 
     /// <summary>Limit on the size of unconfirmed queries, so that an isolated leader does not accumulate them without bound.</summary>
     private const long WaitingReadBytesMax = 64L * 1024 * 1024;

@@ -67,7 +67,7 @@ internal sealed class InboundClient(
                 };
                 if (!inbox.TryPost(input) && !await inbox.PostAsync(input, cancellationToken))
                 {
-                    link.Reply(request.Id, ResponseStatus.Stopping, "the node stops"u8.ToArray());
+                    link.Reply(request.Id, ResponseStatus.Stopping, "the node is stopping"u8.ToArray());
                 }
             }
         }

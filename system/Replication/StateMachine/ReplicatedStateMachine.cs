@@ -124,7 +124,7 @@ public sealed class ReplicatedStateMachine
     {
         ArgumentNullException.ThrowIfNull(entry);
         Invariant.Check(entry.Index == AppliedIndex + 1, "log entries are applied in order, each once");
-        Invariant.Check(entry.Term >= AppliedTerm, "terms never fall along the log");
+        Invariant.Check(entry.Term >= AppliedTerm, "terms never decrease along the log");
         _batch.Clear();
         LastChange = null;
         ReadOnlyMemory<byte> result = entry.Kind == LogEntryKind.Command ? await PrepareAsync(entry, cancellationToken) : default;

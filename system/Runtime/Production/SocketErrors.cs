@@ -8,7 +8,7 @@ internal static class SocketErrors
 {
     public static NetworkException OfConnect(NetworkAddress address, SocketException cause) =>
         cause.SocketErrorCode is SocketError.ConnectionRefused or SocketError.ConnectionReset
-            ? new NetworkException(NetworkError.Refused, $"connect to {address}: nobody listens there", cause)
+            ? new NetworkException(NetworkError.Refused, $"connect to {address}: nothing is listening there", cause)
             : new NetworkException(NetworkError.Unreachable, $"connect to {address}: {cause.Message} ({cause.SocketErrorCode})", cause);
 
     public static NetworkException OfListen(NetworkAddress address, SocketException cause) =>

@@ -110,7 +110,7 @@ public sealed partial class LsmTree
             catch (OperationCanceledException) when (deadline.Expired)
             {
                 throw new LsmStalledException(
-                    _core.Options.Folder, _core.Options.StallLimit, _core.FlushTrouble ?? "the flush takes long");
+                    _core.Options.Folder, _core.Options.StallLimit, _core.FlushTrouble ?? "the flush is slow");
             }
         }
     }

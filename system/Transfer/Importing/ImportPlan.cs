@@ -80,7 +80,7 @@ internal sealed class ImportPlan
     {
         if (node.Id is { } id && !_numbers.TryAdd(id, Nodes))
         {
-            throw new ImportException(file.Name, node.Line, $"node {Shown(id)} comes twice");
+            throw new ImportException(file.Name, node.Line, $"node {Shown(id)} is duplicated");
         }
 
         if (node.Labels.Contains(ImportRecord.Label))
@@ -91,7 +91,7 @@ internal sealed class ImportPlan
         _idBytesLeft -= NodeBytes + (sizeof(char) * (node.Id?.Length ?? 0));
         if (_idBytesLeft < 0)
         {
-            throw new ImportException(file.Name, node.Line, "the ids of so many nodes need too much memory: use simgraph-server import");
+            throw new ImportException(file.Name, node.Line, "the ids of this many nodes need too much memory: use simgraph-server import");
         }
 
         Nodes = checked(Nodes + 1);

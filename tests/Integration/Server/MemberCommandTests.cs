@@ -127,14 +127,14 @@ public sealed class MemberCommandTests : IDisposable
         Assert.Equal($"not done within 5 s: {refused}", ExplainTimeout(refused, usesTls: true));
         await ServerCommandLine.AssertRunsAsync(
             6, "no member accepts a client of cluster 'another'", ["member", "list", .. another, .. NoLimit]);
-        string absent = await WaitsAsync("nobody listens there", "--from", $"{_addresses[2]}");
+        string absent = await WaitsAsync("nothing is listening there", "--from", $"{_addresses[2]}");
         Assert.Equal($"not done within 5 s: {absent}", ExplainTimeout(absent, usesTls: false));
         await ServerCommandLine.AssertRunsAsync(
             6, "not done within 1 s: ", "member", "list", "--from", $"{_addresses[2]}", "--time-limit", "1s");
         await ServerCommandLine.AssertRunsAsync(
-            1, "not a length of time", "member", "list", "--from", $"{_addresses[0]}", "--time-limit", "5");
+            1, "not a duration", "member", "list", "--from", $"{_addresses[0]}", "--time-limit", "5");
         await RunsAsync(1, "'0' is not a node number", "remove", "--id", "0");
-        await RunsAsync(1, "nobody can be reached at port 0", "add", "--id", "2", "--address", "here:0");
+        await RunsAsync(1, "no node can be reached at port 0", "add", "--id", "2", "--address", "here:0");
     }
 
     /// <summary>Runs <c>member list</c> until it reports that it waits for a reason, and returns the whole reason.</summary>

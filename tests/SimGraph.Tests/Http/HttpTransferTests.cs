@@ -31,7 +31,7 @@ public sealed class HttpTransferTests
 
     [Theory]
     [InlineData("n:int\n1\nx\n", "text/csv", 422, "body, line 3: property 'n'")]
-    [InlineData("n\n1\n2\n3\n", "text/csv", 422, "body, line 4: the ids of so many nodes")]
+    [InlineData("n\n1\n2\n3\n", "text/csv", 422, "body, line 4: the ids of this many nodes")]
     [InlineData("n\nmore than the limit of bytes\n", "text/csv", 413, "more than 20 bytes")]
     [InlineData("--b\r\n\r\nn\n1\n", "multipart/form-data; boundary=b", 400, "ends before its last boundary")]
     public void A_refused_upload_changes_nothing(string body, string type, int status, string detail) => HttpLab.Run(

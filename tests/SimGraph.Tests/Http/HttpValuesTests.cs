@@ -61,7 +61,7 @@ public sealed class HttpValuesTests
         await AssertRefusedAsync(lab, Encoding.UTF8.GetBytes(Person), "zstd", 415, "Content-Encoding: zstd");
         await AssertRefusedAsync(lab, Encoding.UTF8.GetBytes(Person), "gzip", 400, "not gzip");
         byte[] packed = Packed(static target => new GZipStream(target, CompressionLevel.Fastest));
-        await AssertRefusedAsync(lab, packed[..^12], "gzip", 400, "body: it is no JSON");
+        await AssertRefusedAsync(lab, packed[..^12], "gzip", 400, "body: it is not JSON");
         await AssertRefusedAsync(lab, Encoding.Latin1.GetBytes(Person), null, 400, "not in UTF-8: byte 46 is 0xE9");
         await AssertRefusedAsync(lab, Encoding.Unicode.GetBytes(Person), null, 400, "UTF-16 without a byte order mark");
 
@@ -76,8 +76,8 @@ public sealed class HttpValuesTests
     [InlineData("""{"properties":{"a":1e400}}""", "property 'a': 1e400 is not a number")]
     [InlineData(
         "{\"properties\":{\n\"a\":NaN}}",
-        "line 2, byte 5: 'N' is an invalid start of a value. JSON has no such number: say {\"float64\":\"NaN\"}")]
-    [InlineData("{'labels':[]}", "line 1, byte 2: ''' is an invalid start of a property name. Expected a '\"'. Texts and names are in "
+        "line 2, byte 5: 'N' is an invalid start of a value. JSON has no such number: use {\"float64\":\"NaN\"}")]
+    [InlineData("{'labels':[]}", "line 1, byte 2: ''' is an invalid start of a property name. Expected a '\"'. Strings and names go in "
         + "straight double quotes.")]
     [InlineData("""{"labels":["\ud800"]}""", "surrogate")]
     [InlineData("", "it is empty")]

@@ -187,7 +187,7 @@ public sealed class NodeDiscoveryTests
             "both", Refusal(node with { Members = node.Members.Add(new NodeId(2), SimulatedCluster.AddressOf(2)) }),
             StringComparison.Ordinal);
         Assert.Contains(
-            "nobody can dial", Refusal(node with { Discovery = node.Discovery! with { ListenAddress = new NetworkAddress("*", 1) } }),
+            "peers cannot dial", Refusal(node with { Discovery = node.Discovery! with { ListenAddress = new NetworkAddress("*", 1) } }),
             StringComparison.Ordinal);
         Assert.Contains(
             "no port", Refusal(node with { Discovery = node.Discovery! with { Seeds = [new NetworkAddress("n1", 0)] } }),

@@ -120,7 +120,7 @@ public sealed class ImportedFileTests
     [InlineData("a.csv", "", "a.csv, line 1: the file is empty")]
     [InlineData("a.csv", "id:ID,age:int\n1,2\n\n2,x\n", "a.csv, line 4: property 'age': 'x' is not an integer")]
     [InlineData("a.csv", "x:double\n\"1,5\"\n", "a.csv, line 2: property 'x': '1,5' is not a number")]
-    [InlineData("a.csv", "id:ID,name\n1,\"two\nlines\"\n1,b\n", "a.csv, line 4: node '1' comes twice")]
+    [InlineData("a.csv", "id:ID,name\n1,\"two\nlines\"\n1,b\n", "a.csv, line 4: node '1' is duplicated")]
     [InlineData("a.csv", "id:ID,name\n,b\n", "a.csv, line 2: the node has no id")]
     [InlineData("a.csv", "id:ID,name\n1\n", "a.csv, line 2: the row has 1 cells, and the header 2")]
     [InlineData("a.csv", "Report,\nid,name\n1,Ada\n", "a.csv, line 2: column 2 has a value but no name")]

@@ -81,7 +81,7 @@ internal sealed class BackupFolder(IDisk disk, string folder)
 
         throw new BackupException(
             await FindLeftoverAsync(cancellationToken) is { } leftover
-                ? $"'{Shown}' holds a backup that broke off ('{leftover}' and no '{ManifestName}'): it cannot be used; take it again"
+                ? $"'{Shown}' holds an incomplete backup ('{leftover}' and no '{ManifestName}'): it cannot be used; take it again"
                 : $"'{Shown}' holds no backup: there is no '{ManifestName}'");
     }
 

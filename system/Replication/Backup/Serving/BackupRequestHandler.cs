@@ -88,7 +88,7 @@ internal sealed class BackupRequestHandler(
 
         if (result.State is not { } state)
         {
-            link.Reply(id, ResponseStatus.Stopping, "the node stops"u8.ToArray());
+            link.Reply(id, ResponseStatus.Stopping, "the node is stopping"u8.ToArray());
             return;
         }
 
@@ -103,7 +103,7 @@ internal sealed class BackupRequestHandler(
         EntriesAnswer? result = await PostAsync(inspection, cancellationToken) ? await inspection.WaitAsync(cancellationToken) : null;
         if (result is null)
         {
-            link.Reply(id, ResponseStatus.Stopping, "the node stops"u8.ToArray());
+            link.Reply(id, ResponseStatus.Stopping, "the node is stopping"u8.ToArray());
         }
         else
         {

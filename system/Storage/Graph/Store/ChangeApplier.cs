@@ -25,7 +25,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
         _results = results;
         for (int i = 0; i < operations.Length; i++)
         {
-            Invariant.Check(i < loaded, "a command that takes too much along is refused where loading stopped");
+            Invariant.Check(i < loaded, "a command with too many side effects is refused where loading stopped");
             GraphError error = Apply(operations[i], ElementId.Of(logIndex, i), out results[i]);
             if (error != GraphError.None)
             {

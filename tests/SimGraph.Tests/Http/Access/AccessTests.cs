@@ -77,7 +77,7 @@ public sealed class AccessTests
                 [new("WWW-Authenticate", "Bearer realm=\"simgraph\", error=\"insufficient_scope\", scope=\"write\"")],
                 answer.Head!.Headers);
             Assert.Equal(
-                "POST /nodes needs a token with the role 'write'; that of 'owner-of-read' has 'read'",
+                "POST /nodes needs a token with the role 'write'; the token of 'owner-of-read' has 'read'",
                 answer.Json.GetProperty("detail").GetString());
             Assert.Equal("{\"nodes\":0}\n", (await AskAsync(lab, "GET", "/count", "Bearer read-token")).Text);
         },

@@ -27,7 +27,7 @@ public sealed class AccessTokensTests
 
     [Theory]
     [InlineData($"ada read {Hash}\nbob admin {Hash}", "tokens:2: there is no role 'admin'")]
-    [InlineData($"# one\n\nada {Hash}", "tokens:3: a line is 'OWNER ROLE HASH', and this one has another number")]
+    [InlineData($"# one\n\nada {Hash}", "tokens:3: a line is 'OWNER ROLE HASH', but this one has a different number")]
     [InlineData($"ada read {Hash} later", "tokens:1: a line is")]
     [InlineData("ada read secret-itself", "tokens:1: the third field is not a SHA-256 hash")]
     [InlineData("ada read 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a0g", "tokens:1: the third field")]

@@ -128,7 +128,7 @@ public sealed class BackupRestoreTests
     {
         using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, behind: 4);
         sample.Disk.Remove($"{SampleBackup.Folder}/backup.manifest");
-        await AssertRefusedAsync("broke off", sample, Options(index: 8));
+        await AssertRefusedAsync("incomplete backup", sample, Options(index: 8));
         await AssertRefusedAsync("no backup", sample, Options(index: 8), folder: "elsewhere");
     }
 

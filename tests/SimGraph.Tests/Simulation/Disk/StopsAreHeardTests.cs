@@ -20,14 +20,14 @@ public sealed class StopsAreHeardTests
 
     [Fact]
     public void A_read_with_a_token_that_is_never_cancelled_is_a_violation_although_nobody_stops() =>
-        AssertUnheard("will never tell it to stop", (disk, _) => disk.ExistsAsync("a", NoToken).AsTask());
+        AssertUnheard("can never be cancelled", (disk, _) => disk.ExistsAsync("a", NoToken).AsTask());
 
     [Fact]
     public void A_read_that_begins_after_the_stop_with_another_token_is_a_violation()
     {
         using var other = new CancellationTokenSource();
         CancellationToken deaf = other.Token;
-        AssertUnheard("does not say that it was told to stop", async (disk, _) =>
+        AssertUnheard("ignores its stop request", async (disk, _) =>
         {
             while (true)
             {
