@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>What every clock of the seam promises, and what delays and deadlines on it promise.</summary>
+/// <summary>The contract of a platform clock, including the delays and deadlines built on it.</summary>
 public abstract class ClockConformance
 {
     private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(5);
@@ -154,7 +154,7 @@ public abstract class ClockConformance
     });
 
     [Fact]
-    public void A_timer_can_be_brought_forward_put_off_and_stopped() => Run(async platform =>
+    public void A_timer_can_be_brought_forward_postponed_and_stopped() => Run(async platform =>
     {
         var fired = new FiredTimes();
         await using ITimer timer = platform.Clock.CreateTimer(
@@ -164,7 +164,7 @@ public abstract class ClockConformance
         Assert.True(timer.Change(Soon, Timeout.InfiniteTimeSpan));
         await fired.WaitForAsync(1);
 
-        // It can be used again after it has fired, and put off before it fires.
+        // A timer can be reused after it has fired, and postponed before it fires.
         Assert.True(timer.Change(Never, Timeout.InfiniteTimeSpan));
         await platform.Clock.DelayAsync(4 * Soon, CancellationToken.None);
         Assert.Equal(1, fired.Count);
@@ -257,12 +257,11 @@ public abstract class ClockConformance
     });
 
     [Fact]
-    public void A_deadline_needs_a_limit_above_zero() => Run(platform =>
+    public void A_deadline_needs_a_positive_timeout() => Run(platform =>
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => Deadline.After(platform.Clock, TimeSpan.Zero, CancellationToken.None));
         return Task.CompletedTask;
     });
 
-    /// <summary>Runs the body to its end on the platform under test.</summary>
     protected abstract void Run(Func<IPlatform, Task> body);
 }

@@ -1,6 +1,6 @@
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Passes everything on to another clock and counts the timers that were not disposed.</summary>
+/// <summary>Delegates to another clock and counts the timers that have not been disposed.</summary>
 internal sealed class CountingClock(TimeProvider inner) : TimeProvider
 {
     private int _created;

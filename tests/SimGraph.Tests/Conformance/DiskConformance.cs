@@ -1,5 +1,5 @@
-// Every promise of IDisk as a test that runs against the real file system and against the simulated disk with its faults off. Where the
-// two differ, the simulated one is wrong.
+// The contract of IDisk. Each test runs against the real file system and against the simulated disk with faults disabled. Where the two
+// differ, the simulated disk is wrong.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
@@ -12,7 +12,7 @@ public abstract class DiskConformance
 {
     private static readonly string[] BadPaths = ["", "/rooted", "a/", "a//b", ".", "..", "a/../b", "./a", "a\\b", "a\0b"];
 
-    /// <summary>Runs the body to its end on a platform with an empty disk, and throws what it throws.</summary>
+    /// <summary>Runs the body to completion on a platform with an empty disk, and rethrows its exception.</summary>
     protected abstract void Run(Func<IPlatform, Task> body);
 
     private void OnDisk(Func<IDisk, Task> body) => Run(platform => body(platform.Disk));
@@ -42,7 +42,7 @@ public abstract class DiskConformance
     });
 
     [Fact]
-    public void Open_or_create_creates_what_is_missing_and_keeps_what_is_there() => OnDisk(async disk =>
+    public void Open_or_create_creates_a_missing_file_and_keeps_an_existing_one() => OnDisk(async disk =>
     {
         await using (IFile created = await disk.OpenAsync("a", FileOpenMode.OpenOrCreate))
         {
@@ -223,7 +223,7 @@ public abstract class DiskConformance
     });
 
     [Fact]
-    public void Delete_of_what_is_no_file_does_nothing() => OnDisk(async disk =>
+    public void Delete_of_a_path_that_is_not_a_file_does_nothing() => OnDisk(async disk =>
     {
         await disk.CreateDirectoryAsync("folder", CancellationToken.None);
         await disk.PutAsync("folder/a", 1);
@@ -235,7 +235,7 @@ public abstract class DiskConformance
     });
 
     [Fact]
-    public void List_gives_the_names_of_files_in_ordinal_order() => OnDisk(async disk =>
+    public void List_returns_file_names_in_ordinal_order() => OnDisk(async disk =>
     {
         await disk.CreateDirectoryAsync("folder/inner", CancellationToken.None);
         foreach (string name in (string[])["b", "a10", "a9", "B", "_", "a", "ä"])
@@ -283,7 +283,7 @@ public abstract class DiskConformance
     });
 
     [Fact]
-    public void Flush_directory_takes_any_folder_that_exists() => OnDisk(async disk =>
+    public void Flush_directory_accepts_any_existing_folder() => OnDisk(async disk =>
     {
         await disk.CreateDirectoryAsync("x/y", CancellationToken.None);
         await disk.PutAsync("x/y/a", 1);
@@ -294,7 +294,7 @@ public abstract class DiskConformance
     });
 
     [Fact]
-    public void Flush_directory_of_what_is_no_folder_fails_with_not_found() => OnDisk(async disk =>
+    public void Flush_directory_of_a_path_that_is_not_a_folder_fails_with_not_found() => OnDisk(async disk =>
     {
         await disk.PutAsync("a", 1);
         await FailsWithAsync(DiskError.NotFound, () => disk.FlushDirectoryAsync("missing", CancellationToken.None));
@@ -302,7 +302,7 @@ public abstract class DiskConformance
     });
 
     [Fact]
-    public void Paths_that_are_rooted_climb_or_have_empty_parts_are_refused() => OnDisk(async disk =>
+    public void Paths_that_are_rooted_or_have_dot_or_empty_segments_are_refused() => OnDisk(async disk =>
     {
         CancellationToken none = CancellationToken.None;
         foreach (string path in BadPaths)

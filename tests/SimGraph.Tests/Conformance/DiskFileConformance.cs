@@ -1,4 +1,4 @@
-// Every promise of IFile as a test that runs against the real file system and against the simulated disk with its faults off.
+// The contract of IFile. Each test runs against the real file system and against the simulated disk with faults disabled.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Conformance;
 
 public abstract class DiskFileConformance
 {
-    /// <summary>Runs the body to its end on a platform with an empty disk, and throws what it throws.</summary>
+    /// <summary>Runs the body to completion on a platform with an empty disk, and rethrows its exception.</summary>
     protected abstract void Run(Func<IPlatform, Task> body);
 
     private void OnFile(Func<IDisk, IFile, Task> body) => Run(async platform =>
@@ -19,7 +19,7 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void Reading_gives_what_was_written_there() => OnFile(async (_, file) =>
+    public void A_read_returns_the_bytes_written_at_its_offset() => OnFile(async (_, file) =>
     {
         byte[] bytes = Pattern(5_000);
         await file.WriteAsync(0, bytes);
@@ -29,7 +29,7 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void Reading_is_short_at_the_end_and_empty_behind_it() => OnFile(async (_, file) =>
+    public void A_read_is_short_at_the_end_of_the_file_and_empty_past_it() => OnFile(async (_, file) =>
     {
         await file.WriteAsync(0, 1, 2, 3, 4);
         Assert.Equal([3, 4], await file.ReadAsync(2, 100));
@@ -39,14 +39,14 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void Reading_an_empty_file_gives_nothing() => OnFile(async (_, file) =>
+    public void Reading_an_empty_file_returns_no_bytes() => OnFile(async (_, file) =>
     {
         Assert.Equal(0, file.Length);
         Assert.Empty(await file.ReadAsync(0, 10));
     });
 
     [Fact]
-    public void Reading_does_not_touch_the_buffer_behind_what_it_read() => OnFile(async (_, file) =>
+    public void A_short_read_leaves_the_rest_of_the_buffer_untouched() => OnFile(async (_, file) =>
     {
         await file.WriteAsync(0, 1, 2);
         byte[] buffer = [9, 9, 9, 9];
@@ -65,7 +65,7 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void Writing_behind_the_end_leaves_a_gap_of_zeros() => OnFile(async (_, file) =>
+    public void Writing_past_the_end_leaves_a_gap_of_zeros() => OnFile(async (_, file) =>
     {
         await file.WriteAsync(0, 1);
         await file.WriteAsync(3_000_000, 2);
@@ -85,7 +85,7 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void Writing_keeps_no_hold_on_the_buffer() => OnFile(async (_, file) =>
+    public void A_write_does_not_retain_the_buffer() => OnFile(async (_, file) =>
     {
         byte[] buffer = [1, 2, 3];
         await file.WriteAsync(0, buffer);
@@ -96,7 +96,7 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void A_large_write_at_an_odd_offset_is_whole() => OnFile(async (_, file) =>
+    public void A_large_write_at_an_unaligned_offset_reads_back_intact() => OnFile(async (_, file) =>
     {
         byte[] bytes = Pattern(2_500_001);
         await file.WriteAsync(12_345, bytes);
@@ -106,7 +106,7 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void Set_length_cuts() => OnFile(async (_, file) =>
+    public void Set_length_truncates() => OnFile(async (_, file) =>
     {
         await file.WriteAsync(0, 1, 2, 3, 4);
         await file.SetLengthAsync(2, CancellationToken.None);
@@ -115,7 +115,7 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void Set_length_extends_with_zeros_and_never_with_what_was_cut() => OnFile(async (_, file) =>
+    public void Set_length_extends_with_zeros_and_never_with_truncated_data() => OnFile(async (_, file) =>
     {
         byte[] bytes = Pattern(10_000);
         await file.WriteAsync(0, bytes);
@@ -128,7 +128,7 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void A_write_behind_a_cut_leaves_zeros_between() => OnFile(async (_, file) =>
+    public void A_write_past_a_truncation_leaves_a_gap_of_zeros() => OnFile(async (_, file) =>
     {
         await file.WriteAsync(0, Pattern(10));
         await file.SetLengthAsync(1, CancellationToken.None);
@@ -147,7 +147,7 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
-    public void A_durable_write_is_a_write() => OnFile(async (_, file) =>
+    public void A_durable_write_reads_back_like_an_ordinary_write() => OnFile(async (_, file) =>
     {
         byte[] bytes = Pattern(5_000);
         await file.WriteDurablyAsync(3, bytes, CancellationToken.None);
@@ -186,7 +186,7 @@ public abstract class DiskFileConformance
         Task[] writes = new Task[Writers];
         for (int writer = 0; writer < Writers; writer++)
         {
-            // From the end to the start, so that most of them grow a file that is already longer.
+            // Write back to front, so that most writes land in a file that is already longer.
             int place = Writers - 1 - writer;
             writes[writer] = file.WriteAsync(place * Size, Pattern(Size, place));
         }

@@ -1,4 +1,4 @@
-// Every promise of IDisk.LockAsync as a test that runs against the real file system and against the simulated disk with its faults off.
+// The contract of IDisk.LockAsync. Each test runs against the real file system and against the simulated disk with faults disabled.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
@@ -9,13 +9,13 @@ namespace SimGraph.Tests.Conformance;
 
 public abstract class DiskLockConformance
 {
-    /// <summary>Runs the body to its end on a platform with an empty disk, and throws what it throws.</summary>
+    /// <summary>Runs the body to completion on a platform with an empty disk, and rethrows its exception.</summary>
     protected abstract void Run(Func<IPlatform, Task> body);
 
     private void OnDisk(Func<IDisk, Task> body) => Run(platform => body(platform.Disk));
 
     [Fact]
-    public void A_lock_creates_its_file_and_leaves_it() => OnDisk(async disk =>
+    public void A_lock_creates_its_file_which_remains_after_release() => OnDisk(async disk =>
     {
         await using (await disk.LockAsync("lock", CancellationToken.None))
         {
@@ -47,7 +47,7 @@ public abstract class DiskLockConformance
     });
 
     [Fact]
-    public void A_locked_file_is_not_opened_and_an_open_file_is_not_locked() => OnDisk(async disk =>
+    public void A_locked_file_cannot_be_opened_and_an_open_file_cannot_be_locked() => OnDisk(async disk =>
     {
         await using (await disk.LockAsync("lock", CancellationToken.None))
         {
@@ -63,7 +63,7 @@ public abstract class DiskLockConformance
     });
 
     [Fact]
-    public void What_cannot_be_a_file_is_not_locked() => OnDisk(async disk =>
+    public void Locking_an_invalid_path_or_with_a_cancelled_token_fails_and_creates_nothing() => OnDisk(async disk =>
     {
         await disk.CreateDirectoryAsync("folder", CancellationToken.None);
         await FailsWithAsync(DiskError.AlreadyExists, async () => await disk.LockAsync("folder", CancellationToken.None));

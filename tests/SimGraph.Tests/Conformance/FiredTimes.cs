@@ -1,6 +1,6 @@
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Counts the calls of a timer, and lets a test wait for a number of them.</summary>
+/// <summary>Counts timer callbacks, and lets a test wait for a given count.</summary>
 internal sealed class FiredTimes
 {
     private readonly object _gate = new();

@@ -1,6 +1,6 @@
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>A moment that tasks wait for: the handshake of tests that must not sleep.</summary>
+/// <summary>A one-shot signal that lets tests synchronize without sleeping.</summary>
 internal sealed class Gate
 {
     private readonly TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);

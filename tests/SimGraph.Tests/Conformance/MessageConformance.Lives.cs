@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <content>Messages as wholes, connections that come and go, calls that end.</content>
+/// <content>Message framing, reconnection, cancellation and disposal.</content>
 public abstract partial class MessageConformance
 {
     [Fact]
@@ -34,7 +34,7 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task A_socket_may_connect_before_anybody_binds() => RunAsync(async (server, client) =>
+    public Task A_socket_may_connect_before_its_peer_binds() => RunAsync(async (server, client) =>
     {
         NetworkAddress address;
         await using (IMessageSocket placeholder = server.Messaging.Open(MessageSocketKind.Pull, Quick))
@@ -53,7 +53,7 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task A_subscriber_reconnects_and_subscribes_anew() => RunAsync(async (server, client) =>
+    public Task A_subscriber_reconnects_and_resubscribes() => RunAsync(async (server, client) =>
     {
         await using IMessageSocket subscriber = client.Messaging.Open(MessageSocketKind.Subscriber, Quick);
         await subscriber.SubscribeAsync(Bytes("a"), CancellationToken.None);
@@ -119,7 +119,7 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task A_pattern_refuses_what_it_cannot_do() => RunAsync(async (server, _) =>
+    public Task A_socket_refuses_operations_that_its_pattern_does_not_support() => RunAsync(async (server, _) =>
     {
         await using IMessageSocket publisher = server.Messaging.Open(MessageSocketKind.Publisher, Quick);
         await using IMessageSocket subscriber = server.Messaging.Open(MessageSocketKind.Subscriber, Quick);
@@ -162,7 +162,7 @@ public abstract partial class MessageConformance
     [InlineData(MessageSocketKind.Router)]
     [InlineData(MessageSocketKind.Dealer)]
     [InlineData(MessageSocketKind.Pull)]
-    public Task Disposal_ends_a_receive_that_waits(MessageSocketKind kind) => RunAsync(async (server, _) =>
+    public Task Disposal_ends_a_pending_receive(MessageSocketKind kind) => RunAsync(async (server, _) =>
     {
         IMessageSocket socket = server.Messaging.Open(kind, Quick);
         await BindAsync(server, socket);
@@ -176,7 +176,7 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task Disposal_ends_a_send_that_waits_and_drops_what_is_unsent() => RunAsync(async (server, client) =>
+    public Task Disposal_ends_a_pending_send_and_drops_unsent_messages() => RunAsync(async (server, client) =>
     {
         IMessageSocket push = client.Messaging.Open(MessageSocketKind.Push, Quick with { SendHighWaterMark = 1 });
         await push.ConnectAsync(new NetworkAddress(HostOf(server), 9), CancellationToken.None);
@@ -189,7 +189,7 @@ public abstract partial class MessageConformance
         await Assert.ThrowsAsync<ObjectDisposedException>(async () => await SendAsync(push, Text("late")));
     });
 
-    /// <summary>The kernel may need a moment to give the port free.</summary>
+    /// <summary>Retries the bind, because the kernel may need a moment to release the port.</summary>
     private static async Task RebindAsync(IPlatform platform, IMessageSocket socket, NetworkAddress address)
     {
         while (true)

@@ -5,11 +5,11 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <content>Publish and subscribe, route and deal, push and pull.</content>
+/// <content>The publish/subscribe, router/dealer and push/pull patterns.</content>
 public abstract partial class MessageConformance
 {
     [Fact]
-    public Task A_subscriber_gets_what_its_topics_match_in_order_and_nothing_else() => RunAsync(async (server, client) =>
+    public Task A_subscriber_receives_only_matching_messages_in_order() => RunAsync(async (server, client) =>
     {
         await using IMessageSocket publisher = server.Messaging.Open(MessageSocketKind.Publisher, Quick);
         await using IMessageSocket subscriber = client.Messaging.Open(MessageSocketKind.Subscriber, Quick);
@@ -30,7 +30,7 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task A_late_subscriber_misses_what_was_published_before() => RunAsync(async (server, client) =>
+    public Task A_late_subscriber_misses_earlier_messages() => RunAsync(async (server, client) =>
     {
         await using IMessageSocket publisher = server.Messaging.Open(MessageSocketKind.Publisher, Quick);
         NetworkAddress address = await BindAsync(server, publisher);
@@ -40,7 +40,7 @@ public abstract partial class MessageConformance
         await subscriber.SubscribeAsync(default, CancellationToken.None);
         await subscriber.ConnectAsync(address, CancellationToken.None);
 
-        // It fails on "early".
+        // JoinAsync fails if it receives "early".
         await JoinAsync(server, publisher, subscriber, "a");
     });
 
@@ -77,7 +77,7 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task A_publisher_at_the_mark_of_a_subscriber_drops_for_it_and_never_waits() => RunAsync(async (server, client) =>
+    public Task A_publisher_drops_messages_at_a_subscribers_high_water_mark_and_never_waits() => RunAsync(async (server, client) =>
     {
         const int Sent = 1000;
         MessageSocketOptions narrow = Quick with { SendHighWaterMark = 10, ReceiveHighWaterMark = 10 };
@@ -101,7 +101,7 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task A_router_names_the_sender_and_answers_it_alone() => RunAsync(async (server, client) =>
+    public Task A_router_identifies_the_sender_and_replies_only_to_it() => RunAsync(async (server, client) =>
     {
         await using IMessageSocket router = server.Messaging.Open(MessageSocketKind.Router, Quick);
         NetworkAddress address = await BindAsync(server, router);
@@ -123,16 +123,16 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task A_router_drops_what_is_for_an_unknown_peer() => RunAsync(async (server, _) =>
+    public Task A_router_drops_messages_for_an_unknown_peer() => RunAsync(async (server, _) =>
     {
         await using IMessageSocket router = server.Messaging.Open(MessageSocketKind.Router, Quick);
         await BindAsync(server, router);
 
-        Assert.Equal(SendOutcome.Unreachable, await SendAsync(router, Text("nobody", "x")));
+        Assert.Equal(SendOutcome.Unreachable, await SendAsync(router, Text("unknown", "x")));
     });
 
     [Fact]
-    public Task A_router_at_the_mark_of_a_peer_drops_for_it_and_never_waits() => RunAsync(async (server, client) =>
+    public Task A_router_drops_messages_at_a_peers_high_water_mark_and_never_waits() => RunAsync(async (server, client) =>
     {
         MessageSocketOptions narrow = Quick with { SendHighWaterMark = 10, ReceiveHighWaterMark = 10 };
         await using IMessageSocket router = server.Messaging.Open(MessageSocketKind.Router, narrow);
@@ -151,7 +151,7 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task A_newer_peer_takes_the_place_of_an_older_of_the_same_identity() => RunAsync(async (server, client) =>
+    public Task A_newer_peer_replaces_an_older_one_with_the_same_identity() => RunAsync(async (server, client) =>
     {
         await using IMessageSocket router = server.Messaging.Open(MessageSocketKind.Router, Quick);
         NetworkAddress address = await BindAsync(server, router);
@@ -170,7 +170,7 @@ public abstract partial class MessageConformance
     });
 
     [Fact]
-    public Task A_push_shares_out_and_a_pull_takes_from_all() => RunAsync(async (server, client) =>
+    public Task A_push_socket_distributes_messages_and_a_pull_socket_receives_from_all_peers() => RunAsync(async (server, client) =>
     {
         await using IMessageSocket first = server.Messaging.Open(MessageSocketKind.Pull, Quick);
         await using IMessageSocket second = server.Messaging.Open(MessageSocketKind.Pull, Quick);
@@ -196,7 +196,7 @@ public abstract partial class MessageConformance
     [Theory]
     [InlineData(MessageSocketKind.Push, MessageSocketKind.Pull)]
     [InlineData(MessageSocketKind.Dealer, MessageSocketKind.Router)]
-    public Task A_sender_waits_at_the_mark_until_the_receiver_makes_room(MessageSocketKind sending, MessageSocketKind receiving) =>
+    public Task A_sender_waits_at_the_high_water_mark_until_there_is_room(MessageSocketKind sending, MessageSocketKind receiving) =>
         RunAsync(async (server, client) =>
     {
         MessageSocketOptions narrow = Quick with { SendHighWaterMark = 5, ReceiveHighWaterMark = 5 };
@@ -209,10 +209,10 @@ public abstract partial class MessageConformance
         {
             Assert.True(sent < 5_000, "the queue has no bound");
             var message = new Message(Bytes(Number(sent)), bulk);
-            using var patience = Deadline.After(client.Clock, TimeSpan.FromMilliseconds(300), CancellationToken.None);
+            using var deadline = Deadline.After(client.Clock, TimeSpan.FromMilliseconds(300), CancellationToken.None);
             try
             {
-                outcome = await sender.SendAsync(message, patience.Token);
+                outcome = await sender.SendAsync(message, deadline.Token);
                 Assert.Equal(SendOutcome.Queued, outcome);
             }
             catch (OperationCanceledException)
@@ -238,7 +238,7 @@ public abstract partial class MessageConformance
         await using IMessageSocket push = server.Messaging.Open(MessageSocketKind.Push, Quick);
 
         Assert.Equal(SendOutcome.Full, await push.TrySendAsync(Text("x"), CancellationToken.None));
-        using var patience = Deadline.After(server.Clock, TimeSpan.FromMilliseconds(50), CancellationToken.None);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(async () => await push.SendAsync(Text("x"), patience.Token));
+        using var deadline = Deadline.After(server.Clock, TimeSpan.FromMilliseconds(50), CancellationToken.None);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(async () => await push.SendAsync(Text("x"), deadline.Token));
     });
 }

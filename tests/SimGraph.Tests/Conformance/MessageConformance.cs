@@ -1,6 +1,5 @@
-// The contract of the message seam, promise by promise, run against NetMQ over loopback and against the simulated twin. What ZeroMQ leaves
-// open (how many messages the buffers of a network hold, when exactly a subscription has arrived) no test relies on: they repeat a send
-// until its effect is seen.
+// These tests run against NetMQ over loopback and against the simulated sockets. No test relies on behaviour that ZeroMQ leaves unspecified
+// (how many messages the network buffers hold, or exactly when a subscription arrives): a test repeats a send until it observes the effect.
 
 using System.Globalization;
 using System.Text;
@@ -12,19 +11,19 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Every promise of <see cref="IMessageSockets"/> and <see cref="IMessageSocket"/>.</summary>
+/// <summary>The contract of <see cref="IMessageSockets"/> and <see cref="IMessageSocket"/>.</summary>
 public abstract partial class MessageConformance
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
     private static readonly MessageSocketOptions Quick = new() { ReconnectInterval = TimeSpan.FromMilliseconds(20) };
 
-    /// <summary>Runs a body on two machines, and fails if it fails or does not end.</summary>
+    /// <summary>Runs the body on two machines. Fails if the body throws or hangs.</summary>
     protected abstract Task RunAsync(Func<IPlatform, IPlatform, Task> body);
 
-    /// <summary>The host name under which that machine binds and is reached.</summary>
+    /// <summary>The host name that the machine binds to and that its peers connect to.</summary>
     protected abstract string HostOf(IPlatform platform);
 
-    /// <summary>Bytes of a message, so that few hundred of them are more than any buffer on the way.</summary>
+    /// <summary>A message size at which a few hundred messages overflow every buffer between sender and receiver.</summary>
     protected abstract int LargeMessageBytes { get; }
 
     private static Message Text(params string[] frames) =>
@@ -45,7 +44,7 @@ public abstract partial class MessageConformance
     private static ValueTask<SendOutcome> SendAsync(IMessageSocket socket, Message message) =>
         socket.SendAsync(message, CancellationToken.None);
 
-    /// <summary>Publishes beats until the subscriber gets one: its subscription has arrived.</summary>
+    /// <summary>Publishes heartbeats until the subscriber receives one, which proves that its subscription has arrived.</summary>
     private static async Task JoinAsync(IPlatform platform, IMessageSocket publisher, IMessageSocket subscriber, string topic)
     {
         using var joined = new CancellationTokenSource();
@@ -56,7 +55,7 @@ public abstract partial class MessageConformance
         await SendAsync(publisher, Text(topic, "joined"));
         while (Texts(await ReceiveAsync(subscriber))[1] != "joined")
         {
-            // More beats that were under way.
+            // Discard the heartbeats that were still in flight.
         }
     }
 
@@ -69,7 +68,7 @@ public abstract partial class MessageConformance
         }
     }
 
-    /// <summary>Sends to a router's peer until the router knows it.</summary>
+    /// <summary>Retries a send until the router knows the peer.</summary>
     private static async Task<SendOutcome> RouteAsync(IPlatform platform, IMessageSocket router, Message message)
     {
         SendOutcome outcome = await SendAsync(router, message);
@@ -82,7 +81,9 @@ public abstract partial class MessageConformance
         return outcome;
     }
 
-    /// <summary>The expected number of messages, however long they take, and what else arrives until nothing has for a while.</summary>
+    /// <summary>
+    /// Waits for the expected number of messages without a timeout, then keeps receiving until the socket is idle for 500 ms.
+    /// </summary>
     private static async Task<List<Message>> DrainAsync(IPlatform platform, IMessageSocket socket, int expected)
     {
         var received = new List<Message>();

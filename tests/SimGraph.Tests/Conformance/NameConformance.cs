@@ -1,4 +1,4 @@
-// The contract of the name seam, run against the operating system's resolver and against the simulator.
+// These tests run against the operating system's resolver and against the simulator.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -6,17 +6,16 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Every promise of <see cref="INameResolver"/>.</summary>
+/// <summary>The contract of <see cref="INameResolver"/>.</summary>
 public abstract class NameConformance
 {
-    /// <summary>A name that resolves for that platform.</summary>
+    /// <summary>A name that the platform can resolve.</summary>
     protected abstract string NameOf(IPlatform platform);
 
-    /// <summary>Runs a body on the platform under test.</summary>
     protected abstract void Run(Func<IPlatform, Task> body);
 
     [Fact]
-    public void A_known_name_stands_for_hosts_each_once_and_in_order() => Run(async platform =>
+    public void A_known_name_resolves_to_distinct_sorted_hosts() => Run(async platform =>
     {
         IReadOnlyList<string> hosts = await platform.Names.ResolveAsync(NameOf(platform), CancellationToken.None);
         Assert.NotEmpty(hosts);
@@ -24,7 +23,7 @@ public abstract class NameConformance
     });
 
     [Fact]
-    public void An_address_stands_for_itself() => Run(async platform =>
+    public void An_address_resolves_to_itself() => Run(async platform =>
     {
         Assert.Equal(["192.0.2.7"], await platform.Names.ResolveAsync("192.0.2.7", CancellationToken.None));
         Assert.Equal(["2001:db8::7"], await platform.Names.ResolveAsync("2001:db8::7", CancellationToken.None));

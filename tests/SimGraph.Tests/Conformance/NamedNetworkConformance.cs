@@ -1,5 +1,5 @@
-// What the network seam promises about names: neither the name service nor a dead host among several decides whether, or how long, a
-// caller waits.
+// Neither an unresponsive name service nor one dead host among several may keep a caller waiting: the caller's token decides how long it
+// waits.
 
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
@@ -7,29 +7,29 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Connecting to names and listening on them.</summary>
+/// <summary>The contract for connecting to and listening on host names.</summary>
 public abstract class NamedNetworkConformance
 {
     private const string Name = "service.test";
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan ShortWait = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Runs a body, and fails if it fails or does not end. Listeners have a backlog of one connection.</summary>
+    /// <summary>Runs the body, and fails if it throws or hangs. Listeners have a backlog of one connection.</summary>
     protected abstract Task RunAsync(Func<NamedHosts, Task> body);
 
     [Fact]
-    public Task A_connect_whose_lookup_is_not_answered_ends_with_its_token() => RunAsync(async hosts =>
+    public Task A_connect_with_an_unanswered_lookup_can_be_cancelled() => RunAsync(async hosts =>
     {
         hosts.SilenceNames();
-        using var limit = Deadline.After(hosts.Client.Clock, Patience, CancellationToken.None);
+        using var limit = Deadline.After(hosts.Client.Clock, ShortWait, CancellationToken.None);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
             async () => await hosts.Client.Network.ConnectAsync(new NetworkAddress(Name, 1), limit.Token));
     });
 
     [Fact]
-    public Task A_listen_whose_lookup_is_not_answered_ends_with_its_token() => RunAsync(async hosts =>
+    public Task A_listen_with_an_unanswered_lookup_can_be_cancelled() => RunAsync(async hosts =>
     {
         hosts.SilenceNames();
-        using var limit = Deadline.After(hosts.Servers[0].Clock, Patience, CancellationToken.None);
+        using var limit = Deadline.After(hosts.Servers[0].Clock, ShortWait, CancellationToken.None);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
             async () => await hosts.Servers[0].Network.ListenAsync(new NetworkAddress(Name, 0), limit.Token));
     });
@@ -46,7 +46,7 @@ public abstract class NamedNetworkConformance
     });
 
     [Fact]
-    public Task A_host_that_refuses_does_not_hide_the_next() => RunAsync(async hosts =>
+    public Task A_connect_tries_the_next_host_if_one_refuses() => RunAsync(async hosts =>
     {
         await using IListener listener = await hosts.Servers[1].Network.ListenAsync(
             new NetworkAddress(hosts.Hosts[1], 0), CancellationToken.None);
@@ -55,7 +55,7 @@ public abstract class NamedNetworkConformance
     });
 
     [Fact]
-    public Task A_host_that_does_not_answer_does_not_hide_the_next() => RunAsync(async hosts =>
+    public Task A_connect_tries_the_next_host_if_one_does_not_answer() => RunAsync(async hosts =>
     {
         await using IListener silent = await hosts.Servers[0].Network.ListenAsync(
             new NetworkAddress(hosts.Hosts[0], 0), CancellationToken.None);
@@ -88,7 +88,7 @@ public abstract class NamedNetworkConformance
     });
 
     [Fact]
-    public Task A_connect_to_hosts_that_do_not_answer_ends_with_its_token() => RunAsync(async hosts =>
+    public Task A_connect_to_unresponsive_hosts_can_be_cancelled() => RunAsync(async hosts =>
     {
         await using IListener first = await hosts.Servers[0].Network.ListenAsync(
             new NetworkAddress(hosts.Hosts[0], 0), CancellationToken.None);
@@ -97,7 +97,7 @@ public abstract class NamedNetworkConformance
             new NetworkAddress(hosts.Hosts[1], port), CancellationToken.None);
         List<IConnection> queued = [.. await FillAsync(hosts, first), .. await FillAsync(hosts, second)];
         hosts.SetName(Name, [.. hosts.Hosts]);
-        using var limit = Deadline.After(hosts.Client.Clock, 3 * Patience, CancellationToken.None);
+        using var limit = Deadline.After(hosts.Client.Clock, 3 * ShortWait, CancellationToken.None);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
             async () => await hosts.Client.Network.ConnectAsync(new NetworkAddress(Name, port), limit.Token));
         foreach (IConnection connection in queued)
@@ -106,7 +106,7 @@ public abstract class NamedNetworkConformance
         }
     });
 
-    /// <summary>Well before the operating system gives the first host up, which takes two minutes.</summary>
+    /// <summary>Must connect well before the operating system times out on the first host, which takes two minutes.</summary>
     private static async Task ConnectAsync(NamedHosts hosts, IListener listener)
     {
         using var limit = Deadline.After(hosts.Client.Clock, TimeSpan.FromSeconds(20), CancellationToken.None);
@@ -116,24 +116,24 @@ public abstract class NamedNetworkConformance
         Assert.Equal(near.LocalAddress.Port, far.RemoteAddress.Port);
     }
 
-    /// <summary>Fills a listener's backlog: from then on its host answers no connect.</summary>
+    /// <summary>Fills a listener's backlog, so that its host stops answering connection attempts.</summary>
     private static async Task<List<IConnection>> FillAsync(NamedHosts hosts, IListener listener)
     {
         var queued = new List<IConnection>();
         for (int attempt = 1; ; attempt++)
         {
             Assert.True(queued.Count < 100, "the backlog has no bound");
-            using var giveUp = new CancellationTokenSource();
-            ValueTask<IConnection> connecting = hosts.Client.Network.ConnectAsync(listener.LocalAddress, giveUp.Token);
-            await hosts.Client.Clock.DelayAsync(Patience, CancellationToken.None);
-            giveUp.Cancel();
+            using var cancellation = new CancellationTokenSource();
+            ValueTask<IConnection> connecting = hosts.Client.Network.ConnectAsync(listener.LocalAddress, cancellation.Token);
+            await hosts.Client.Clock.DelayAsync(ShortWait, CancellationToken.None);
+            cancellation.Cancel();
             try
             {
                 queued.Add(await connecting);
             }
             catch (OperationCanceledException)
             {
-                // Linux queues two connections. On a slow machine they can be cancelled too, but still keep their places.
+                // Linux queues two connections. On a slow machine those can be cancelled too, but they keep their backlog slots.
                 if (attempt > 2)
                 {
                     return queued;

@@ -39,22 +39,22 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_connect_cancelled_while_it_is_under_way_leaves_at_most_a_connection_that_ends() => RunAsync(async (server, client) =>
+    public Task A_connect_cancelled_in_progress_leaves_at_most_a_closed_connection() => RunAsync(async (server, client) =>
     {
         await using IListener listener = await ListenAsync(server);
-        using var giveUp = new CancellationTokenSource();
-        ValueTask<IConnection> connecting = client.Network.ConnectAsync(listener.LocalAddress, giveUp.Token);
-        giveUp.Cancel();
+        using var cancellation = new CancellationTokenSource();
+        ValueTask<IConnection> connecting = client.Network.ConnectAsync(listener.LocalAddress, cancellation.Token);
+        cancellation.Cancel();
         try
         {
             await (await connecting).DisposeAsync();
         }
         catch (OperationCanceledException)
         {
-            // Whether the connect was quicker is the kernel's business.
+            // Whether the connect completes before the cancellation depends on the kernel.
         }
 
-        // If the peer saw it at all, it sees it end; and the listener serves the next one.
+        // If the peer saw the connection at all, it sees it close, and the listener accepts the next one.
         ValueTask<IConnection> next = client.Network.ConnectAsync(listener.LocalAddress, CancellationToken.None);
         await using IConnection first = await listener.AcceptAsync(CancellationToken.None);
         await using IConnection near = await next;
@@ -67,7 +67,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_full_backlog_makes_connects_wait_until_they_are_cancelled_or_somebody_accepts() => RunAsync(async (server, client) =>
+    public Task A_full_backlog_makes_connects_wait_until_they_are_cancelled_or_the_listener_accepts() => RunAsync(async (server, client) =>
     {
         await using IListener listener = await ListenAsync(server);
         var queued = new List<IConnection>();
@@ -111,7 +111,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task Connections_made_before_the_accept_are_handed_out_with_their_bytes() => RunAsync(async (server, client) =>
+    public Task A_connection_made_before_the_accept_keeps_its_bytes() => RunAsync(async (server, client) =>
     {
         await using IListener listener = await ListenAsync(server);
         await using IConnection near = await client.Network.ConnectAsync(listener.LocalAddress, CancellationToken.None);
@@ -123,7 +123,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_listener_takes_any_number_of_connections() => RunAsync(async (server, client) =>
+    public Task A_listener_accepts_many_connections() => RunAsync(async (server, client) =>
     {
         const int Connections = 50;
         await using IListener listener = await ListenAsync(server);
@@ -185,7 +185,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_disposed_listeners_address_can_be_taken_again_although_a_connection_of_it_lives() => RunAsync(async (server, client) =>
+    public Task The_address_of_a_disposed_listener_can_be_reused_while_its_connection_is_open() => RunAsync(async (server, client) =>
     {
         IListener first = await ListenAsync(server);
         ValueTask<IConnection> connecting = client.Network.ConnectAsync(first.LocalAddress, CancellationToken.None);
@@ -198,7 +198,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task Listening_at_an_address_of_no_interface_fails() => RunAsync(async (server, _) =>
+    public Task Listening_on_a_non_local_address_fails() => RunAsync(async (server, _) =>
     {
         NetworkException failure = await Assert.ThrowsAsync<NetworkException>(
             async () => await server.Network.ListenAsync(new NetworkAddress("192.0.2.1", 0), CancellationToken.None));
@@ -206,7 +206,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task Disposing_a_listener_ends_an_accept_that_waits() => RunAsync(async (server, _) =>
+    public Task Disposing_a_listener_ends_a_pending_accept() => RunAsync(async (server, _) =>
     {
         IListener listener = await ListenAsync(server);
         ValueTask<IConnection> accepting = listener.AcceptAsync(CancellationToken.None);
@@ -226,13 +226,13 @@ public abstract partial class NetworkConformance
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public Task Disposing_a_listener_resets_connections_that_nobody_accepted(bool queued) => RunAsync(async (server, client) =>
+    public Task Disposing_a_listener_resets_unaccepted_connections(bool queued) => RunAsync(async (server, client) =>
     {
         IListener listener = await ListenAsync(server);
         await using IConnection near = await client.Network.ConnectAsync(listener.LocalAddress, CancellationToken.None);
         if (queued)
         {
-            // The last step of the handshake may still be on its way; later it waits in the backlog.
+            // The last step of the handshake may still be in flight. After this delay, the connection is in the backlog.
             await server.Clock.DelayAsync(Patience, CancellationToken.None);
         }
 
@@ -246,10 +246,10 @@ public abstract partial class NetworkConformance
         await using IListener listener = await ListenAsync(server);
         for (int i = 0; i < 20; i++)
         {
-            using var giveUp = new CancellationTokenSource();
+            using var cancellation = new CancellationTokenSource();
             ValueTask<IConnection> connecting = client.Network.ConnectAsync(listener.LocalAddress, CancellationToken.None);
-            ValueTask<IConnection> accepting = listener.AcceptAsync(giveUp.Token);
-            giveUp.Cancel();
+            ValueTask<IConnection> accepting = listener.AcceptAsync(cancellation.Token);
+            cancellation.Cancel();
             IConnection? far = null;
             try
             {

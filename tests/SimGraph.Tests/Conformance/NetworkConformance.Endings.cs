@@ -30,7 +30,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task An_abort_ends_the_peers_write_that_waits() => RunConnectedAsync(async ends =>
+    public Task An_abort_ends_the_peers_pending_write() => RunConnectedAsync(async ends =>
     {
         Task writing = ends.Far.WriteAsync(new byte[MoreThanAnyBuffer], CancellationToken.None).AsTask();
         Assert.False(writing.IsCompleted);
@@ -42,7 +42,7 @@ public abstract partial class NetworkConformance
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public Task Closing_an_end_ends_its_own_read_that_waits(bool abort) => RunConnectedAsync(async ends =>
+    public Task Closing_a_connection_ends_its_own_pending_read(bool abort) => RunConnectedAsync(async ends =>
     {
         Task<int> reading = ends.Near.ReadAsync(new byte[8], CancellationToken.None).AsTask();
         await CloseAsync(ends.Near, abort);
@@ -52,7 +52,7 @@ public abstract partial class NetworkConformance
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public Task Closing_an_end_ends_its_own_write_that_waits(bool abort) => RunConnectedAsync(async ends =>
+    public Task Closing_a_connection_ends_its_own_pending_write(bool abort) => RunConnectedAsync(async ends =>
     {
         Task writing = ends.Near.WriteAsync(new byte[MoreThanAnyBuffer], CancellationToken.None).AsTask();
         Assert.False(writing.IsCompleted);
@@ -63,7 +63,7 @@ public abstract partial class NetworkConformance
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public Task A_closed_end_refuses_reads_and_writes(bool abort) => RunConnectedAsync(async ends =>
+    public Task A_closed_connection_refuses_reads_and_writes(bool abort) => RunConnectedAsync(async ends =>
     {
         await CloseAsync(ends.Near, abort);
         await EndsByClosingAsync(ends.Near.ReadAsync(new byte[8], CancellationToken.None).AsTask());
@@ -101,7 +101,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task Disposal_under_a_read_that_waits_resets_the_peer() => RunConnectedAsync(async ends =>
+    public Task Disposal_with_a_pending_read_resets_the_peer() => RunConnectedAsync(async ends =>
     {
         Task reading = ends.Near.ReadAsync(new byte[8], CancellationToken.None).AsTask();
         await ends.Near.DisposeAsync();
@@ -113,14 +113,14 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_disposed_end_resets_a_peer_that_goes_on_writing() => RunConnectedAsync(async ends =>
+    public Task A_disposed_connection_resets_a_peer_that_keeps_writing() => RunConnectedAsync(async ends =>
     {
         await ends.Near.DisposeAsync();
         Assert.Equal(NetworkError.Reset, (await WriteUntilFailureAsync(ends.Server, ends.Far)).Error);
     });
 
     [Fact]
-    public Task Bytes_and_the_end_that_arrived_before_a_reset_can_still_be_read() => RunConnectedAsync(async ends =>
+    public Task Bytes_and_end_of_stream_that_arrived_before_a_reset_can_still_be_read() => RunConnectedAsync(async ends =>
     {
         byte[] sent = Pattern(100, 20);
         await ends.Near.WriteAsync(sent, CancellationToken.None);

@@ -20,11 +20,11 @@ public abstract partial class NetworkConformance
     [InlineData(1)]
     [InlineData(7)]
     [InlineData(int.MaxValue)]
-    public Task A_reader_may_take_bytes_in_smaller_pieces_than_they_were_written(int pieceMax) => RunConnectedAsync(async ends =>
+    public Task A_reader_may_read_in_smaller_chunks_than_were_written(int chunkMax) => RunConnectedAsync(async ends =>
     {
         byte[] sent = Pattern(300, 2);
         await ends.Near.WriteAsync(sent, CancellationToken.None);
-        Assert.Equal(sent, await ReadExactlyAsync(ends.Far, sent.Length, pieceMax));
+        Assert.Equal(sent, await ReadExactlyAsync(ends.Far, sent.Length, chunkMax));
     });
 
     [Fact]
@@ -45,7 +45,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_transfer_larger_than_every_buffer_arrives_whole_and_in_order() => RunConnectedAsync(async ends =>
+    public Task A_transfer_larger_than_every_buffer_arrives_intact_and_in_order() => RunConnectedAsync(async ends =>
     {
         byte[] sent = Pattern(LargeTransferBytes, 4);
         ScopedTask writer = ends.ClientTasks.Run("write", async ct =>
@@ -91,7 +91,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task Reading_into_nothing_is_refused() => RunConnectedAsync(async ends =>
+    public Task Reading_into_an_empty_buffer_is_refused() => RunConnectedAsync(async ends =>
         await Assert.ThrowsAsync<ArgumentException>(async () => await ends.Far.ReadAsync(Memory<byte>.Empty, CancellationToken.None)));
 
     [Fact]
@@ -105,7 +105,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_half_close_ends_the_peers_reads_behind_the_bytes_and_leaves_the_other_direction_open() => RunConnectedAsync(async ends =>
+    public Task A_half_close_ends_the_peers_reads_after_the_data_and_leaves_the_other_direction_open() => RunConnectedAsync(async ends =>
     {
         byte[] question = Pattern(10_000, 8);
         byte[] answer = Pattern(20_000, 9);
@@ -119,7 +119,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_half_close_ends_a_read_that_waits() => RunConnectedAsync(async ends =>
+    public Task A_half_close_ends_a_pending_read() => RunConnectedAsync(async ends =>
     {
         ValueTask<int> reading = ends.Far.ReadAsync(new byte[8], CancellationToken.None);
         ends.Near.CompleteWrites();
@@ -127,7 +127,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task Completing_writes_twice_is_once() => RunConnectedAsync(async ends =>
+    public Task Completing_writes_is_idempotent() => RunConnectedAsync(async ends =>
     {
         ends.Near.CompleteWrites();
         ends.Near.CompleteWrites();
@@ -135,7 +135,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_write_behind_a_half_close_fails() => RunConnectedAsync(async ends =>
+    public Task A_write_after_a_half_close_fails() => RunConnectedAsync(async ends =>
     {
         ends.Near.CompleteWrites();
         NetworkException failure = await Assert.ThrowsAsync<NetworkException>(
@@ -144,7 +144,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task Disposal_lets_the_peer_read_to_the_end_of_what_was_written() => RunConnectedAsync(async ends =>
+    public Task After_disposal_the_peer_can_read_all_written_bytes() => RunConnectedAsync(async ends =>
     {
         byte[] sent = Pattern(1000, 10);
         await ends.Near.WriteAsync(sent, CancellationToken.None);
@@ -153,7 +153,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_writer_whose_peer_does_not_read_waits_and_can_be_cancelled_which_resets_the_connection() => RunConnectedAsync(
+    public Task Cancelling_a_write_blocked_by_backpressure_resets_the_connection() => RunConnectedAsync(
         async ends =>
     {
         using var limit = Deadline.After(ends.Client.Clock, Patience, CancellationToken.None);
@@ -165,7 +165,7 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_writer_that_waits_goes_on_when_the_peer_reads() => RunConnectedAsync(async ends =>
+    public Task A_blocked_write_continues_when_the_peer_reads() => RunConnectedAsync(async ends =>
     {
         byte[] sent = Pattern(LargeTransferBytes, 11);
         ValueTask writing = ends.Near.WriteAsync(sent, CancellationToken.None);
@@ -199,9 +199,9 @@ public abstract partial class NetworkConformance
         int cancelled = 0;
         while (filled < received.Length)
         {
-            using var giveUp = new CancellationTokenSource();
-            ValueTask<int> reading = ends.Far.ReadAsync(received.AsMemory(filled, Math.Min(37, received.Length - filled)), giveUp.Token);
-            giveUp.Cancel();
+            using var cancellation = new CancellationTokenSource();
+            ValueTask<int> reading = ends.Far.ReadAsync(received.AsMemory(filled, Math.Min(37, received.Length - filled)), cancellation.Token);
+            cancellation.Cancel();
             try
             {
                 filled += await reading;
@@ -214,7 +214,7 @@ public abstract partial class NetworkConformance
 
             if (cancelled > 1000)
             {
-                // Enough of them: the rest is read in peace, which also shows that the connection lives.
+                // After enough cancellations, read the rest normally, which also shows that the connection still works.
                 filled += (await ReadExactlyAsync(ends.Far, received.Length - filled)).CopyInto(received, filled);
             }
         }
@@ -224,18 +224,18 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
-    public Task A_read_that_waits_ends_when_it_is_cancelled() => RunConnectedAsync(async ends =>
+    public Task A_pending_read_can_be_cancelled() => RunConnectedAsync(async ends =>
     {
-        using var giveUp = new CancellationTokenSource();
-        ValueTask<int> reading = ends.Far.ReadAsync(new byte[8], giveUp.Token);
-        giveUp.Cancel();
+        using var cancellation = new CancellationTokenSource();
+        ValueTask<int> reading = ends.Far.ReadAsync(new byte[8], cancellation.Token);
+        cancellation.Cancel();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(async () => await reading);
         await ends.Near.WriteAsync(new byte[] { 1, 2, 3 }, CancellationToken.None);
         Assert.Equal([1, 2, 3], await ReadExactlyAsync(ends.Far, 3));
     });
 
     [Fact]
-    public Task A_read_with_a_cancelled_token_takes_nothing() => RunConnectedAsync(async ends =>
+    public Task A_read_with_a_cancelled_token_consumes_no_bytes() => RunConnectedAsync(async ends =>
     {
         await ends.Near.WriteAsync(new byte[] { 4, 5 }, CancellationToken.None);
         Assert.Equal([4], await ReadExactlyAsync(ends.Far, 1));
@@ -247,7 +247,7 @@ public abstract partial class NetworkConformance
 
 internal static class ByteArrays
 {
-    /// <summary>Copies the source into the target at an offset and returns how many bytes that were.</summary>
+    /// <summary>Returns the number of bytes copied.</summary>
     public static int CopyInto(this byte[] source, byte[] target, int offset)
     {
         source.CopyTo(target, offset);

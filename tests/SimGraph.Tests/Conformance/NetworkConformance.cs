@@ -1,6 +1,6 @@
-// The contract of the network seam, promise by promise, run against the real kernel and against the simulator with faults off. Where the
-// two differ, the simulator is wrong. Nothing here depends on timing: a limit only bounds how long a test that has failed already may
-// take, and a wait is cancelled by a clock only where the promise is that it never ends by itself.
+// These tests run against the real kernel and against the simulator with faults disabled. Where the two differ, the simulator is wrong. No
+// test depends on timing: a timeout only bounds how long a failing test may take, and a timer cancels a wait only where the contract says
+// that the wait never ends by itself.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -10,35 +10,33 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Every promise of <see cref="INetwork"/>, <see cref="IListener"/> and <see cref="IConnection"/>.</summary>
+/// <summary>The contract of <see cref="INetwork"/>, <see cref="IListener"/> and <see cref="IConnection"/>.</summary>
 public abstract partial class NetworkConformance
 {
-    /// <summary>More than any kernel buffers between two ends.</summary>
+    /// <summary>More bytes than any kernel buffers for one connection.</summary>
     private const int MoreThanAnyBuffer = 64 * 1024 * 1024;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Runs a body on two machines, the server's and the client's, and fails if it fails or does not end.</summary>
+    /// <summary>Runs the body on a server machine and a client machine. Fails if the body throws or hangs.</summary>
     protected abstract Task RunAsync(Func<IPlatform, IPlatform, Task> body);
 
-    /// <summary>The host name under which that machine listens and is reached.</summary>
+    /// <summary>The host name that the machine listens on and that its peers connect to.</summary>
     protected abstract string HostOf(IPlatform platform);
 
     /// <summary>
-    /// Connections that a listener of these platforms holds before somebody accepts them. More than 50, which one test opens at once, and
-    /// not many more.
+    /// The number of unaccepted connections that a listener queues. Must be slightly above 50, which one test opens at once.
     /// </summary>
     protected abstract int Backlog { get; }
 
-    /// <summary>A transfer larger than every buffer on the way.</summary>
+    /// <summary>A transfer size that exceeds every buffer between the two ends.</summary>
     protected abstract int LargeTransferBytes { get; }
 
     /// <summary>
-    /// Whether an end tells its peer in the stream that it closes, as TLS does, so that the reset after it does not matter.
+    /// Whether a closing connection notifies its peer within the stream, as TLS does, so that a later reset has no effect.
     /// </summary>
     protected virtual bool AnnouncesEnds => false;
 
-    /// <summary>Runs a body with two connected ends.</summary>
     private Task RunConnectedAsync(Func<Ends, Task> body) => RunAsync(async (server, client) =>
     {
         await using IListener listener = await server.Network.ListenAsync(new NetworkAddress(HostOf(server), 0), CancellationToken.None);
@@ -63,13 +61,13 @@ public abstract partial class NetworkConformance
         return bytes;
     }
 
-    private static async Task<byte[]> ReadExactlyAsync(IConnection connection, int length, int pieceMax = int.MaxValue)
+    private static async Task<byte[]> ReadExactlyAsync(IConnection connection, int length, int chunkMax = int.MaxValue)
     {
         var bytes = new byte[length];
         int filled = 0;
         while (filled < length)
         {
-            int read = await connection.ReadAsync(bytes.AsMemory(filled, Math.Min(pieceMax, length - filled)), CancellationToken.None);
+            int read = await connection.ReadAsync(bytes.AsMemory(filled, Math.Min(chunkMax, length - filled)), CancellationToken.None);
             Assert.NotEqual(0, read);
             filled += read;
         }
@@ -93,7 +91,7 @@ public abstract partial class NetworkConformance
         }
     }
 
-    /// <summary>Reads until the connection fails; the error is why. What had arrived before may come first.</summary>
+    /// <summary>Reads until the connection fails, discarding any data that arrived earlier, and returns the exception.</summary>
     private static async Task<NetworkException> ReadUntilFailureAsync(IConnection connection)
     {
         var buffer = new byte[4096];
@@ -110,7 +108,7 @@ public abstract partial class NetworkConformance
         }
     }
 
-    /// <summary>Writes until the connection fails, with a rest between the writes so that news from the peer can arrive.</summary>
+    /// <summary>Writes until the connection fails, pausing between writes so that the peer's reset can arrive.</summary>
     private static async Task<NetworkException> WriteUntilFailureAsync(IPlatform platform, IConnection connection)
     {
         while (true)
@@ -134,7 +132,6 @@ public abstract partial class NetworkConformance
         Assert.True(failure is NetworkException or ObjectDisposedException, $"ended with {failure?.ToString() ?? "success"}");
     }
 
-    /// <summary>Two connected ends and where their tasks run.</summary>
     private sealed record Ends(
         IPlatform Server, IPlatform Client, IConnection Near, IConnection Far, TaskScope ServerTasks, TaskScope ClientTasks)
     {

@@ -4,9 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>
-/// What every source of random numbers promises. Each check that could fail by chance does so less than once in 2^64 runs.
-/// </summary>
+/// <summary>The contract of a random source. A check that can fail by chance does so less than once in 2^64 runs.</summary>
 public abstract class RandomConformance
 {
     private const int Draws = 2000;
@@ -90,7 +88,7 @@ public abstract class RandomConformance
         for (int draw = 0; draw < Draws; draw++)
         {
             double value = random.NextDouble();
-            Assert.True(value is >= 0 and < 1, $"{value} is outside");
+            Assert.True(value is >= 0 and < 1, $"{value} is outside [0, 1)");
             lowest = Math.Min(lowest, value);
             highest = Math.Max(highest, value);
             Assert.True(random.NextSingle() is >= 0 and < 1);
@@ -105,7 +103,7 @@ public abstract class RandomConformance
     [InlineData(7)]
     [InlineData(64)]
     [InlineData(1000)]
-    public void NextBytes_fills_the_whole_buffer(int length) => RunOnRandom(random =>
+    public void NextBytes_fills_the_entire_buffer(int length) => RunOnRandom(random =>
     {
         var everSet = new byte[length];
         for (int round = 0; round < 32; round++)
@@ -140,17 +138,15 @@ public abstract class RandomConformance
     });
 
     [Fact]
-    public void A_purpose_asked_for_again_continues() => Run(platform =>
+    public void Requesting_a_purpose_again_continues_its_stream() => Run(platform =>
     {
         IRandomSource source = platform.Random;
         Assert.NotEqual(Bytes(source.Get("conformance.again")), Bytes(source.Get("conformance.again")));
         return Task.CompletedTask;
     });
 
-    /// <summary>Runs the body to its end on the platform under test.</summary>
     protected abstract void Run(Func<IPlatform, Task> body);
 
-    /// <summary>The first bytes of a stream.</summary>
     protected static byte[] Bytes(Random random)
     {
         ArgumentNullException.ThrowIfNull(random);

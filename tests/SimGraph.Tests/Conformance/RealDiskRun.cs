@@ -10,7 +10,7 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Runs a body on a real disk in a temporary folder that is gone afterwards.</summary>
+/// <summary>Runs a test body on a real disk, in a temporary folder that is deleted afterwards.</summary>
 internal static class RealDiskRun
 {
     internal static void Run(Func<IPlatform, Task> body)
@@ -18,8 +18,8 @@ internal static class RealDiskRun
         string root = Path.Combine(Path.GetTempPath(), $"simgraph-disk-{Guid.NewGuid():N}");
         try
         {
-            // xunit has no synchronization context of its own here, and the body's tasks run on the pool: this cannot deadlock.
-#pragma warning disable VSTHRD002 // A contract is a synchronous test, because a simulated run is.
+            // This cannot deadlock: xunit has no synchronization context here, and the body's tasks run on the thread pool.
+#pragma warning disable VSTHRD002 // Conformance tests are synchronous, because simulated runs are.
             Task.Run(() => body(new DiskPlatform(new FileSystemDisk(root)))).GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
         }
@@ -29,7 +29,6 @@ internal static class RealDiskRun
         }
     }
 
-    /// <summary>A platform that is nothing but a disk.</summary>
     private sealed class DiskPlatform(IDisk disk) : IPlatform
     {
         public string MachineName => "real";

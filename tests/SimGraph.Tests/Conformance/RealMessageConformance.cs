@@ -4,7 +4,7 @@ using SimGraph.ZeroMq;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>The contract of the message seam against NetMQ on the kernel's loopback.</summary>
+/// <summary>Runs the message socket contract against NetMQ over loopback.</summary>
 public sealed class RealMessageConformance : MessageConformance
 {
     protected override int LargeMessageBytes => 64 * 1024;

@@ -4,12 +4,12 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Names at the network seam against the kernel's loopback, of which Linux has more than one address.</summary>
+/// <summary>Runs the host name contract over loopback, which has several addresses on Linux.</summary>
 public sealed class RealNamedNetworkConformance : NamedNetworkConformance
 {
     protected override Task RunAsync(Func<NamedHosts, Task> body)
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "127.0.0.2 and 127.0.0.3 are addresses of this machine on Linux");
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "needs the loopback addresses 127.0.0.2 and 127.0.0.3 of Linux");
         var names = new NameTable();
         var network = new SocketNetwork(new DnsNameResolver(names.LookUpAsync), TimeProvider.System, backlog: 1);
         var hosts = new NamedHosts(
@@ -21,7 +21,7 @@ public sealed class RealNamedNetworkConformance : NamedNetworkConformance
         return Task.Run(() => body(hosts));
     }
 
-    /// <summary>In the place of the system's lookup, which takes no token and may never end.</summary>
+    /// <summary>Replaces the system's lookup, which cannot be cancelled and may hang.</summary>
     private sealed class NameTable
     {
         private readonly Dictionary<string, IPAddress[]> _names = [];

@@ -3,7 +3,6 @@ using SimGraph.Runtime.Production;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>The contract of the network seam against the kernel's loopback.</summary>
 public sealed class RealNetworkConformance : NetworkConformance
 {
     protected override int Backlog => 64;

@@ -6,13 +6,13 @@ using SimGraph.Runtime.Production;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Runs a conformance test on the production platform, for the seams that need neither network nor disk.</summary>
+/// <summary>Runs a conformance test that needs neither network nor disk on the production platform.</summary>
 internal static class RealPlatform
 {
     internal static void Run(Func<IPlatform, Task> body)
     {
         var platform = new ProductionPlatform("real", new NoNetwork(), new NoDisk(), NullLoggerFactory.Instance);
-#pragma warning disable VSTHRD002 // The conformance tests are synchronous, because a simulated run is.
+#pragma warning disable VSTHRD002 // The conformance tests are synchronous, because simulated runs are.
         Task.Run(() => body(platform)).GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
     }

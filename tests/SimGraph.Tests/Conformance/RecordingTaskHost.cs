@@ -3,7 +3,7 @@ using SimGraph.Runtime.Tasks;
 namespace SimGraph.Tests.Conformance;
 
 /// <summary>
-/// Runs bodies on another host, and keeps the failures that are reported instead of passing them on: here they are expected.
+/// Runs tasks on another host, but records their failures instead of forwarding them, because these tests expect failures.
 /// </summary>
 internal sealed class RecordingTaskHost(ITaskHost inner) : ITaskHost
 {

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Runs a body as the program of a simulated machine, under several schedules.</summary>
+/// <summary>Runs a test body as the program of a simulated machine, under several schedules.</summary>
 internal static class SimulatedDiskRun
 {
     private const ulong Seeds = 5;

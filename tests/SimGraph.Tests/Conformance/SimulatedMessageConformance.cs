@@ -6,8 +6,8 @@ using Xunit;
 namespace SimGraph.Tests.Conformance;
 
 /// <summary>
-/// The contract of the message seam against the simulated twin, over several schedules. Whatever a test leaves open fails it: the machines
-/// are stopped at its end and their ledgers must be empty.
+/// Runs the message socket contract against the simulator under several schedules. A leaked resource fails the test: the machines are
+/// stopped at the end, and their ledgers must be empty.
 /// </summary>
 public sealed class SimulatedMessageConformance : MessageConformance
 {

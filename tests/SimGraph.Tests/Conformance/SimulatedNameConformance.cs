@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>The contract of the name seam against the simulator, and what a scenario can do to its names.</summary>
+/// <summary>Runs the name resolver contract against the simulator, and tests the name faults that a scenario can inject.</summary>
 public sealed class SimulatedNameConformance : NameConformance
 {
     protected override string NameOf(IPlatform platform) => platform.MachineName;
@@ -15,7 +15,7 @@ public sealed class SimulatedNameConformance : NameConformance
     protected override void Run(Func<IPlatform, Task> body) => SimulatedPlatforms.Run(body);
 
     [Fact]
-    public void A_scenario_changes_fails_and_silences_names()
+    public void A_scenario_can_change_names_and_make_lookups_fail_or_hang()
     {
         RunResult result = Worlds.Run(1, async (world, harness) =>
         {

@@ -9,7 +9,8 @@ using Xunit;
 namespace SimGraph.Tests.Conformance;
 
 /// <summary>
-/// Names at the network seam against the simulator. Whatever a connect leaves open fails the test: ledgers must be empty after a stop.
+/// Runs the host name contract against the simulator. A resource leaked by a connect fails the test, because ledgers must be empty after a
+/// stop.
 /// </summary>
 public sealed class SimulatedNamedNetworkConformance : NamedNetworkConformance
 {
@@ -17,7 +18,7 @@ public sealed class SimulatedNamedNetworkConformance : NamedNetworkConformance
     private static readonly NetworkOptions Options = new() { ResolvesNames = true, BacklogConnections = 1 };
 
     [Fact]
-    public Task A_stale_answer_leads_to_where_a_name_was_before() => RunAsync(async (world, hosts) =>
+    public Task A_stale_lookup_returns_the_previous_host() => RunAsync(async (world, hosts) =>
     {
         await using IListener before = await hosts.Servers[0].Network.ListenAsync(new NetworkAddress("first", 80), CancellationToken.None);
         await using IListener after = await hosts.Servers[1].Network.ListenAsync(new NetworkAddress("second", 80), CancellationToken.None);
@@ -38,7 +39,7 @@ public sealed class SimulatedNamedNetworkConformance : NamedNetworkConformance
         using var limit = new CancellationTokenSource();
         Task<IConnection> connecting = hosts.Client.Network.ConnectAsync(new NetworkAddress("first", 80), limit.Token).AsTask();
 
-        // Both are due when the machine goes on: first the answer of the name service, then the end of the limit.
+        // Both timers are due when the machine resumes: first the name service's reply, then the cancellation.
         await using ITimer expiry = hosts.Client.Clock.CreateTimer(
             _ => limit.Cancel(), state: null, world.Network.Names.Latency, Timeout.InfiniteTimeSpan);
         client.Pause();
@@ -46,7 +47,7 @@ public sealed class SimulatedNamedNetworkConformance : NamedNetworkConformance
         client.Resume();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => connecting);
 
-        // Nothing of the call may happen later.
+        // The cancelled call must have no later effects.
         await hosts.Client.Clock.DelayAsync(TimeSpan.FromMinutes(1), CancellationToken.None);
     });
 

@@ -7,8 +7,8 @@ using Xunit;
 namespace SimGraph.Tests.Conformance;
 
 /// <summary>
-/// The contract of the network seam against the simulator with faults off, over several schedules. Whatever a test leaves open fails it:
-/// the machines are stopped at its end and their ledgers must be empty.
+/// Runs the network contract against the simulator with faults disabled, under several schedules. A leaked resource fails the test: the
+/// machines are stopped at the end, and their ledgers must be empty.
 /// </summary>
 public sealed class SimulatedNetworkConformance : NetworkConformance
 {

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>Runs a conformance test in simulation: on several seeds, and on a machine whose clocks are wrong.</summary>
+/// <summary>Runs a conformance test in simulation with several seeds, both with accurate clocks and with clock offset and drift.</summary>
 internal static class SimulatedPlatforms
 {
     private const ulong Seeds = 5;

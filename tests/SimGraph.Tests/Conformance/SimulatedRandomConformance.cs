@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Conformance;
 public sealed class SimulatedRandomConformance : RandomConformance
 {
     [Fact]
-    public void Drawing_from_one_purpose_shifts_no_other()
+    public void Drawing_from_one_purpose_does_not_affect_another()
     {
         byte[] alone = Draw(3, drawnBefore: 0);
         Assert.Equal(alone, Draw(3, drawnBefore: 1));

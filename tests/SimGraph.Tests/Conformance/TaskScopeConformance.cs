@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>What a scope promises on every host: starting, stopping, and that nothing outlives a stop.</summary>
+/// <summary>The contract of a task scope on every host: how tasks start and stop, and that no task outlives a stop.</summary>
 public abstract partial class TaskScopeConformance
 {
     [Fact]
@@ -26,7 +26,7 @@ public abstract partial class TaskScopeConformance
     });
 
     [Fact]
-    public void A_body_never_runs_on_the_stack_of_its_starter() => RunOnHost(async host =>
+    public void A_body_never_runs_inline_on_the_callers_stack() => RunOnHost(async host =>
     {
         await using var scope = new TaskScope(host, "root");
         int starter = Environment.CurrentManagedThreadId;
@@ -43,7 +43,7 @@ public abstract partial class TaskScopeConformance
     });
 
     [Fact]
-    public void Stop_cancels_every_task_and_waits_for_its_end() => RunOnHost(async host =>
+    public void Stop_cancels_every_task_and_waits_for_it() => RunOnHost(async host =>
     {
         var scope = new TaskScope(host, "root");
         int ended = 0;
@@ -235,20 +235,20 @@ public abstract partial class TaskScopeConformance
     });
 
     [Fact]
-    public void Cancellation_is_an_ordinary_end_only_while_stopping() => RunOnHost(async host =>
+    public void Cancellation_is_a_failure_unless_the_scope_is_stopping() => RunOnHost(async host =>
     {
         var scope = new TaskScope(host, "root");
-        ScopedTask early = scope.Run("early", _ => throw new OperationCanceledException("nobody asked"));
+        ScopedTask early = scope.Run("early", _ => throw new OperationCanceledException("not requested"));
         await early.Completion;
         Assert.IsType<OperationCanceledException>(early.Failure);
-        ScopedTask told = scope.Run("told", stopping => host.Clock.DelayAsync(TimeSpan.FromHours(1), stopping));
+        ScopedTask stopped = scope.Run("stopped", stopping => host.Clock.DelayAsync(TimeSpan.FromHours(1), stopping));
         await scope.StopAsync();
-        Assert.Null(told.Failure);
+        Assert.Null(stopped.Failure);
         Assert.Single(host.Failures);
     });
 
     [Fact]
-    public void A_stop_that_takes_too_long_names_the_survivors_and_can_be_tried_again() => RunOnHost(async host =>
+    public void A_stop_that_times_out_lists_the_running_tasks_and_can_be_retried() => RunOnHost(async host =>
     {
         var scope = new TaskScope(host, "root");
         TaskScope child = scope.CreateChild("child");
@@ -271,7 +271,7 @@ public abstract partial class TaskScopeConformance
     });
 
     [Fact]
-    public void A_stop_needs_a_limit_above_zero() => RunOnHost(async host =>
+    public void A_stop_needs_a_positive_timeout() => RunOnHost(async host =>
     {
         var scope = new TaskScope(host, "root");
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => scope.StopAsync(TimeSpan.Zero));
@@ -322,7 +322,7 @@ public abstract partial class TaskScopeConformance
     });
 
     [Fact]
-    public void The_living_are_listed_oldest_first() => RunOnHost(async host =>
+    public void Running_tasks_are_listed_oldest_first() => RunOnHost(async host =>
     {
         await using var scope = new TaskScope(host, "root");
         TaskScope child = scope.CreateChild("child");
@@ -339,7 +339,7 @@ public abstract partial class TaskScopeConformance
     });
 
     [Fact]
-    public void Disposal_stops() => RunOnHost(async host =>
+    public void Disposal_stops_the_scope() => RunOnHost(async host =>
     {
         ScopedTask task;
         await using (var scope = new TaskScope(host, "root"))
@@ -350,7 +350,6 @@ public abstract partial class TaskScopeConformance
         Assert.True(task.Completion.IsCompleted);
     });
 
-    /// <summary>Runs the body to its end on the platform under test.</summary>
     protected abstract void Run(Func<IPlatform, Task> body);
 
     private void RunOnHost(Func<RecordingTaskHost, Task> body) => Run(platform => body(new RecordingTaskHost(platform.Tasks)));

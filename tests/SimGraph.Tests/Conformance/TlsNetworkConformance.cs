@@ -6,7 +6,7 @@ using SimGraph.Tests.Runtime.Tls;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>The contract of the network seam against TLS over the kernel's loopback.</summary>
+/// <summary>Runs the network contract against TLS over loopback.</summary>
 public sealed class TlsNetworkConformance : NetworkConformance
 {
     protected override int Backlog => 64;

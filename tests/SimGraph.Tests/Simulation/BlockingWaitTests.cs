@@ -5,12 +5,14 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation;
 
-/// <summary>A wait that blocks the run's only thread ends the run with its place, unless another thread is about to complete it.</summary>
+/// <summary>
+/// A wait that blocks the run's only thread fails the run and reports its location, unless another thread is about to complete it.
+/// </summary>
 public sealed class BlockingWaitTests
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
-#pragma warning disable VSTHRD002, xUnit1031 // That is what is tested.
+#pragma warning disable VSTHRD002, xUnit1031 // Blocking waits are the subject of these tests.
     public static TheoryData<string, Action<IPlatform>> Waits => new()
     {
         { "Task.Wait", platform => platform.Clock.DelayAsync(Hour, CancellationToken.None).Wait(CancellationToken.None) },
@@ -21,16 +23,16 @@ public sealed class BlockingWaitTests
 
     [Theory]
     [MemberData(nameof(Waits), DisableDiscoveryEnumeration = true)]
-    public void A_wait_that_nothing_completes_is_named_with_its_line(string call, Action<IPlatform> wait)
+    public void A_wait_that_never_completes_is_reported_with_its_location(string call, Action<IPlatform> wait)
     {
-        bool goesOn = false;
+        bool hasContinued = false;
         RunResult result = Worlds.Run(1, async (world, _) =>
         {
             Machine machine = world.AddMachine("m", new MachineOptions());
             await machine.Boot((platform, _) =>
             {
                 wait(platform);
-                goesOn = true;
+                hasContinued = true;
                 return Task.CompletedTask;
             }).Exited;
         });
@@ -38,11 +40,11 @@ public sealed class BlockingWaitTests
         Assert.Equal((ViolationClass.Liveness, "liveness.blocking-wait"), (result.Violation!.Class, result.Violation.Name));
         Assert.StartsWith($"{call} blocks the only thread of the run: ", result.Violation.Message, StringComparison.Ordinal);
         Assert.Contains("BlockingWaitTests", result.Violation.Message.Split('\n')[0], StringComparison.Ordinal);
-        Assert.False(goesOn);
+        Assert.False(hasContinued);
     }
 
     [Fact]
-    public void A_look_at_a_handle_does_not_wait()
+    public void Polling_a_wait_handle_is_not_a_blocking_wait()
     {
         using var handle = new ManualResetEvent(false);
         bool isSet = true;
@@ -68,7 +70,7 @@ public sealed class BlockingWaitTests
                 isHeld.Set();
                 isWanted.Wait();
 
-                // Released once the run's thread has stopped spinning, and blocks.
+                // Release the lock once the run's thread has stopped spinning and is blocked.
                 SpinWait.SpinUntil(() => runner.ThreadState.HasFlag(ThreadState.WaitSleepJoin), TimeSpan.FromSeconds(10));
             }
         });

@@ -18,7 +18,7 @@ public sealed class CallsAreAwaitedTests
 
     [Theory]
     [MemberData(nameof(Resources))]
-    public void A_call_that_is_not_awaited_is_a_violation_if_the_machine_asks_for_it(string resource, string message)
+    public void An_unawaited_call_is_a_violation_if_the_machine_enables_the_check(string resource, string message)
     {
         Violation? found = Run(resource, isChecked: true, isAwaited: false).Violation;
         Assert.Equal((ViolationClass.Leak, "leak.not-awaited"), (found?.Class, found?.Name));
@@ -42,7 +42,7 @@ public sealed class CallsAreAwaitedTests
     private static RunResult Run(string resource, bool isChecked, bool isAwaited) => Worlds.Run(1, async (world, _) =>
         await world.AddMachine("m", new MachineOptions { CallsAreAwaited = isChecked }).Boot(async (platform, stopping) =>
         {
-            // Both are closed in the same step as the call: an awaited close must not hide the call before it.
+            // Both resources are closed in the same step as the call: an awaited close must not hide the unawaited call before it.
             await using IListener listener = await platform.Network.ListenAsync(Address, stopping);
             await using IAsyncDisposable opened = await OpenAsync(platform, resource, listener, stopping);
             ValueTask call = resource == "write" ? ((IConnection)opened).WriteAsync(new byte[1], stopping) : opened.DisposeAsync();

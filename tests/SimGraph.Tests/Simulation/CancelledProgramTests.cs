@@ -4,13 +4,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation;
 
-/// <summary>A program that ends by an <see cref="OperationCanceledException"/>.</summary>
+/// <summary>Tests programs that end with an <see cref="OperationCanceledException"/>.</summary>
 public sealed class CancelledProgramTests
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
     [Fact]
-    public void A_program_that_was_told_to_stop_has_stopped()
+    public void Cancellation_after_a_stop_request_is_a_normal_exit()
     {
         ProcessExit? exit = null;
         RunResult result = Worlds.Run(1, async (world, harness) =>
@@ -27,7 +27,7 @@ public sealed class CancelledProgramTests
     }
 
     [Fact]
-    public void What_it_leaves_alive_is_a_leak_all_the_same()
+    public void A_timer_left_by_a_cancelled_program_is_still_a_leak()
     {
         RunResult result = Worlds.Run(1, async (world, harness) =>
         {
@@ -45,7 +45,7 @@ public sealed class CancelledProgramTests
     }
 
     [Fact]
-    public void A_program_that_was_not_told_to_stop_has_failed()
+    public void Cancellation_without_a_stop_request_is_a_failure()
     {
         RunResult result = Worlds.Run(1, async (world, _) =>
         {

@@ -8,9 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation;
 
-/// <summary>
-/// A real timer or work for the thread pool fails the run at once; the message names the call, its line and what to use.
-/// </summary>
+/// <summary>A real timer or thread pool work fails the run immediately. The message names the call, its line and its replacement.</summary>
 public sealed class EscapeReportTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
@@ -38,11 +36,11 @@ public sealed class EscapeReportTests
         Assert.Equal((ViolationClass.Nondeterminism, "nondeterminism.escape"), (result.Violation!.Class, result.Violation.Name));
         string expected = string.Create(CultureInfo.InvariantCulture, $"{what}: EscapeReportTests.cs:{_line} ({instead}");
         Assert.StartsWith(expected, result.Violation.Message, StringComparison.Ordinal);
-        Assert.True(result.VirtualTime < 2 * Second, "the run goes on after the call");
+        Assert.True(result.VirtualTime < 2 * Second, "the run continued after the call");
     }
 
     [Fact]
-    public void An_await_that_leaves_its_context_is_named_by_where_it_goes_on()
+    public void An_await_that_leaves_its_context_is_reported_where_it_resumes()
     {
         RunResult result = Worlds.Run(1, async (_, platform) =>
         {
@@ -56,7 +54,7 @@ public sealed class EscapeReportTests
     }
 
     [Fact]
-    public void Real_timers_and_pool_work_of_other_threads_are_no_escape()
+    public void Real_timers_and_pool_work_of_other_threads_are_not_escapes()
     {
         using var begun = new ManualResetEventSlim();
         using var done = new ManualResetEventSlim();
@@ -122,7 +120,7 @@ public sealed class EscapeReportTests
         }
     }
 
-    // In optimized code a line is that of the next place for which the compiler keeps one.
+    // In optimized code, the reported line would be that of the next sequence point that the compiler keeps.
     [MethodImpl(MethodImplOptions.NoOptimization)]
     private void Write(ChannelWriter<int> writer) => writer.TryWrite(Here(1));
 

@@ -4,23 +4,23 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation;
 
-/// <summary>Work that leaves the simulator's thread is found, whichever door it takes.</summary>
+/// <summary>Work that leaves the simulator's thread is detected, whichever API it uses.</summary>
 public sealed class EscapeTests
 {
-    public static TheoryData<string> Doors => ["Task.Run", "Task.Delay", "Thread", "ThreadPool", "Timer", "ConfigureAwait"];
+    public static TheoryData<string> EscapeRoutes => ["Task.Run", "Task.Delay", "Thread", "ThreadPool", "Timer", "ConfigureAwait"];
 
     [Theory]
-    [MemberData(nameof(Doors))]
-    public void Work_that_escapes_to_another_thread_fails_the_run(string door)
+    [MemberData(nameof(EscapeRoutes))]
+    public void Work_that_escapes_to_another_thread_fails_the_run(string route)
     {
         RunResult result = Worlds.Run(1, async (_, _) =>
         {
-            switch (door)
+            switch (route)
             {
                 case "Task.Run":
                     await Task.Run(static () => { });
                     break;
-                // The real timer is what is tested: it must be found, not waited for.
+                // The real timer is intentional: the simulator must detect it instead of waiting for it.
                 case "Task.Delay":
                     await Task.Delay(1);
                     break;

@@ -10,7 +10,7 @@ namespace SimGraph.Tests.Simulation;
 public sealed class ExplorationArtifactTests
 {
     [Fact]
-    public void A_failed_run_is_recorded_and_its_replay_is_the_same_run_without_the_seed()
+    public void A_failed_run_is_recorded_and_replays_exactly_without_its_seed()
     {
         using var folder = new TemporaryFolder();
         ExplorationScenario scenario = ExplorationScenario.LostUpdate();
@@ -23,7 +23,7 @@ public sealed class ExplorationArtifactTests
         Assert.Equal((group.Hash, group.FirstSeed, group.First), (artifact.Hash, artifact.Seed, artifact.Violation));
         Assert.Equal(group.Options, artifact.Options);
 
-        // The seed is replaced: only the recorded choices can bring the run back.
+        // Change the seed, so that only the recorded choices can reproduce the run.
         ReplayReport replay = Replay.Run(scenario, artifact with { Seed = group.FirstSeed + 1 }, new ScenarioRequest { Seed = 0 });
         Assert.True(replay.HashCameBack);
         Assert.True(replay.ViolationCameBack);
@@ -31,7 +31,7 @@ public sealed class ExplorationArtifactTests
     }
 
     [Fact]
-    public void A_run_of_a_seed_is_the_same_run_every_time()
+    public void A_seed_gives_the_same_run_every_time()
     {
         ExplorationScenario scenario = ExplorationScenario.LostUpdate();
         var request = new ScenarioRequest { Seed = 42 };
@@ -40,7 +40,7 @@ public sealed class ExplorationArtifactTests
     }
 
     [Fact]
-    public void A_replay_of_other_code_is_told_from_one_of_the_same()
+    public void A_replay_detects_changed_code()
     {
         RunArtifact artifact = Record(ExplorationScenario.LostUpdate());
         ReplayReport replay = Replay.Run(
@@ -57,7 +57,7 @@ public sealed class ExplorationArtifactTests
     }
 
     [Fact]
-    public void What_is_encoded_is_decoded()
+    public void An_artifact_survives_encoding_and_decoding()
     {
         RunArtifact artifact = Record(ExplorationScenario.Failing(ViolationClass.Leak));
         RunArtifact decoded = RunArtifact.Decode(ArtifactBytes(artifact), "it");
@@ -105,11 +105,11 @@ public sealed class ExplorationArtifactTests
         }
 
         AssertRefused([.. bytes, 0]);
-        Assert.NotNull(RunArtifact.Decode(bytes, "whole"));
+        Assert.NotNull(RunArtifact.Decode(bytes, "intact"));
     }
 
     [Fact]
-    public void A_body_with_any_byte_changed_under_a_right_checksum_is_refused_or_read_but_never_anything_else()
+    public void A_corrupt_body_with_a_valid_checksum_is_decoded_or_refused_with_an_artifact_exception()
     {
         byte[] bytes = ArtifactBytes(Record(ExplorationScenario.Failing(ViolationClass.Safety)));
         int refused = 0;
@@ -135,7 +135,7 @@ public sealed class ExplorationArtifactTests
     }
 
     [Fact]
-    public void A_newer_file_and_a_foreign_one_are_told_apart()
+    public void A_newer_format_and_a_foreign_file_get_different_errors()
     {
         byte[] bytes = ArtifactBytes(Record(ExplorationScenario.Failing(ViolationClass.Safety)));
         bytes[8] = byte.MaxValue;
@@ -184,7 +184,7 @@ public sealed class ExplorationArtifactTests
 
         public string Name => "endless-loop";
 
-        public string Description => "yields for ever";
+        public string Description => "yields forever";
 
         public IReadOnlyList<string> RequiredProbes => [];
 

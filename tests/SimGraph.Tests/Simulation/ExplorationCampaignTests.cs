@@ -114,7 +114,7 @@ public sealed class ExplorationCampaignTests
     }
 
     [Fact]
-    public void Runs_that_never_end_are_given_up_when_the_time_is_up_and_prove_nothing()
+    public void Endless_runs_are_abandoned_at_the_time_limit_and_prove_nothing()
     {
         CampaignReport report = new Explorer(Endless(), Options with { Time = TimeSpan.FromMilliseconds(1), Grace = TimeSpan.Zero })
             .Run(Cancellation);
@@ -124,16 +124,16 @@ public sealed class ExplorationCampaignTests
     }
 
     [Fact]
-    public void A_run_that_never_ends_is_given_up_when_the_processor_time_is_up()
+    public void An_endless_run_is_abandoned_at_the_CPU_time_limit()
     {
-        // Long enough for a run to begin, although other tests use the same process.
+        // Long enough for a run to start, although other tests consume CPU time in the same process.
         ExplorerOptions options = Options with { CpuTime = TimeSpan.FromMilliseconds(300), Grace = TimeSpan.Zero };
         CampaignReport report = new Explorer(Endless(), options).Run(Cancellation);
         Assert.Equal((0L, 0, 7), (report.Runs, report.Violations.Count, report.ExitCode));
     }
 
     [Fact]
-    public void A_run_that_takes_too_long_is_given_up_and_reported()
+    public void A_run_that_takes_too_long_is_abandoned_and_reported()
     {
         CampaignReport report = new Explorer(
             Endless(), Options with { Seeds = 3, RunTimeMax = TimeSpan.FromMilliseconds(1), KeepGoing = true }).Run(Cancellation);
@@ -142,7 +142,7 @@ public sealed class ExplorationCampaignTests
     }
 
     [Fact]
-    public void A_cancelled_campaign_ends_and_reports_what_was_done()
+    public void A_cancelled_campaign_ends_and_reports_its_progress()
     {
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var begun = new TaskCompletionSource();
@@ -158,7 +158,7 @@ public sealed class ExplorationCampaignTests
         CampaignReport? report = null;
         var thread = new Thread(() => report = explorer.Run(cancellation.Token));
         thread.Start();
-#pragma warning disable xUnit1031, VSTHRD002 // The test is a thread among threads.
+#pragma warning disable xUnit1031, VSTHRD002 // The test coordinates real threads.
         begun.Task.Wait(Cancellation);
 #pragma warning restore xUnit1031, VSTHRD002
         cancellation.Cancel();

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation;
 
-/// <summary>Who listens to what components are asked sees the run that nobody listens to.</summary>
+/// <summary>An input listener observes the calls to components without changing the run.</summary>
 public sealed class InputListenerTests
 {
     [Theory]
@@ -17,34 +17,34 @@ public sealed class InputListenerTests
     [InlineData("storage-wal", 1)]
     [InlineData("storage-wal", 2)]
     [InlineData("storage-graph", 1)]
-    public void Listening_changes_no_run(string name, ulong seed)
+    public void A_listener_does_not_change_the_run(string name, ulong seed)
     {
         IScenario scenario = ScenarioCatalog.All.Single(known => known.Name == name);
         var request = new ScenarioRequest { Seed = seed };
         RunResult silent = scenario.Run(request).Result;
-        int heard = 0;
+        int observed = 0;
         long lastStep = 0;
         RunResult listened = scenario.Run(request with
         {
             InputListener = input =>
             {
-                heard++;
+                observed++;
                 Assert.InRange(input.Step, lastStep, silent.Steps);
                 lastStep = input.Step;
                 _ = input.Answer?.IsCompleted;
             },
         }).Result;
-        Assert.True(heard > 0, "nobody told anything: this test says nothing");
+        Assert.True(observed > 0, "no input was reported, so this test proves nothing");
         Assert.Equal(
             (silent.Hash, silent.Steps, silent.EventsFired, silent.VirtualTime),
             (listened.Hash, listened.Steps, listened.EventsFired, listened.VirtualTime));
     }
 
     [Fact]
-    public void Each_call_is_told_with_its_machine_life_task_and_answer()
+    public void Each_call_is_reported_with_its_machine_boot_task_and_result()
     {
-        var heard = new List<RecordedInput>();
-        var world = new World(new WorldOptions { Seed = 1, InputListener = heard.Add });
+        var observed = new List<RecordedInput>();
+        var world = new World(new WorldOptions { Seed = 1, InputListener = observed.Add });
         Machine machine = world.AddMachine("m", new MachineOptions());
         world.Run(async (_, _) =>
         {
@@ -59,11 +59,11 @@ public sealed class InputListenerTests
                 await process.Exited;
             }
         });
-        Assert.Equal([1, 2], heard.Select(static input => input.Life));
-        RecordedInput first = heard[0];
+        Assert.Equal([1, 2], observed.Select(static input => input.Life));
+        RecordedInput first = observed[0];
         Assert.Equal(("m", "door", "front", "knock"), (first.Machine, first.Component, first.Name, first.Call));
         Assert.StartsWith("main#", first.Caller, StringComparison.Ordinal);
-        Assert.NotEqual(first.Caller, heard[1].Caller);
+        Assert.NotEqual(first.Caller, observed[1].Caller);
         Assert.True(first.Answer!.IsCompletedSuccessfully);
         Assert.Equal("times", Assert.Single(first.Arguments).Name);
     }

@@ -31,7 +31,7 @@ public sealed class MachineLifeTests
     }
 
     [Fact]
-    public void A_task_that_outlives_stop_is_a_leak_and_is_named()
+    public void A_task_that_outlives_stop_is_reported_as_a_leak()
     {
         RunResult result = Worlds.Run(1, async (world, _) =>
         {
@@ -175,7 +175,7 @@ public sealed class MachineLifeTests
     }
 
     [Fact]
-    public void A_paused_machine_does_nothing_while_time_goes_on_and_then_catches_up()
+    public void A_paused_machine_does_nothing_while_time_passes_and_then_catches_up()
     {
         var ticks = new List<TimeSpan>();
         RunResult result = Worlds.Run(1, async (world, harness) =>
@@ -206,7 +206,7 @@ public sealed class MachineLifeTests
     [Theory]
     [InlineData(false, 10)]
     [InlineData(true, 5)]
-    public void A_suspended_machine_has_late_timers_and_a_clock_that_goes_on_or_stops(bool clockStops, double secondsOnItsClock)
+    public void A_suspended_machine_has_late_timers_and_its_clock_either_continues_or_stops(bool clockStops, double secondsOnItsClock)
     {
         var ticks = new List<TimeSpan>();
         RunResult result = Worlds.Run(1, async (world, harness) =>
@@ -272,7 +272,7 @@ public sealed class MachineLifeTests
     }
 
     [Fact]
-    public void Clocks_drift_and_jump_apart_from_each_other()
+    public void Clocks_drift_and_jump_independently()
     {
         RunResult result = Worlds.Run(1, async (world, harness) =>
         {

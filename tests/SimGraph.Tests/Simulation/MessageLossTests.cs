@@ -1,5 +1,5 @@
-// Negative controls of the simulated message sockets: each way to lose a message happens, is counted, and does not happen in the same
-// scene without its cause. And what no fault may do: tear a message, double it, or reorder the messages of a peer.
+// Negative controls for the simulated message sockets: each kind of message loss occurs, is counted, and does not occur in the same setup
+// without its cause. No fault may tear, duplicate or reorder a peer's messages.
 
 using System.Buffers.Binary;
 using SimGraph.Runtime;
@@ -21,7 +21,7 @@ public sealed class MessageLossTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_publisher_drops_at_the_mark_of_a_subscriber_that_does_not_read(bool overrun)
+    public void A_publisher_drops_at_the_high_water_mark_of_a_subscriber_that_does_not_read(bool overrun)
     {
         RunResult result = RunPair(MessageSocketKind.Publisher, MessageSocketKind.Subscriber, async scene =>
         {
@@ -36,7 +36,7 @@ public sealed class MessageLossTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_slow_joiner_misses_what_is_published_before_its_subscription_arrives(bool slow)
+    public void A_slow_joiner_misses_messages_published_before_its_subscription_arrives(bool slow)
     {
         RunResult result = RunPair(MessageSocketKind.Publisher, MessageSocketKind.Subscriber, async scene =>
         {
@@ -57,7 +57,7 @@ public sealed class MessageLossTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_router_drops_at_the_mark_of_a_peer(bool overrun)
+    public void A_router_drops_at_the_high_water_mark_of_a_peer(bool overrun)
     {
         RunResult result = RunPair(MessageSocketKind.Router, MessageSocketKind.Dealer, async scene =>
         {
@@ -90,7 +90,7 @@ public sealed class MessageLossTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void What_waits_for_a_peer_that_leaves_is_lost_on_the_side_that_binds(bool leaves)
+    public void The_binding_side_loses_queued_messages_when_their_peer_disconnects(bool leaves)
     {
         RunResult result = RunPair(MessageSocketKind.Router, MessageSocketKind.Dealer, async scene =>
         {
@@ -114,15 +114,15 @@ public sealed class MessageLossTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void What_a_connection_carries_when_it_breaks_is_lost(bool breaks)
+    public void In_flight_messages_are_lost_when_the_connection_breaks(bool breaks)
     {
         RunResult result = RunPair(MessageSocketKind.Pull, MessageSocketKind.Push, async scene =>
         {
             await scene.SettleAsync();
-            using var patience = Deadline.After(scene.Platform.Clock, Long, CancellationToken.None);
+            using var deadline = Deadline.After(scene.Platform.Clock, Long, CancellationToken.None);
             try
             {
-                await scene.SendBulkAsync(scene.Client, 200, [], patience.Token);
+                await scene.SendBulkAsync(scene.Client, 200, [], deadline.Token);
             }
             catch (OperationCanceledException)
             {
@@ -142,7 +142,7 @@ public sealed class MessageLossTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void What_is_unsent_when_its_socket_closes_is_lost(bool unsent)
+    public void Unsent_messages_are_lost_when_their_socket_closes(bool unsent)
     {
         RunResult result = RunPair(MessageSocketKind.Pull, MessageSocketKind.Push, async scene =>
         {
@@ -152,14 +152,14 @@ public sealed class MessageLossTests
                 scene.World.Network.Partition(scene.ServerMachine, scene.ClientMachine);
             }
 
-            using var patience = Deadline.After(scene.Platform.Clock, Long, CancellationToken.None);
+            using var deadline = Deadline.After(scene.Platform.Clock, Long, CancellationToken.None);
             try
             {
-                await scene.SendBulkAsync(scene.Client, unsent ? 200 : 3, [], patience.Token);
+                await scene.SendBulkAsync(scene.Client, unsent ? 200 : 3, [], deadline.Token);
             }
             catch (OperationCanceledException)
             {
-                // At the mark.
+                // The sender has reached its high-water mark.
             }
 
             await scene.SettleAsync();
@@ -201,7 +201,7 @@ public sealed class MessageLossTests
     }
 
     [Fact]
-    public void No_fault_of_the_network_tears_doubles_or_reorders_messages()
+    public void No_network_fault_tears_duplicates_or_reorders_messages()
     {
         long lost = 0;
         for (ulong seed = 0; seed < 30; seed++)
@@ -227,11 +227,11 @@ public sealed class MessageLossTests
         int received = 0;
         while (last < Messages - 1)
         {
-            using var patience = Deadline.After(scene.Platform.Clock, TimeSpan.FromSeconds(30), CancellationToken.None);
+            using var deadline = Deadline.After(scene.Platform.Clock, TimeSpan.FromSeconds(30), CancellationToken.None);
             Message message;
             try
             {
-                message = await scene.Server.ReceiveAsync(patience.Token);
+                message = await scene.Server.ReceiveAsync(deadline.Token);
             }
             catch (OperationCanceledException)
             {

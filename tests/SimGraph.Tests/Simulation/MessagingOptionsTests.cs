@@ -1,4 +1,4 @@
-// The negative controls of what NetMQ does worse than its simulated twin does by default.
+// Negative controls for NetMQ weaknesses that the simulated sockets reproduce only when an option enables them.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Messaging;
@@ -17,13 +17,13 @@ public sealed class MessagingOptionsTests
     private static readonly NetworkAddress Address = new("server", 9000);
     private static readonly MessageSocketOptions Narrow = new() { SendHighWaterMark = 8, ReceiveHighWaterMark = 1 };
 
-    // Larger than what a socket writes at once, so that messages leave its queue one by one.
+    // Larger than a socket's write batch, so that messages leave its queue one at a time.
     private static readonly Message Large = new(new byte[9000]);
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_full_sender_has_room_again_when_half_of_its_mark_has_left(bool inSteps) => Run(
+    public void A_full_sender_has_room_again_after_half_of_its_queue_has_drained(bool inSteps) => Run(
         new MessagingOptions { FreesSpaceInSteps = inSteps },
         async (_, server, client) =>
         {
@@ -45,7 +45,7 @@ public sealed class MessagingOptionsTests
                 rooms.Add(await FillAsync(push));
             }
 
-            // Who expects room for one message after each that was received is wrong three times out of four.
+            // A sender that expects one free slot after each received message is wrong three times out of four.
             Assert.Equal(inSteps ? 12 : 0, rooms.Count(static room => room == 0));
             Assert.Equal(16, rooms.Sum());
         });
@@ -53,7 +53,7 @@ public sealed class MessagingOptionsTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_subscriber_whose_greeting_is_lost_stays_deaf_unless_the_publisher_gives_it_up(bool limited) => Run(
+    public void A_subscriber_whose_greeting_is_lost_receives_nothing_unless_the_publisher_times_it_out(bool limited) => Run(
         limited ? new MessagingOptions() : MessagingOptions.Faithful,
         async (world, server, client) =>
         {
@@ -71,14 +71,14 @@ public sealed class MessagingOptionsTests
                 await SettleAsync(client);
             }
 
-            using var patience = Deadline.After(client.Clock, TimeSpan.FromSeconds(1), CancellationToken.None);
+            using var deadline = Deadline.After(client.Clock, TimeSpan.FromSeconds(1), CancellationToken.None);
             if (limited)
             {
-                await subscriber.ReceiveAsync(patience.Token);
+                await subscriber.ReceiveAsync(deadline.Token);
             }
             else
             {
-                await Assert.ThrowsAnyAsync<OperationCanceledException>(async () => await subscriber.ReceiveAsync(patience.Token));
+                await Assert.ThrowsAnyAsync<OperationCanceledException>(async () => await subscriber.ReceiveAsync(deadline.Token));
             }
         });
 

@@ -15,10 +15,10 @@ public sealed class RareSiteTests
     private const int Turns = 100;
     private const int RareTurn = 70;
 
-    // So many that each site is selected by one.
+    // Enough triggers that at least one selects each site.
     private const int Triggers = 1000;
 
-    // The call after the rare one is at a new site too, because a site includes what came before.
+    // The call after the rare one is also at a new site, because a site includes the calls that precede it.
     private static readonly string[] NewSites = ["manifest", $"segment-{RareTurn + 1}"];
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class RareSiteTests
         Assert.Equal(NewSites, slow);
     }
 
-    /// <summary>Looks for numbered files all the time, and for another one once. Faults begin after 40 turns.</summary>
+    /// <summary>Checks for a numbered file on every turn, and for the manifest once. Faults begin after 40 turns.</summary>
     private static (List<string> Failed, List<string> Slow) Run(bool onDisk, Action<SimulatedDisk> fault)
     {
         List<string> failed = [];
@@ -60,8 +60,8 @@ public sealed class RareSiteTests
                 for (int turn = 0; turn < Turns; turn++)
                 {
                     await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), stop);
-                    await LookAsync(platform, $"segment-{turn}", stop);
-                    await (turn == RareTurn ? LookAsync(platform, "manifest", stop) : Task.CompletedTask);
+                    await CheckExistsAsync(platform, $"segment-{turn}", stop);
+                    await (turn == RareTurn ? CheckExistsAsync(platform, "manifest", stop) : Task.CompletedTask);
                 }
             });
             await machine.Process!.Exited;
@@ -69,7 +69,7 @@ public sealed class RareSiteTests
         Assert.Null(result.Violation);
         return (failed, slow);
 
-        async Task LookAsync(IPlatform platform, string path, CancellationToken stop)
+        async Task CheckExistsAsync(IPlatform platform, string path, CancellationToken stop)
         {
             TimeSpan start = platform.Clock.Elapsed();
             try

@@ -34,7 +34,7 @@ public sealed class RetainedItemsTests
         StringComparison.Ordinal);
 
     [Fact]
-    public void A_slot_that_stays_taken_counts() => Assert.EndsWith(
+    public void An_occupied_array_slot_counts() => Assert.EndsWith(
         "items in Server.Slots (1)", ViolationOf(static server => server.Slots[2] = new Session())?.Message, StringComparison.Ordinal);
 
     [Fact]
@@ -55,7 +55,7 @@ public sealed class RetainedItemsTests
         StringComparison.Ordinal);
 
     [Fact]
-    public void What_expires_before_the_timeout_is_no_leak() => Assert.Null(ViolationOf(static server => server.Expiring.Enqueue("key")));
+    public void An_item_that_expires_before_the_timeout_is_not_a_leak() => Assert.Null(ViolationOf(static server => server.Expiring.Enqueue("key")));
 
     private static Violation? ViolationOf(Action<Server> work, int sessionsMax = 0) =>
         new World(new WorldOptions { Seed = 1 }).Run((world, harness) => new IdleRun(world, harness, work, sessionsMax).RunAsync())

@@ -9,30 +9,30 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation;
 
-/// <summary>When a seed's runs differ, the report names the first event that does, and the code that made it.</summary>
+/// <summary>When two runs of a seed differ, the report names the first differing event and the code that emitted it.</summary>
 public sealed class RunComparisonTests
 {
     private static int _runs;
 
     [Fact]
-    public void A_table_in_the_order_of_identity_hashes_is_found_where_its_order_shows()
+    public void Iteration_in_identity_hash_order_is_located_at_the_first_differing_event()
     {
-        Violation violation = Explain(TellInHashOrderAsync);
-        AssertNamed(violation, nameof(TellInHashOrderAsync), "n1 Client");
+        Violation violation = Explain(EmitInHashOrderAsync);
+        AssertNamed(violation, nameof(EmitInHashOrderAsync), "n1 Client");
     }
 
     [Fact]
-    public void A_real_clock_is_found_where_its_time_shows()
+    public void A_real_clock_is_located_at_the_first_differing_event()
     {
-        Violation violation = Explain(TellRealTimeAsync);
-        AssertNamed(violation, nameof(TellRealTimeAsync), "n1 Client");
+        Violation violation = Explain(EmitRealTimeAsync);
+        AssertNamed(violation, nameof(EmitRealTimeAsync), "n1 Client");
     }
 
     [Fact]
-    public void A_static_that_survives_a_run_is_found_where_it_shows()
+    public void Static_state_shared_between_runs_is_located_at_the_first_differing_event()
     {
-        Violation violation = Explain(TellHowManyRunsAsync);
-        AssertNamed(violation, nameof(TellHowManyRunsAsync), "n1 Client");
+        Violation violation = Explain(EmitRunCountAsync);
+        AssertNamed(violation, nameof(EmitRunCountAsync), "n1 Client");
     }
 
     [Fact]
@@ -48,7 +48,7 @@ public sealed class RunComparisonTests
     [Fact]
     public void Both_sides_of_the_difference_have_their_stacks()
     {
-        // Odd and even runs take different ways: of four in a row each way comes twice.
+        // Odd and even runs take different paths, so four consecutive runs take each path twice.
         Violation violation = Explain(
             static (machine, _, _) => Interlocked.Increment(ref _runs) % 2 == 0 ? EvenAsync(machine) : OddAsync(machine));
         Assert.Contains($"{nameof(RunComparisonTests)}.{nameof(EvenAsync)}", violation.Message, StringComparison.Ordinal);
@@ -57,17 +57,17 @@ public sealed class RunComparisonTests
 
     private static Task EvenAsync(Machine machine)
     {
-        Tell(machine, 2);
+        EmitNumber(machine, 2);
         return Task.CompletedTask;
     }
 
     private static Task OddAsync(Machine machine)
     {
-        Tell(machine, 1);
+        EmitNumber(machine, 1);
         return Task.CompletedTask;
     }
 
-    private static async Task TellInHashOrderAsync(Machine machine, IPlatform platform, CancellationToken stop)
+    private static async Task EmitInHashOrderAsync(Machine machine, IPlatform platform, CancellationToken stop)
     {
         var table = new HashSet<object>();
         var numbers = new Dictionary<object, int>(ReferenceEqualityComparer.Instance);
@@ -80,23 +80,23 @@ public sealed class RunComparisonTests
 
         await Task.Yield();
         object[] buckets = [.. table.OrderBy(static item => System.Runtime.CompilerServices.RuntimeHelpers.GetHashCode(item))];
-        Array.ForEach(buckets, item => Tell(machine, numbers[item]));
+        Array.ForEach(buckets, item => EmitNumber(machine, numbers[item]));
     }
 
-    private static async Task TellRealTimeAsync(Machine machine, IPlatform platform, CancellationToken stop)
+    private static async Task EmitRealTimeAsync(Machine machine, IPlatform platform, CancellationToken stop)
     {
-        Tell(machine, 1);
+        EmitNumber(machine, 1);
         await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), stop);
-        Tell(machine, Stopwatch.GetTimestamp());
+        EmitNumber(machine, Stopwatch.GetTimestamp());
     }
 
-    private static async Task TellHowManyRunsAsync(Machine machine, IPlatform platform, CancellationToken stop)
+    private static async Task EmitRunCountAsync(Machine machine, IPlatform platform, CancellationToken stop)
     {
         await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), stop);
-        Tell(machine, Interlocked.Increment(ref _runs));
+        EmitNumber(machine, Interlocked.Increment(ref _runs));
     }
 
-    private static void Tell(Machine machine, long number) => machine.World.Trace.Emit(TraceKind.Client, machine, number);
+    private static void EmitNumber(Machine machine, long number) => machine.World.Trace.Emit(TraceKind.Client, machine, number);
 
     private static void AssertNamed(Violation violation, string method, string what)
     {

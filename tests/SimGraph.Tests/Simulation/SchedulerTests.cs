@@ -66,7 +66,7 @@ public sealed class SchedulerTests
     }
 
     [Fact]
-    public void A_timer_that_is_due_fires_before_and_after_what_is_ready_at_the_same_time()
+    public void A_due_timer_can_fire_before_or_after_work_that_is_ready_at_the_same_time()
     {
         var stepsBefore = new SortedSet<int>();
         for (ulong seed = 0; seed < 200; seed++)
@@ -93,7 +93,7 @@ public sealed class SchedulerTests
     }
 
     [Fact]
-    public void A_run_that_waits_for_nothing_is_a_deadlock_and_names_who_waits()
+    public void A_run_that_cannot_progress_is_a_deadlock_that_names_the_waiting_tasks()
     {
         RunResult result = Worlds.Run(1, async (_, platform) =>
         {
@@ -108,7 +108,7 @@ public sealed class SchedulerTests
     }
 
     [Fact]
-    public void A_run_that_never_ends_meets_its_limits()
+    public void An_endless_run_hits_its_limits()
     {
         Func<World, IPlatform, Task> sleeper = async (_, platform) =>
         {
@@ -180,7 +180,7 @@ public sealed class SchedulerTests
     }
 
     [Fact]
-    public void A_choice_that_is_added_in_one_place_shifts_no_other()
+    public void Adding_a_choice_in_one_place_does_not_affect_other_choices()
     {
         static List<int> Draw(bool more)
         {

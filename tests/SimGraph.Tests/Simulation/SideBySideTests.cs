@@ -9,15 +9,15 @@ public sealed class SideBySideTests
     [InlineData(1)]
     [InlineData(3)]
     [InlineData(20)]
-    public void Results_come_in_the_order_in_which_they_were_asked_for(int jobs) =>
+    public void Results_are_returned_in_submission_order(int jobs) =>
         Assert.Equal(
             Enumerable.Range(0, 10), SideBySide.Run(
                 [.. Enumerable.Range(0, 10).Select(place => (Func<int>)(() => place))], jobs, TimeSpan.MaxValue, static (_, _) => -1));
 
     [Fact]
-    public void Work_that_never_ends_is_left_behind()
+    public void Work_that_never_ends_is_abandoned()
     {
-        // The thread may begin to wait when the test is over, so it waits for nothing that is disposed.
+        // The thread may start waiting after the test has ended, so it must not wait on a disposable object.
         object gate = new();
         bool hasEnded = false;
         try

@@ -25,11 +25,11 @@ public sealed class TriggeredFaultTests
     }
 
     [Fact]
-    public void Without_a_named_machine_it_hits_the_one_with_the_event() =>
+    public void A_fault_without_a_named_machine_hits_the_machine_that_raised_the_event() =>
         Assert.Equal([1, 10], CountsUnder(Crash with { Machine = 0, Skip = 0 }).Order());
 
     [Fact]
-    public void An_event_of_the_event_log_triggers_it() => Assert.Equal([10, 0], CountsUnder(Crash with { Event = "file", Skip = 0 }));
+    public void An_event_log_entry_triggers_a_fault() => Assert.Equal([10, 0], CountsUnder(Crash with { Event = "file", Skip = 0 }));
 
     [Fact]
     public void Earlier_events_do_not_count_and_a_fault_that_still_waits_ends_with_the_run() =>

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation.Disk;
 
-/// <summary>Programs that change a file while a change of it is under way, and those that do not.</summary>
+/// <summary>Tests the check that a program awaits each disk change before it continues.</summary>
 public sealed class ChangesAreAwaitedTests
 {
     private static readonly byte[] Bytes = [1];
@@ -17,14 +17,14 @@ public sealed class ChangesAreAwaitedTests
 
     [Theory]
     [MemberData(nameof(Calls))]
-    public void A_call_behind_a_write_that_nobody_awaits_is_a_violation(string call) => AssertFound(async (disk, stopping) =>
+    public void A_call_after_an_unawaited_write_is_a_violation(string call) => AssertFound(async (disk, stopping) =>
     {
         await using IFile file = await CreateAsync(disk, "a", stopping);
         await Join.AllAsync([file.WriteAsync(0, Bytes, stopping).AsTask(), CallAsync(file, call, stopping)]);
     });
 
     [Fact]
-    public void So_is_one_behind_a_change_of_length_through_another_handle() => AssertFound(async (disk, stopping) =>
+    public void A_call_on_another_handle_after_an_unawaited_length_change_is_a_violation() => AssertFound(async (disk, stopping) =>
     {
         await using IFile file = await CreateAsync(disk, "a", stopping);
         await using IFile same = await disk.OpenAsync("a", FileOpenMode.Existing, stopping);
@@ -32,14 +32,14 @@ public sealed class ChangesAreAwaitedTests
     });
 
     [Fact]
-    public void So_is_any_call_of_a_task_that_has_not_awaited_its_change_of_a_folder() => AssertFound(async (disk, stopping) =>
+    public void A_call_after_an_unawaited_folder_change_is_a_violation() => AssertFound(async (disk, stopping) =>
     {
         await using IFile file = await CreateAsync(disk, "a", stopping);
         await Join.AllAsync([disk.RenameAsync("a", "b", stopping).AsTask(), disk.FlushDirectoryAsync(string.Empty, stopping).AsTask()]);
     });
 
     [Fact]
-    public void So_is_a_change_of_a_task_that_goes_on_with_something_else() => AssertFound(async (platform, stopping) =>
+    public void Starting_other_work_before_awaiting_a_change_is_a_violation() => AssertFound(async (platform, stopping) =>
     {
         await using IFile file = await CreateAsync(platform.Disk, "a", stopping);
         Task writing = file.WriteAsync(0, Bytes, stopping).AsTask();
@@ -49,7 +49,7 @@ public sealed class ChangesAreAwaitedTests
 
     [Theory]
     [MemberData(nameof(Calls))]
-    public void What_is_awaited_is_none_and_neither_are_two_reads_or_two_tasks_with_two_files(string call)
+    public void Awaited_changes_concurrent_reads_and_tasks_with_separate_files_are_allowed(string call)
     {
         RunResult result = Worlds.Run(1, async (world, _) =>
             await world.AddMachine("m", new MachineOptions { ChangesAreAwaited = true }).Boot(async (platform, stopping) =>
@@ -64,7 +64,7 @@ public sealed class ChangesAreAwaitedTests
     }
 
     [Fact]
-    public void A_machine_that_does_not_ask_for_it_is_not_held_to_it() => Assert.Null(Run(isChecked: false, async (platform, stopping) =>
+    public void The_check_is_off_unless_the_machine_enables_it() => Assert.Null(Run(isChecked: false, async (platform, stopping) =>
     {
         await using IFile file = await CreateAsync(platform.Disk, "a", stopping);
         await Join.AllAsync([file.WriteAsync(0, Bytes, stopping).AsTask(), file.FlushAsync(stopping).AsTask()]);

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Disk;
 namespace SimGraph.Tests.Simulation.Disk;
 
 /// <summary>
-/// A finite list of numbers that decides what a property does; FsCheck makes it up and shrinks it. Behind its end every choice is 0.
+/// A finite list of numbers, generated and shrunk by FsCheck, that drives a property test. After the list is exhausted, every choice is 0.
 /// </summary>
 internal sealed class DiskChoices(int[] numbers)
 {
@@ -15,7 +15,7 @@ internal sealed class DiskChoices(int[] numbers)
 
     public int Next(int bound) => _at < numbers.Length ? (int)((uint)numbers[_at++] % (uint)bound) : 0;
 
-    /// <summary>An endless chooser made from one choice, which does not run dry however much was drawn before.</summary>
+    /// <summary>Returns a pseudo-random chooser that is seeded from one choice and is never exhausted.</summary>
     public DiskChooser Chooser()
     {
         ulong state = (ulong)Next(int.MaxValue);

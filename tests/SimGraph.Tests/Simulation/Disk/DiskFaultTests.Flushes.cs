@@ -10,7 +10,7 @@ namespace SimGraph.Tests.Simulation.Disk;
 public sealed partial class DiskFaultTests
 {
     [Fact]
-    public void A_writer_that_retries_a_failed_flush_loses_acknowledged_bytes_and_one_that_gives_up_does_not()
+    public void Acknowledged_bytes_are_lost_only_if_the_writer_retries_a_failed_flush()
     {
         Assert.InRange(DiskLab.CountSeeds(Seeds, seed => AcknowledgedIsLost(seed, retries: true)), 1, Seeds);
         Assert.Equal(0, DiskLab.CountSeeds(Seeds, seed => AcknowledgedIsLost(seed, retries: false)));

@@ -1,4 +1,5 @@
-// Negative controls: each kind of fault fires, is counted, and takes data from a program that ignores it, but not from one that heeds it.
+// Negative controls: each kind of fault fires, is counted, and causes data loss in a program that ignores it, but not in a program that
+// handles it.
 
 using System.IO.Hashing;
 using SimGraph.Runtime.Disk;
@@ -17,7 +18,7 @@ public sealed partial class DiskFaultTests
     private static readonly CancellationToken NoToken = CancellationToken.None;
 
     [Fact]
-    public void A_read_error_ends_a_reader_that_takes_it_for_the_end_too_early() =>
+    public void A_read_error_fails_one_read_and_a_retry_succeeds() =>
         Counted("disk.read-error", DiskFaultOptions.None, async machine =>
         {
             await machine.RunAsync(disk => disk.PutAsync("a", 1, 2, 3));
@@ -31,7 +32,7 @@ public sealed partial class DiskFaultTests
         });
 
     [Fact]
-    public void A_write_error_leaves_a_part_from_the_start()
+    public void A_write_error_leaves_a_prefix_of_the_data()
     {
         var lengths = new SortedSet<int>();
         for (ulong seed = 1; seed <= Seeds; seed++)
@@ -55,7 +56,7 @@ public sealed partial class DiskFaultTests
     }
 
     [Fact]
-    public void A_full_disk_refuses_what_needs_space_and_recovers_with_time() =>
+    public void A_full_disk_refuses_to_allocate_until_the_fault_ends() =>
         Counted("disk.full", DiskFaultOptions.None with { FullTime = TimeSpan.FromSeconds(1) }, async machine =>
         {
             machine.Disk.FailNext(DiskFaultKind.Full);
@@ -110,7 +111,7 @@ public sealed partial class DiskFaultTests
     });
 
     [Fact]
-    public void Bit_rot_spares_what_is_not_on_the_device_yet() => DiskLab.Run(1, DiskFaultOptions.None, async machine =>
+    public void Bit_rot_does_not_affect_unflushed_data() => DiskLab.Run(1, DiskFaultOptions.None, async machine =>
     {
         machine.Disk.FailNext(DiskFaultKind.BitRot);
         await machine.RunAsync(disk => disk.PutAsync("a", 1, 2, 3));
@@ -119,7 +120,7 @@ public sealed partial class DiskFaultTests
     });
 
     [Fact]
-    public void A_misdirected_write_misses_its_place_and_a_checksum_notices() => ChecksumNotices("disk.misdirected-write", async machine =>
+    public void A_misdirected_write_lands_elsewhere_and_a_checksum_notices() => ChecksumNotices("disk.misdirected-write", async machine =>
     {
         await machine.RunAsync(disk => disk.PutDurablyAsync("other", new byte[100_000]));
         machine.Disk.FailNext(DiskFaultKind.MisdirectedWrite);
@@ -141,10 +142,10 @@ public sealed partial class DiskFaultTests
             await DiskExpectations.FailsWithAsync(DiskError.InputOutput, async () => await disk.OpenAsync("c", FileOpenMode.CreateNew));
         });
         Assert.Equal(["a"], machine.Disk.Files());
-    }, strikes: 3);
+    }, occurrences: 3);
 
     [Fact]
-    public void A_stall_holds_up_every_operation_until_it_is_over() => Counted("disk.stall", DiskFaultOptions.None, async machine =>
+    public void A_stall_delays_every_operation_until_it_ends() => Counted("disk.stall", DiskFaultOptions.None, async machine =>
     {
         machine.Disk.StallFor(TimeSpan.FromSeconds(7));
         await machine.RunAsync(disk => disk.PutAsync("a", 1));
@@ -152,7 +153,7 @@ public sealed partial class DiskFaultTests
     });
 
     [Fact]
-    public void A_stall_of_a_folder_holds_up_what_is_in_it_and_nothing_else() => Counted(
+    public void A_folder_stall_delays_only_operations_in_that_folder() => Counted(
         "disk.stall", DiskFaultOptions.None, async machine =>
         {
             await machine.RunAsync(async disk => await disk.CreateDirectoryAsync("state", NoToken));
@@ -181,7 +182,7 @@ public sealed partial class DiskFaultTests
     }
 
     [Fact]
-    public void Slow_operations_reach_into_the_tail_and_ordinary_ones_do_not()
+    public void Only_slow_operations_have_tail_latency()
     {
         var latency = new DiskLatency(
             TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(2), TimeSpan.FromMilliseconds(500), SlowPartsPerMillion: 200_000);
@@ -204,7 +205,7 @@ public sealed partial class DiskFaultTests
     }
 
     [Fact]
-    public void A_file_left_open_is_a_leak_that_is_named()
+    public void A_file_left_open_is_reported_as_a_leak()
     {
         RunResult result = Worlds.Run(1, async (world, _) =>
             await world.AddMachine("m", new MachineOptions()).Boot(async (platform, _) => await platform.Disk.OpenAsync("left-open"))
@@ -214,7 +215,7 @@ public sealed partial class DiskFaultTests
     }
 
     [Fact]
-    public void Every_kind_strikes_by_chance_and_a_run_comes_back_from_its_seed()
+    public void Every_fault_kind_fires_at_random_and_a_seed_reproduces_the_run()
     {
         DiskFaultOptions brutal = DiskFaultOptions.None with
         {
@@ -238,7 +239,7 @@ public sealed partial class DiskFaultTests
         "full", "bit-rot",
             "misdirected-write", "stall", "ignored-flush", "slow", "lost-writes", "torn-write", "lost-names"])
         {
-            Assert.True(first.Faults.ContainsKey($"disk.{fault}"), $"{fault} never struck");
+            Assert.True(first.Faults.ContainsKey($"disk.{fault}"), $"{fault} never fired");
         }
 
         Assert.Equal(first.Hash, again.Hash);
@@ -289,10 +290,10 @@ public sealed partial class DiskFaultTests
         });
     });
 
-    private static void Counted(string fault, DiskFaultOptions options, Func<Machine, Task> scenario, ulong seed = 1, long strikes = 1)
+    private static void Counted(string fault, DiskFaultOptions options, Func<Machine, Task> scenario, ulong seed = 1, long occurrences = 1)
     {
         RunResult result = DiskLab.Run(seed, options, scenario);
-        Assert.Equal(strikes, result.Faults[fault]);
+        Assert.Equal(occurrences, result.Faults[fault]);
     }
 
     private static RunResult Torture(ulong seed, DiskFaultOptions options) => DiskLab.Run(seed, options, async machine =>
@@ -314,7 +315,7 @@ public sealed partial class DiskFaultTests
                     }
                     catch (DiskException)
                     {
-                        // The known-bad program: it goes on as if nothing had happened.
+                        // This program is deliberately wrong: it ignores disk errors.
                     }
                 }
 
@@ -326,7 +327,7 @@ public sealed partial class DiskFaultTests
                     }
                     catch (DiskException)
                     {
-                        // The same.
+                        // Deliberately ignored, as above.
                     }
                 }
             });

@@ -1,4 +1,4 @@
-// Forks of the storage model share what they can. What one of them does must never show in another.
+// Forks of the storage model share data where possible. A change to one fork must never be visible in another.
 
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
@@ -11,7 +11,7 @@ public sealed class DiskForkTests
     private static readonly string[] Paths = ["a", "b", "x/a", "x/b"];
 
     [Fact]
-    public void Nothing_that_is_done_to_a_disk_shows_in_its_forks() => DiskChoices.Check(400, 200, choices =>
+    public void Changes_to_a_disk_are_invisible_in_its_forks() => DiskChoices.Check(400, 200, choices =>
     {
         DiskChooser choose = choices.Chooser();
         var image = new DiskImage();
@@ -38,7 +38,7 @@ public sealed class DiskForkTests
     });
 
     [Fact]
-    public void A_fork_loses_the_same_as_its_original() => DiskChoices.Check(400, 150, choices =>
+    public void A_fork_loses_the_same_data_as_its_original() => DiskChoices.Check(400, 150, choices =>
     {
         var image = new DiskImage();
         image.CreateDirectory("x");
@@ -62,7 +62,7 @@ public sealed class DiskForkTests
     });
 
     [Fact]
-    public void The_digest_tells_one_changed_byte()
+    public void The_digest_detects_a_single_flipped_bit()
     {
         var image = new DiskImage();
         DiskInode inode = image.Open("a", FileOpenMode.CreateNew);

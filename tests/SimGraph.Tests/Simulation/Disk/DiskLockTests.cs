@@ -5,7 +5,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation.Disk;
 
-/// <summary>A lock belongs to the process that took it, and ends with it.</summary>
 public sealed class DiskLockTests
 {
     [Theory]

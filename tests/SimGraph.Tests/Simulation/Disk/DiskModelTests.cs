@@ -1,4 +1,4 @@
-// Properties of the storage model alone, against references that know nothing of pages, sectors or pending lists.
+// Property tests of the storage model in isolation, against reference models that have no pages or lists of pending changes.
 
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
@@ -83,7 +83,7 @@ public sealed class DiskModelTests
     });
 
     [Fact]
-    public void After_power_loss_everything_flushed_is_there() => DiskChoices.Check(300, 150, choices =>
+    public void All_flushed_data_survives_power_loss() => DiskChoices.Check(300, 150, choices =>
     {
         DiskChooser choose = choices.Chooser();
         DiskInode inode = NewFile(out DiskImage image);
@@ -99,7 +99,7 @@ public sealed class DiskModelTests
     });
 
     [Fact]
-    public void A_cut_that_survives_brings_along_the_sector_that_it_ends_in()
+    public void A_surviving_truncation_also_persists_the_sector_that_it_ends_in()
     {
         DiskInode inode = NewFile(out DiskImage image);
         inode.Write(0, Enumerable.Repeat((byte)1, 500).ToArray());
@@ -108,7 +108,7 @@ public sealed class DiskModelTests
         inode.SetLength(300);
         inode.SetLength(400);
 
-        // Each change alone: the write is lost, both lengths are kept.
+        // Decide each change separately: the write is lost, and both length changes are kept.
         image.LosePower(static (what, _) => what switch { "disk.loss.file" => 3, "disk.loss.write" => 1, _ => 0 });
         byte[] survivor = Read(image.Find("file")!);
         Assert.Equal([2, .. Enumerable.Repeat((byte)1, 299), .. new byte[100]], survivor);
@@ -152,7 +152,7 @@ public sealed class DiskModelTests
         image.LosePower(choose);
         byte[] survivor = Read(image.Find("file")!);
 
-        // Nothing hides behind the end: a file that grows again grows over zeros.
+        // No stale data remains past the end: extending the file again yields zeros.
         inode.SetLength(survivor.Length + 3_000);
         Assert.Equal(-1, Read(inode).AsSpan(survivor.Length).IndexOfAnyExcept((byte)0));
         image.LosePower(static (what, _) => what is "disk.loss.file" ? 1u : 0u);
@@ -160,7 +160,7 @@ public sealed class DiskModelTests
     });
 
     [Fact]
-    public void After_power_loss_the_names_of_a_folder_are_those_of_one_moment_since_its_flush_and_no_move_loses_a_file() =>
+    public void After_power_loss_a_folder_matches_one_state_since_its_last_flush_and_no_rename_loses_a_file() =>
         DiskChoices.Check(800, 150, choices =>
         {
             DiskChooser choose = choices.Chooser();
@@ -217,7 +217,7 @@ public sealed class DiskModelTests
             default:
                 if (image.Find(path) is not null && path != other)
                 {
-                    // What it replaces may be gone.
+                    // The file that the rename replaces may be lost.
                     lasting.Remove(image.Find(other)?.Id ?? 0);
                     image.Rename(path, other);
                 }
@@ -249,7 +249,7 @@ public sealed class DiskModelTests
 
     private static void ChangeOne(DiskInode inode, FileHistory history, DiskChoices choices)
     {
-        // Half of all changes meet in the first two sectors.
+        // Half of all changes start in the first two sectors, so that they overlap.
         int reach = choices.Next(2) == 0 ? 900 : 4_500;
         if (choices.Next(3) == 2)
         {

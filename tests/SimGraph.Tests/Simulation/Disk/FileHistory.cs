@@ -3,7 +3,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation.Disk;
 
-/// <summary>The reference for one file: its bytes, and every version of each sector and of the length since the last flush.</summary>
+/// <summary>The reference model of one file: its bytes, and every version of each sector and of the length since the last flush.</summary>
 internal sealed class FileHistory
 {
     private const int Sector = SurvivingChanges.SectorBytes;
@@ -28,11 +28,9 @@ internal sealed class FileHistory
 
     public void Flush() => _versions.RemoveRange(0, _versions.Count - 1);
 
-    public void AssertVisible(byte[] actual) => Assert.True(Now.AsSpan().SequenceEqual(actual), "a reader sees what was written");
+    public void AssertVisible(byte[] actual) => Assert.True(Now.AsSpan().SequenceEqual(actual), "the visible bytes are wrong");
 
-    /// <summary>
-    /// The length is one of the lengths, and each sector is one of its versions, that the file had since the last flush.
-    /// </summary>
+    /// <summary>Asserts that the length and each sector match a version that the file has had since the last flush.</summary>
     public void AssertSurvivor(byte[] actual)
     {
         Assert.Contains(_versions, version => version.Length == actual.Length);
@@ -41,7 +39,7 @@ internal sealed class FileHistory
             byte[] sector = Cut(actual, start, actual.Length);
             Assert.True(
                 _versions.Exists(version => Cut(version, start, actual.Length).AsSpan().SequenceEqual(sector)),
-                $"the sector at {start} is none of its {_versions.Count} versions");
+                $"the sector at {start} matches none of its {_versions.Count} versions");
         }
     }
 

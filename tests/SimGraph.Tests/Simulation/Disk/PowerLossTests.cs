@@ -1,4 +1,4 @@
-// Negative controls of power loss: a program that leaves out one step of durability loses data, and the one that takes it does not.
+// Negative controls for power loss: a program that omits one durability step loses data, and a program that performs the step does not.
 
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
@@ -15,7 +15,7 @@ public sealed class PowerLossTests
     private static readonly byte[] New = DiskExpectations.Pattern(3_000, 2);
 
     [Fact]
-    public void A_writer_that_does_not_flush_loses_bytes_for_some_seeds_and_one_that_does_never() => Compare(
+    public void A_writer_loses_bytes_only_if_it_does_not_flush() => Compare(
         async (disk, correct) =>
         {
             await using IFile file = await disk.OpenAsync("a", FileOpenMode.CreateNew);
@@ -129,7 +129,7 @@ public sealed class PowerLossTests
     [Theory]
     [InlineData(PowerLossPolicy.LosesAll, 0)]
     [InlineData(PowerLossPolicy.LosesNothing, 2)]
-    public void A_scenario_can_say_what_power_loss_takes(PowerLossPolicy policy, int filesLeft) =>
+    public void A_scenario_can_choose_the_power_loss_policy(PowerLossPolicy policy, int filesLeft) =>
         DiskLab.Run(1, DiskFaultOptions.None with { PowerLoss = policy }, async machine =>
         {
             await machine.LosePowerAfterAsync(async disk =>
@@ -156,7 +156,7 @@ public sealed class PowerLossTests
         });
 
     [Fact]
-    public void A_write_in_flight_at_a_crash_leaves_nothing_a_part_or_all_of_it()
+    public void A_write_in_flight_at_a_crash_is_lost_partial_or_complete()
     {
         var lengths = new SortedSet<int>();
         for (ulong seed = 1; seed <= Seeds; seed++)

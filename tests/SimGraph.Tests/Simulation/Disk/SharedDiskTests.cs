@@ -1,4 +1,4 @@
-// Two processes on one disk: what they see of each other, and that programs which do not agree on an owner destroy each other's data.
+// Two processes share one disk: each sees the other's changes, and without a lock they destroy each other's data.
 
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
@@ -13,7 +13,7 @@ public sealed class SharedDiskTests
     private static readonly CancellationToken NoToken = CancellationToken.None;
 
     [Fact]
-    public void The_lock_of_one_process_holds_against_the_other_until_its_process_ends() => OnSharedDisk(async (first, second) =>
+    public void A_lock_excludes_the_other_process_until_its_holder_ends() => OnSharedDisk(async (first, second) =>
     {
         await first.UntilDoneAsync(async disk =>
         {
@@ -30,7 +30,7 @@ public sealed class SharedDiskTests
     });
 
     [Fact]
-    public void The_end_of_one_process_leaves_what_the_other_has_open() => OnSharedDisk(async (first, second) =>
+    public void A_crash_of_one_process_leaves_the_handles_of_the_other_open() => OnSharedDisk(async (first, second) =>
     {
         await second.UntilDoneAsync(disk => disk.PutAsync("b", 1));
         await first.RunAsync(async disk =>
@@ -49,7 +49,7 @@ public sealed class SharedDiskTests
     });
 
     [Fact]
-    public void Power_fails_for_both_and_takes_what_neither_has_flushed() => OnSharedDisk(async (first, second) =>
+    public void Power_loss_stops_both_processes_and_discards_unflushed_data() => OnSharedDisk(async (first, second) =>
     {
         await first.UntilDoneAsync(disk => disk.PutAsync("a", 1));
         await second.UntilDoneAsync(disk => disk.PutDurablyAsync("b", [2]));
@@ -66,7 +66,7 @@ public sealed class SharedDiskTests
         Assert.Equal(2, CountAppended(locks: true));
     }
 
-    // Each reads how long the file is when it starts, as a log does, and appends there.
+    // Like a log writer, each process reads the file length at startup and appends at that offset.
     private static long CountAppended(bool locks)
     {
         long length = 0;
@@ -79,7 +79,7 @@ public sealed class SharedDiskTests
                 await end;
             }
 
-            // The one that was refused is started again, as an operator would.
+            // Restart the process that was refused the lock, as an operator would.
             if (locks)
             {
                 await second.RunAsync(disk => AppendAsync(disk, locks));

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation.Disk;
 
-/// <summary>Programs that read on, or call the network, after they were told to stop, or would, and those that do not.</summary>
+/// <summary>Tests the check that disk reads and network calls honour a task's stop request.</summary>
 public sealed class StopsAreHeardTests
 {
     private static readonly CancellationToken NoToken = CancellationToken.None;
@@ -19,25 +19,25 @@ public sealed class StopsAreHeardTests
         ["connect to", "accept at", "write to", "read from", "resolve", "send on", "receive on"];
 
     [Fact]
-    public void A_read_with_a_token_that_is_never_cancelled_is_a_violation_although_nobody_stops() =>
-        AssertUnheard("can never be cancelled", (disk, _) => disk.ExistsAsync("a", NoToken).AsTask());
+    public void A_read_with_an_uncancellable_token_is_a_violation_even_without_a_stop() =>
+        AssertStopIgnored("can never be cancelled", (disk, _) => disk.ExistsAsync("a", NoToken).AsTask());
 
     [Fact]
     public void A_read_that_begins_after_the_stop_with_another_token_is_a_violation()
     {
         using var other = new CancellationTokenSource();
-        CancellationToken deaf = other.Token;
-        AssertUnheard("ignores its stop request", async (disk, _) =>
+        CancellationToken unrelated = other.Token;
+        AssertStopIgnored("ignores its stop request", async (disk, _) =>
         {
             while (true)
             {
-                await disk.ExistsAsync("a", deaf);
+                await disk.ExistsAsync("a", unrelated);
             }
         });
     }
 
     [Fact]
-    public void Reads_with_the_tasks_own_token_and_writes_with_none_are_not()
+    public void Reads_with_the_tasks_own_token_and_writes_without_a_token_are_allowed()
     {
         RunResult result = Run(isChecked: true, async (disk, stopping) =>
         {
@@ -60,22 +60,22 @@ public sealed class StopsAreHeardTests
 
     [Theory]
     [MemberData(nameof(NetworkCalls))]
-    public void So_is_a_call_of_the_network_with_a_token_that_is_never_cancelled(string call)
+    public void A_network_call_with_an_uncancellable_token_is_a_violation(string call)
     {
-        Violation found = Run(isChecked: true, (platform, stopping) => ConverseAsync(platform, call, stopping)).Violation!;
+        Violation found = Run(isChecked: true, (platform, stopping) => UseNetworkAsync(platform, call, stopping)).Violation!;
         Assert.Equal("liveness.stop-unheard", found.Name);
         Assert.Matches($"begins to {call} (m|socket-)", found.Message);
     }
 
     [Fact]
-    public void A_conversation_with_the_tasks_own_token_is_none() =>
-        Assert.Null(Run(isChecked: true, (platform, stopping) => ConverseAsync(platform, string.Empty, stopping)).Violation);
+    public void Network_calls_with_the_tasks_own_token_are_allowed() =>
+        Assert.Null(Run(isChecked: true, (platform, stopping) => UseNetworkAsync(platform, string.Empty, stopping)).Violation);
 
     [Fact]
-    public void A_machine_that_does_not_ask_for_it_is_not_held_to_it() =>
+    public void The_check_is_off_unless_the_machine_enables_it() =>
         Assert.Null(Run(isChecked: false, (disk, _) => disk.ExistsAsync("a", NoToken).AsTask()).Violation);
 
-    private static void AssertUnheard(string how, Func<IDisk, CancellationToken, Task> body)
+    private static void AssertStopIgnored(string how, Func<IDisk, CancellationToken, Task> body)
     {
         RunResult result = Run(isChecked: true, body);
         Assert.Equal(ViolationClass.Liveness, result.Violation!.Class);
@@ -84,9 +84,9 @@ public sealed class StopsAreHeardTests
         Assert.Contains(how, result.Violation.Message, StringComparison.Ordinal);
     }
 
-    private static async Task ConverseAsync(IPlatform platform, string deafCall, CancellationToken stopping)
+    private static async Task UseNetworkAsync(IPlatform platform, string uncancellableCall, CancellationToken stopping)
     {
-        CancellationToken TokenOf(string call) => call == deafCall ? NoToken : stopping;
+        CancellationToken TokenOf(string call) => call == uncancellableCall ? NoToken : stopping;
         await using IListener listener = await platform.Network.ListenAsync(Here, stopping);
         Task<IConnection> accepting = listener.AcceptAsync(TokenOf("accept at")).AsTask();
         await using IConnection dialled = await platform.Network.ConnectAsync(Here, TokenOf("connect to"));

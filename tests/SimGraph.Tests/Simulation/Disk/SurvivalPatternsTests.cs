@@ -15,7 +15,7 @@ public sealed class SurvivalPatternsTests
             await using IFile file = await CreateFlushedAsync(disk);
             for (int i = 0; i < 3; i++)
             {
-                // Sectors of their own, so that none brings another along.
+                // Use separate sectors, so that each write survives independently.
                 await file.WriteAsync(i * 512, new byte[] { 1 }, CancellationToken.None);
             }
 
@@ -32,7 +32,7 @@ public sealed class SurvivalPatternsTests
     }
 
     [Fact]
-    public void More_subsets_than_wanted_are_sampled()
+    public void Subsets_are_sampled_if_there_are_too_many()
     {
         DiskSnapshot snapshot = Snapshot(async disk =>
         {
@@ -68,7 +68,7 @@ public sealed class SurvivalPatternsTests
     }
 
     [Fact]
-    public void Who_comes_after_a_kill_still_sees_what_a_failed_flush_forgot_and_nobody_does_after_a_power_loss()
+    public void Names_dropped_by_a_failed_flush_survive_a_kill_but_can_be_lost_in_a_power_loss()
     {
         var patterns = new SortedSet<string>(StringComparer.Ordinal);
         for (ulong seed = 1; seed <= 20; seed++)
@@ -88,7 +88,7 @@ public sealed class SurvivalPatternsTests
                 }).Exited;
                 snapshot = machine.Disk.TakeSnapshot();
 
-                // The machine is off. Its power can fail all the same.
+                // A machine can lose power even when no process is running.
                 machine.PowerLoss();
                 Assert.Equal(new SurvivalPatterns(snapshot, 0, 0, 1).All().Last().Disk.Files, machine.Disk.Files());
             });
@@ -104,7 +104,7 @@ public sealed class SurvivalPatternsTests
     }
 
     [Fact]
-    public void A_call_in_flight_may_have_landed_or_not_and_the_bytes_are_those_of_the_moment()
+    public void An_in_flight_write_may_or_may_not_survive_and_its_bytes_are_captured_by_the_snapshot()
     {
         DiskSnapshot? snapshot = null;
         byte[] buffer = [7];
@@ -138,7 +138,7 @@ public sealed class SurvivalPatternsTests
     }
 
     [Fact]
-    public void The_nth_operation_fails_and_no_other()
+    public void Only_the_nth_operation_fails()
     {
         var failed = new List<int>();
         Run((machine, disk) =>

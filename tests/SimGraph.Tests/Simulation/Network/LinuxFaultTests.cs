@@ -1,5 +1,5 @@
-// The negative controls of what Linux and .NET do to connections, and a better network would not: each happens, and makes a program fail
-// that relies on the better one.
+// Negative controls for connection behaviour that is specific to Linux and .NET: each behaviour occurs, and breaks a program that assumes
+// an ideal network.
 
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
@@ -13,7 +13,7 @@ public sealed class LinuxFaultTests
     private const int Always = 1_000_000;
 
     [Fact]
-    public void A_mute_client_keeps_a_server_waiting_that_gives_a_handshake_no_limit()
+    public void A_mute_client_blocks_a_server_that_has_no_handshake_timeout()
     {
         RunResult result = NetworkRun.Run(new NetworkFaultOptions { MutePartsPerMillion = Always }, async run =>
         {
@@ -30,7 +30,7 @@ public sealed class LinuxFaultTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void An_answer_is_lost_when_its_connection_is_disposed_under_a_read(bool resets)
+    public void A_reply_is_lost_when_its_connection_is_disposed_with_a_pending_read(bool resets)
     {
         var late = new NetworkFaultOptions { StallPartsPerMillion = Always };
         NetworkRun.Run(
@@ -55,7 +55,7 @@ public sealed class LinuxFaultTests
     }
 
     [Fact]
-    public void A_writer_that_waits_for_the_kernel_learns_after_a_quarter_of_an_hour_that_its_peer_is_gone()
+    public void A_writer_that_relies_on_the_kernel_detects_a_dead_peer_after_fifteen_minutes()
     {
         RunResult result = NetworkRun.Run(NetworkFaultOptions.None.WithLinuxRetransmission(), async run =>
         {

@@ -1,4 +1,4 @@
-// What the life of a machine means to its peers on the network.
+// How a machine's crashes, power losses and pauses affect its network peers.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Simulation.Network;
 public sealed class MachineNetworkTests
 {
     [Fact]
-    public void A_killed_process_ends_its_peers_reads_by_a_reset_or_an_end_and_its_port_refuses()
+    public void A_killed_process_resets_or_closes_its_connections_and_its_port_refuses_new_ones()
     {
         int resets = 0;
         const int Seeds = 20;
@@ -52,7 +52,7 @@ public sealed class MachineNetworkTests
     });
 
     [Fact]
-    public void After_a_power_loss_a_peer_that_waits_for_a_reset_waits_for_ever() => NetworkRun.Run(NetworkFaultOptions.None, async run =>
+    public void After_a_power_loss_a_peer_that_waits_for_a_reset_waits_forever() => NetworkRun.Run(NetworkFaultOptions.None, async run =>
     {
         run.Server.PowerLoss();
         Assert.Null(await run.ReadAsync(run.Near, new byte[8], 3600));
@@ -60,14 +60,14 @@ public sealed class MachineNetworkTests
         await NetworkRun.BootAsync(run.Server);
         Assert.Null(await run.ReadAsync(run.Near, new byte[8], 3600));
 
-        // The new kernel knows no such connection, and says so when it hears of it.
+        // The rebooted kernel does not know the connection, and replies to its next packet with a reset.
         await run.Near.WriteAsync(new byte[1], CancellationToken.None);
         NetworkException failure = await Assert.ThrowsAsync<NetworkException>(() => run.ReadAsync(run.Near, new byte[8], 10));
         Assert.Equal(NetworkError.Reset, failure.Error);
     });
 
     [Fact]
-    public void A_peer_that_sends_to_a_machine_without_power_is_reset_when_it_gives_up()
+    public void A_peer_that_sends_to_a_machine_without_power_is_reset_when_retransmission_times_out()
     {
         RunResult result = NetworkRun.Run(NetworkFaultOptions.None, async run =>
         {
@@ -104,7 +104,7 @@ public sealed class MachineNetworkTests
     });
 
     [Fact]
-    public void A_paused_machines_kernel_accepts_and_buffers_and_its_process_finds_all_after_the_resume() => NetworkRun.Run(
+    public void A_paused_machines_kernel_accepts_connections_and_buffers_data_until_the_process_resumes() => NetworkRun.Run(
         NetworkFaultOptions.None,
         async run =>
         {
@@ -151,7 +151,7 @@ public sealed class MachineNetworkTests
     }
 
     [Fact]
-    public void A_client_killed_at_any_moment_of_a_handshake_leaves_no_connection_that_hangs_and_gives_its_place_in_the_backlog_back()
+    public void A_client_killed_at_any_moment_of_a_handshake_leaves_no_hung_connection_and_frees_its_backlog_slot()
     {
         for (int microseconds = 100; microseconds < 4000; microseconds += 300)
         {
@@ -180,7 +180,7 @@ public sealed class MachineNetworkTests
     }
 
     [Fact]
-    public void A_client_without_power_gives_its_place_in_the_backlog_back_in_time() => NetworkRun.Run(
+    public void The_backlog_slot_of_a_client_without_power_is_eventually_freed() => NetworkRun.Run(
         NetworkFaultOptions.None,
         async run =>
         {

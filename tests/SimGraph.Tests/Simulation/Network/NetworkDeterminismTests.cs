@@ -92,7 +92,7 @@ public sealed class NetworkDeterminismTests
     }
 
     /// <summary>
-    /// Clients that send numbered bytes and check their echo, and connect again when something fails; every wait has a limit.
+    /// Runs clients that send numbered bytes, verify the echo, and reconnect after a failure. Every client wait has a timeout.
     /// </summary>
     private static RunResult RunTraffic(ulong seed, NetworkFaultOptions faults, IChoiceSource? choices = null)
     {

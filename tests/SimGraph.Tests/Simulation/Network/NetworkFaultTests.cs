@@ -1,5 +1,4 @@
-// The negative controls of the network's faults: each kind fires, is counted, and makes a program fail that a network without faults lets
-// pass.
+// Negative controls for network faults: each kind fires, is counted, and breaks a program that passes on a fault-free network.
 
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
@@ -27,7 +26,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void A_hanging_connect_holds_a_client_without_a_limit_until_the_kernel_gives_up_after_two_minutes()
+    public void A_hanging_connect_blocks_until_the_kernel_times_out_after_two_minutes()
     {
         RunResult result = NetworkRun.Run(new NetworkFaultOptions { ConnectHangPartsPerMillion = Always }, async run =>
         {
@@ -41,7 +40,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void A_stall_makes_a_client_time_out_that_is_less_patient_than_a_retransmission()
+    public void A_stall_times_out_a_client_whose_timeout_is_shorter_than_a_retransmission()
     {
         var stall = new NetworkFaultOptions
         {
@@ -57,7 +56,7 @@ public sealed class NetworkFaultTests
             var buffer = new byte[8];
             Assert.Null(await run.ReadAsync(run.Far, buffer, 1.9));
 
-            // What is behind the lost chunk waits for it: order is kept.
+            // Later data waits for the lost chunk, so the order is preserved.
             Assert.Equal(2, await run.ReadAsync(run.Far, buffer, 1.2));
             Assert.Equal([1, 2], buffer[..2]);
         });
@@ -65,7 +64,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void A_reset_in_mid_frame_leaves_a_torn_frame_with_a_reader_that_takes_a_failure_for_the_end()
+    public void A_reset_in_mid_frame_leaves_the_reader_with_a_torn_frame()
     {
         int torn = 0;
         for (ulong seed = 0; seed < Seeds; seed++)
@@ -91,7 +90,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void A_stream_of_which_bytes_were_lost_never_ends_in_order()
+    public void A_stream_that_lost_bytes_never_ends_cleanly()
     {
         int unfinished = 0;
         for (ulong seed = 0; seed < Seeds; seed++)
@@ -107,13 +106,13 @@ public sealed class NetworkFaultTests
                     {
                         while (await run.ReadAsync(run.Far, new byte[200], 60) is { } read)
                         {
-                            Assert.True(read > 0, $"the stream ended in order after {received} of 100 bytes");
+                            Assert.True(read > 0, $"the stream ended cleanly after {received} of 100 bytes");
                             received += read;
                         }
                     }
                     catch (NetworkException)
                     {
-                        // Told by a reset.
+                        // A reset reported the loss.
                     }
 
                     unfinished += received < 100 ? 1 : 0;
@@ -125,7 +124,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void A_half_open_connection_leaves_one_end_waiting_for_ever_until_it_sends()
+    public void A_half_open_connection_leaves_one_end_waiting_until_it_sends()
     {
         int nearKnows = 0;
         for (ulong seed = 0; seed < Seeds; seed++)
@@ -139,12 +138,12 @@ public sealed class NetworkFaultTests
                     await run.PassAsync(1);
                     bool near = await KnowsAsync(run, run.Near);
                     bool far = await KnowsAsync(run, run.Far);
-                    Assert.True(near != far, $"of the two ends exactly one is told; near: {near}, far: {far}");
+                    Assert.True(near != far, $"exactly one end must see the reset; near: {near}, far: {far}");
                     nearKnows += near ? 1 : 0;
-                    IConnection believer = near ? run.Far : run.Near;
-                    await believer.WriteAsync(new byte[1], CancellationToken.None);
+                    IConnection unaware = near ? run.Far : run.Near;
+                    await unaware.WriteAsync(new byte[1], CancellationToken.None);
                     await run.PassAsync(1);
-                    Assert.True(await KnowsAsync(run, believer));
+                    Assert.True(await KnowsAsync(run, unaware));
                 },
                 seed);
             Assert.Equal(1, result.Faults["network.half-open"]);
@@ -170,7 +169,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void A_silent_direction_resets_its_writer_in_time_and_keeps_its_reader_waiting_for_ever()
+    public void A_silent_direction_eventually_resets_its_writer_and_keeps_its_reader_waiting_forever()
     {
         var silence = new NetworkFaultOptions { SilencePartsPerMillion = Always };
         RunResult result = NetworkRun.Run(silence, async run =>
@@ -187,7 +186,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void A_writer_gives_up_when_the_reset_of_its_peer_is_lost_in_a_silent_direction()
+    public void A_writer_times_out_when_the_reset_of_its_peer_is_lost_in_a_silent_direction()
     {
         RunResult result = NetworkRun.Run(new NetworkFaultOptions { SilencePartsPerMillion = Always }, async run =>
         {
@@ -202,7 +201,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void A_clogged_link_is_late_for_a_while()
+    public void A_clogged_link_has_high_latency_for_a_while()
     {
         var clog = new NetworkFaultOptions
         {
@@ -225,7 +224,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void A_slow_link_makes_a_large_message_miss_its_limit()
+    public void A_slow_link_makes_a_large_message_time_out()
     {
         var slow = new NetworkFaultOptions
         {
@@ -244,7 +243,7 @@ public sealed class NetworkFaultTests
     }
 
     [Fact]
-    public void Partial_reads_and_segmentation_break_a_reader_that_takes_one_read_for_one_message()
+    public void Partial_reads_and_segmentation_break_a_reader_that_expects_one_message_per_read()
     {
         Assert.True(OneReadIsOneMessage(NetworkFaultOptions.None, out _));
         Assert.False(OneReadIsOneMessage(new NetworkFaultOptions { PartialReadPartsPerMillion = Always }, out RunResult partial));

@@ -12,7 +12,7 @@ internal sealed class NetworkRun
 {
     public const int Port = 7000;
 
-    /// <summary>No jitter and no tail: what takes longer was made to.</summary>
+    /// <summary>Constant latency, so that any additional delay comes from an injected fault.</summary>
     public static readonly NetworkOptions Exact = new()
     {
         LatencyBase = TimeSpan.FromMilliseconds(1),
@@ -49,7 +49,7 @@ internal sealed class NetworkRun
     public IConnection Far { get; private set; } = null!;
 
     /// <summary>
-    /// Runs a scenario with the faults given, which begin once server and client are connected; it must end without a violation.
+    /// Runs a scenario and asserts that it has no violation. The faults start once the server and the client are connected.
     /// </summary>
     public static RunResult Run(NetworkFaultOptions faults, Func<NetworkRun, Task> body, ulong seed = 1, NetworkOptions? network = null)
     {
@@ -79,10 +79,10 @@ internal sealed class NetworkRun
         return await booted.Task;
     }
 
-    /// <summary>Lets virtual time pass.</summary>
+    /// <summary>Advances virtual time.</summary>
     public Task PassAsync(double seconds) => Harness.Clock.DelayAsync(TimeSpan.FromSeconds(seconds), CancellationToken.None);
 
-    /// <summary>A read that is given up after a time; null then.</summary>
+    /// <summary>Reads with a timeout. Returns null on timeout.</summary>
     public async Task<int?> ReadAsync(IConnection connection, Memory<byte> buffer, double seconds)
     {
         using var limit = Deadline.After(Harness.Clock, TimeSpan.FromSeconds(seconds), CancellationToken.None);
@@ -96,7 +96,7 @@ internal sealed class NetworkRun
         }
     }
 
-    /// <summary>A connect of the client to the server's port that is given up after a time; null then.</summary>
+    /// <summary>Connects the client to the server's port. Returns null on timeout.</summary>
     public async Task<IConnection?> TryConnectAsync(double seconds)
     {
         using var limit = Deadline.After(Harness.Clock, TimeSpan.FromSeconds(seconds), CancellationToken.None);

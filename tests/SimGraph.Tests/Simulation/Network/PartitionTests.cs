@@ -14,7 +14,7 @@ public sealed class PartitionTests
     };
 
     [Fact]
-    public void A_reset_of_connections_fails_them_at_once_and_the_peer_learns_of_it_when_it_sends() => NetworkRun.Run(Patient, async run =>
+    public void Resetting_connections_fails_them_at_once_and_the_peer_notices_when_it_sends() => NetworkRun.Run(Patient, async run =>
     {
         run.Network.ResetConnections(run.Server);
         NetworkException own = await Assert.ThrowsAsync<NetworkException>(() => run.ReadAsync(run.Far, new byte[8], 1));
@@ -29,7 +29,7 @@ public sealed class PartitionTests
     [Theory]
     [InlineData(PartitionDirection.Both)]
     [InlineData(PartitionDirection.FirstToSecond)]
-    public void Bytes_sent_into_a_cut_are_held_and_arrive_in_order_after_the_heal(PartitionDirection direction)
+    public void Bytes_sent_into_a_partition_are_held_and_arrive_in_order_after_it_heals(PartitionDirection direction)
     {
         RunResult result = NetworkRun.Run(Patient, async run =>
         {
@@ -50,7 +50,7 @@ public sealed class PartitionTests
     }
 
     [Fact]
-    public void A_one_way_cut_lets_the_other_way_through() => NetworkRun.Run(Patient, async run =>
+    public void A_one_way_partition_leaves_the_other_direction_open() => NetworkRun.Run(Patient, async run =>
     {
         run.Network.Partition(run.Client, run.Server, PartitionDirection.FirstToSecond);
         await run.Far.WriteAsync(new byte[] { 7 }, CancellationToken.None);
@@ -74,7 +74,7 @@ public sealed class PartitionTests
     });
 
     [Fact]
-    public void A_connection_that_is_cut_for_longer_than_its_sender_retransmits_is_reset() => NetworkRun.Run(Patient, async run =>
+    public void A_connection_is_reset_if_a_partition_outlasts_the_retransmission_timeout() => NetworkRun.Run(Patient, async run =>
     {
         run.Network.Partition(run.Client, run.Server);
         await run.Near.WriteAsync(new byte[] { 1 }, CancellationToken.None);
@@ -82,14 +82,14 @@ public sealed class PartitionTests
         run.Network.Heal(run.Client, run.Server);
         await Assert.ThrowsAsync<NetworkException>(async () => await run.Near.WriteAsync(new byte[1], CancellationToken.None));
 
-        // The peer had nothing to send and knows of nothing. It learns when it sends.
+        // The peer had nothing to send, so it notices the reset only when it sends.
         Assert.Null(await run.ReadAsync(run.Far, new byte[8], 3600));
         await run.Far.WriteAsync(new byte[1], CancellationToken.None);
         await Assert.ThrowsAsync<NetworkException>(() => run.ReadAsync(run.Far, new byte[8], 10));
     });
 
     [Fact]
-    public void An_idle_connection_survives_a_cut_of_any_length() => NetworkRun.Run(Patient, async run =>
+    public void An_idle_connection_survives_a_partition_of_any_length() => NetworkRun.Run(Patient, async run =>
     {
         run.Network.Partition(run.Client, run.Server);
         await run.PassAsync(3600);
@@ -99,7 +99,7 @@ public sealed class PartitionTests
     });
 
     [Fact]
-    public void A_reset_that_meets_a_cut_is_lost_and_the_peer_learns_when_it_sends() => NetworkRun.Run(Patient, async run =>
+    public void A_reset_sent_into_a_partition_is_lost_and_the_peer_notices_when_it_sends() => NetworkRun.Run(Patient, async run =>
     {
         run.Network.Partition(run.Client, run.Server);
         run.Near.Abort();
@@ -111,7 +111,7 @@ public sealed class PartitionTests
     });
 
     [Fact]
-    public void An_end_of_stream_that_meets_a_cut_arrives_after_the_heal() => NetworkRun.Run(Patient, async run =>
+    public void An_end_of_stream_sent_into_a_partition_arrives_after_it_heals() => NetworkRun.Run(Patient, async run =>
     {
         run.Network.Partition(run.Client, run.Server);
         await run.Near.WriteAsync(new byte[] { 1 }, CancellationToken.None);
@@ -123,7 +123,7 @@ public sealed class PartitionTests
     });
 
     [Fact]
-    public void A_writer_that_waits_for_room_goes_on_after_the_heal() => NetworkRun.Run(Patient, async run =>
+    public void A_blocked_writer_continues_after_the_partition_heals() => NetworkRun.Run(Patient, async run =>
     {
         run.Network.Partition(run.Client, run.Server, PartitionDirection.SecondToFirst);
         await run.Near.WriteAsync(new byte[60_000], CancellationToken.None);
@@ -134,7 +134,7 @@ public sealed class PartitionTests
             received += read;
         }
 
-        // What is read frees no room that the writer could hear of.
+        // Reading frees buffer space, but the window updates cannot reach the writer.
         Assert.Equal(64 * 1024, received);
         Assert.False(writing.IsCompleted);
         run.Network.Heal(run.Client, run.Server);
@@ -164,7 +164,7 @@ public sealed class PartitionTests
         });
 
     [Fact]
-    public void An_isolated_machine_reaches_nobody_until_it_is_reconnected() => NetworkRun.Run(Patient, async run =>
+    public void An_isolated_machine_is_unreachable_until_it_is_reconnected() => NetworkRun.Run(Patient, async run =>
     {
         run.Network.CutAll(run.Server);
         Assert.Null(await run.TryConnectAsync(20));
@@ -176,7 +176,7 @@ public sealed class PartitionTests
     });
 
     [Fact]
-    public void Heal_all_ends_everything_that_a_scenario_did() => NetworkRun.Run(Patient, async run =>
+    public void Heal_all_ends_every_injected_network_fault() => NetworkRun.Run(Patient, async run =>
     {
         run.Network.CutAll(run.Client);
         run.Network.Partition(run.Client, run.Server);
