@@ -1,6 +1,6 @@
 namespace SimGraph.Tests;
 
-/// <summary>Programs of the checkout that the build of these tests has built to their own folders.</summary>
+/// <summary>Locates the programs that are built with these tests, each in its own output folder.</summary>
 internal static class BuiltPrograms
 {
     public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;

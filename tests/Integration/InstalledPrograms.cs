@@ -23,7 +23,7 @@ internal static class InstalledPrograms
         return path!;
     }
 
-    /// <summary>Ends the test if a program that is found in another way is absent.</summary>
+    /// <summary>Ends the test if a program is absent. For callers that locate the program themselves.</summary>
     public static void RequireThat(bool isInstalled, string program)
     {
         string problem = $"the program {program} is not installed";

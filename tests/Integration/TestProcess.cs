@@ -29,7 +29,6 @@ internal sealed class TestProcess : Process
     public static ProcessStartInfo Dotnet(string assembly, params IEnumerable<string> arguments) =>
         new(ChildCommand.Dotnet, ["exec", Path.Combine(AppContext.BaseDirectory, assembly), .. arguments]);
 
-    /// <summary>Runs a command until it exits.</summary>
     public static async Task<(int ExitCode, string Out, string Error)> RunAsync(ProcessStartInfo start)
     {
         using var process = new TestProcess(start);

@@ -14,13 +14,13 @@ using Xunit;
 namespace SimGraph.Tests.Stops.Plans;
 
 /// <summary>
-/// Whatever plan is drawn, everything that a scenario checks holds: acknowledged writes survive, replicas agree, histories are
-/// linearizable, what is deleted stays deleted, every end of an edge knows it, a backup restores, and nothing outlives a stop. A plan that
-/// fails is made smaller, and written as code. SIMGRAPH_PLANS_SEED and SIMGRAPH_PLANS_FACTOR make other plans and more, for nightly runs.
+/// Every invariant of a scenario holds for every generated plan: acknowledged writes survive, replicas agree, histories are linearizable,
+/// deleted data stays deleted, both ends of an edge list it, backups restore, and nothing outlives a stop. A failing plan is shrunk and
+/// printed as code. Nightly runs set SIMGRAPH_PLANS_SEED for different plans and SIMGRAPH_PLANS_FACTOR for more.
 /// </summary>
 public sealed class PlanProperties
 {
-    private const int PlansTwice = 5;
+    private const int DeterminismPlans = 5;
 
     private static readonly PlanSubject[] Subjects =
     [
@@ -43,7 +43,7 @@ public sealed class PlanProperties
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Everything_that_is_checked_holds_for_every_plan(string name)
+    public void All_invariants_hold_for_every_plan(string name)
     {
         PlanSubject subject = Subjects.Single(one => one.Scenario.Name == name);
         var met = new SortedDictionary<string, int>(StringComparer.Ordinal);
@@ -60,7 +60,7 @@ public sealed class PlanProperties
         });
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{name}, of {subject.Plans} plans: {string.Join(", ", met.Select(one => $"{one.Value} {one.Key}"))}");
-        Assert.All(subject.Met, one => Assert.True(met.ContainsKey(one), $"no plan met {one}"));
+        Assert.All(subject.Met, one => Assert.True(met.ContainsKey(one), $"no plan reached {one}"));
     }
 
     [Theory]
@@ -68,7 +68,7 @@ public sealed class PlanProperties
     public void The_same_plan_gives_the_same_hash(string name)
     {
         PlanSubject subject = Subjects.Single(one => one.Scenario.Name == name);
-        Try(subject, PlansTwice, run => Assert.Equal(Run(subject, run).Hash, Run(subject, run).Hash));
+        Try(subject, DeterminismPlans, run => Assert.Equal(Run(subject, run).Hash, Run(subject, run).Hash));
     }
 
     private static void Try(PlanSubject subject, int plans, Action<FailingCase> check) => Check.One(

@@ -2,10 +2,10 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Tests.Stops.Plans;
 
-/// <summary>A scenario under the properties of plans.</summary>
-/// <param name="Scenario">What is run.</param>
-/// <param name="Plans">How many plans are tried.</param>
-/// <param name="Met">Faults and probes that some of them must meet, or the property is empty.</param>
+/// <summary>A scenario that <see cref="PlanProperties"/> tests.</summary>
+/// <param name="Scenario">The scenario to run.</param>
+/// <param name="Plans">The number of plans to generate.</param>
+/// <param name="Met">Faults and probes that at least one plan must reach; otherwise the property is vacuous.</param>
 internal sealed record PlanSubject(IPlannedScenario Scenario, int Plans, params string[] Met)
 {
     public override string ToString() => Scenario.Name;

@@ -5,9 +5,7 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Tests.Stops.Plans;
 
-/// <summary>
-/// Runs of a scenario for FsCheck: drawn as the scenario draws them, and made smaller as `shrink` does it, by edits of the plan.
-/// </summary>
+/// <summary>Generates runs for FsCheck with the scenario's own planner, and shrinks them with the plan edits that `shrink` uses.</summary>
 internal static class PlannedRuns
 {
     private const int SeedMax = int.MaxValue - 1;
@@ -15,8 +13,8 @@ internal static class PlannedRuns
     public static Arbitrary<FailingCase> Of(IPlannedScenario scenario, string profile) => Arb.From(
         Gen.Choose(1, SeedMax)
             .Select(seed => FailingCase.Of((ulong)seed, scenario.Plan(new ScenarioRequest { Seed = (ulong)seed, Profile = profile }))),
-        Smaller);
+        Shrink);
 
-    private static IEnumerable<FailingCase> Smaller(FailingCase run) =>
+    private static IEnumerable<FailingCase> Shrink(FailingCase run) =>
         PlanEdits.ToLess(run.Plan).Concat(PlanEdits.ToPlainer(run.Plan)).Select(edit => run with { Plan = edit.Plan });
 }

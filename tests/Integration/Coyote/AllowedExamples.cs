@@ -1,9 +1,9 @@
-#pragma warning disable VSTHRD103, VSTHRD110, CA2000, CA1849, CA2016, CA2012 // What matters is what the compiler makes of them.
+#pragma warning disable VSTHRD103, VSTHRD110, CA2000, CA1849, CA2016, CA2012 // Only the compiled IL matters.
 using System.Threading.Channels;
 
 namespace SimGraph.Tests.Coyote;
 
-/// <summary>Forms that resemble refused ones and are none. Nothing here is run.</summary>
+/// <summary>Allowed constructs that resemble refused ones. This code never runs.</summary>
 internal sealed class AllowedExamples
 {
     private static readonly Memory<byte> Buffer = new byte[8];

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Coyote;
 
-/// <summary>A schedule that the rewritten tests found is replayed by the command that replays everything else.</summary>
+/// <summary>The <c>repro</c> command replays schedules that the Coyote tests found.</summary>
 public sealed class CoyoteReproTests
 {
     private const string Tests = "SimGraph.Coyote.Tests.CoyoteTests.";
@@ -14,7 +14,7 @@ public sealed class CoyoteReproTests
     [Theory]
     [InlineData("A_scope_that_loses_a_task_is_found", "planted-lost-task", 2, "a task outlived the stop")]
     [InlineData("A_lost_wakeup_is_found_as_a_deadlock", "planted-lost-wakeup", 3, "Deadlock")]
-    public async Task A_schedule_of_the_fine_lane_comes_back(string test, string file, int exitCode, string failure)
+    public async Task A_Coyote_schedule_is_reproduced(string test, string file, int exitCode, string failure)
     {
         using var folder = new TemporaryFolder();
         string trace = await FindAsync(test, file, folder.Path);
@@ -22,7 +22,7 @@ public sealed class CoyoteReproTests
         Assert.Equal((exitCode, string.Empty), (replayed.ExitCode, replayed.Error));
         Assert.Contains(failure, replayed.Out, StringComparison.Ordinal);
 
-        // The same test with the schedule of nobody: it runs none.
+        // If the trace names an unknown schedule, the test replays nothing.
         string other = Path.Combine(folder.Path, "other.trace");
         await File.WriteAllTextAsync(
             other, (await File.ReadAllTextAsync(trace, Token)).Replace("\nname ", "\nname no ", StringComparison.Ordinal), Token);
@@ -33,7 +33,7 @@ public sealed class CoyoteReproTests
     [InlineData("program Nobody.Tests", "no test program Nobody.Tests")]
     [InlineData("configuration Elsewhere", "the rewritten tests are not built")]
     [InlineData("wrong", "a damaged trace")]
-    public async Task What_cannot_be_replayed_is_refused_and_says_why(string line, string problem)
+    public async Task A_trace_that_cannot_be_replayed_is_refused_with_a_reason(string line, string problem)
     {
         using var folder = new TemporaryFolder();
         string[] lines =

@@ -7,7 +7,7 @@ using System.Threading.Channels;
 
 namespace SimGraph.Tests.Coyote;
 
-/// <summary>One refused form for each method. Nothing here is run: the check reads what the compiler made of it.</summary>
+/// <summary>Each method contains one refused construct. This code never runs: the check only reads its IL.</summary>
 internal sealed class RefusedExamples
 {
     private static readonly Memory<byte> Buffer = new byte[8];

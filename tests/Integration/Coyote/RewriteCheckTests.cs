@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Coyote;
 
-/// <summary>What breaks under Coyote's rewriting is an error of the build, at its line; what does not is let through.</summary>
+/// <summary>Code that breaks under Coyote's rewriting causes a build error at its line; other code passes.</summary>
 public sealed class RewriteCheckTests
 {
     private static readonly string Assembly = typeof(RefusedExamples).Assembly.Location;
@@ -36,7 +36,7 @@ public sealed class RewriteCheckTests
             Found, finding => finding.Form.Name == form && finding.Method.StartsWith(nameof(RefusedExamples), StringComparison.Ordinal));
 
     [Fact]
-    public void What_resembles_them_is_let_through() =>
+    public void Allowed_forms_are_not_reported() =>
         Assert.DoesNotContain(Found, static finding => finding.Method.StartsWith(nameof(AllowedExamples), StringComparison.Ordinal));
 
     [Fact]
@@ -51,7 +51,7 @@ public sealed class RewriteCheckTests
     }
 
     [Fact]
-    public void The_build_gets_errors_as_compilers_write_them()
+    public void Errors_are_printed_in_compiler_format()
     {
         using var output = new StringWriter();
         Assert.Equal(1, RewriteCheckProgram.Run([Assembly], output));
@@ -62,7 +62,7 @@ public sealed class RewriteCheckTests
     }
 
     [Fact]
-    public void A_namespace_is_left_out_on_request()
+    public void A_namespace_can_be_excluded()
     {
         using var output = new StringWriter();
         Assert.Equal(0, RewriteCheckProgram.Run([Assembly, "--except=SimGraph"], output));
@@ -70,7 +70,7 @@ public sealed class RewriteCheckTests
     }
 
     [Fact]
-    public void An_assembly_that_is_not_there_is_an_error()
+    public void A_missing_assembly_is_an_error()
     {
         using var output = new StringWriter();
         Assert.Equal(2, RewriteCheckProgram.Run([Assembly + ".gone"], output));

@@ -6,13 +6,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Coyote;
 
-/// <summary>The command that takes one component of a fast run into the fine lane.</summary>
+/// <summary>The <c>zoom</c> command replays the calls to one component of a simulated run under Coyote.</summary>
 public sealed class ZoomCommandTests
 {
     [Theory]
     [InlineData("wal", "--scenario storage-wal", "storage")]
     [InlineData("inbox", "--scenario cluster --until 700", "n1")]
-    public void The_calls_of_a_sound_component_hold_in_the_fine_lane(string component, string run, string machine)
+    public void A_correct_component_passes_under_Coyote(string component, string run, string machine)
     {
         using var folder = new TemporaryFolder();
         string file = Path.Combine(folder.Path, "calls.zoom");
@@ -37,7 +37,7 @@ public sealed class ZoomCommandTests
     [InlineData("1 --scenario storage-lsm --machine storage --component wal", "no component of this run records its calls")]
     [InlineData("missing.simgraph --machine storage --component wal", "missing.simgraph")]
     [InlineData("missing.zoom", "missing.zoom cannot be read")]
-    public void A_mistake_is_said_in_a_line(string arguments, string problem) => Zoom($"{arguments} --no-build").AssertIsMistake(problem);
+    public void A_usage_error_is_reported_in_one_line(string arguments, string problem) => Zoom($"{arguments} --no-build").AssertIsMistake(problem);
 
     [Fact]
     public void A_damaged_file_is_refused_with_its_line()
@@ -49,7 +49,7 @@ public sealed class ZoomCommandTests
     }
 
     [Fact]
-    public void Calls_that_nobody_can_make_are_refused()
+    public void Unsupported_calls_are_refused()
     {
         using var folder = new TemporaryFolder();
         string file = Path.Combine(folder.Path, "a.zoom");

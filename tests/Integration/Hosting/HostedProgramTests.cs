@@ -13,7 +13,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Programs that know of no simulator, on simulated machines.</summary>
+/// <summary>Runs unmodified programs on simulated machines.</summary>
 public sealed class HostedProgramTests(PatchingFixture fixture)
 {
     private const ulong Seed = 7;
@@ -21,7 +21,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     private static readonly string Programs = BuiltPrograms.Hosted;
 
     [Fact]
-    public void A_day_passes_at_once_and_chance_repeats()
+    public void A_day_passes_instantly_and_randomness_is_repeatable()
     {
         (RunResult result, string output) = Run(Seed, $"m={Programs} clock");
         Assert.Null(result.Violation);
@@ -32,7 +32,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void Output_has_the_lines_of_the_program_however_it_writes_them()
+    public void Output_is_split_into_lines_however_the_program_writes_it()
     {
         string[] lines = Run(Seed, $"m={Programs} print").Output.TrimEnd('\n').Split('\n');
         Assert.Equal(["42", "one line", "", "5 €"], lines.Select(static line => line.Split(" | ")[1]));
@@ -46,7 +46,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [InlineData("end named-mutex", ViolationClass.Harness, "hosted.unsupported-call")]
     [InlineData("end device", ViolationClass.Harness, "hosted.unsupported-call")]
     [InlineData("unsupported", ViolationClass.Harness, "hosted.unsupported-call")]
-    public void A_program_that_does_not_end_well_is_a_violation(string command, ViolationClass violation, string name)
+    public void An_abnormal_exit_is_a_violation(string command, ViolationClass violation, string name)
     {
         Violation found = Run(Seed, $"m={Programs} {command}").Result.Violation!;
         Assert.Equal((violation, name), (found.Class, found.Name));
@@ -74,14 +74,14 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void A_program_gets_the_packages_that_it_brings()
+    public void A_program_loads_its_own_packages()
     {
         string output = Run(Seed, $"m={Programs} package").Output;
         Assert.EndsWith($"| {Path.GetDirectoryName(Programs)}{Environment.NewLine}", output, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Threads_take_turns_in_an_order_of_the_run()
+    public void The_seed_decides_how_threads_interleave()
     {
         var counts = new HashSet<string>();
         for (ulong seed = 1; seed <= 3; seed++)
@@ -104,7 +104,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void The_shop_of_the_manual_sells_more_than_it_has()
+    public void The_sample_shop_oversells_its_stock()
     {
         string[] machines =
             [$"shop={BuiltPrograms.Sample("Shop")} --urls http://0.0.0.0:80", $"me={BuiltPrograms.Sample("ShopClient")} shop"];
@@ -117,7 +117,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void A_recorded_run_is_repeated_without_its_scenario_and_gets_smaller()
+    public void A_recorded_run_replays_without_its_scenario_and_shrinks()
     {
         HostedScenario scenario = ScenarioOf($"m={Programs} exit 3");
         RunArtifact artifact = RunRecorder.Record(scenario, new ScenarioRequest { Seed = Seed, Profile = Profiles.Brutal }, out _);
@@ -142,7 +142,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [InlineData("socket", "listening socket of port 80 is open")]
     [InlineData("thread", "at SimGraph.HostedPrograms.Leaks.StartThread()")]
     [InlineData("nothing", null)]
-    public void What_a_program_leaves_when_it_has_stopped_is_reported(string leak, string? report)
+    public void Resources_leaked_by_a_stopped_program_are_reported(string leak, string? report)
     {
         HostedPlan plan = Unlimited with { Machines = [$"service={Programs} leak {leak}", $"m={Programs} package"], ChecksLeaks = true };
         var request = new ScenarioRequest { Seed = Seed, Profile = Profiles.Performance };
@@ -166,19 +166,19 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void A_run_that_is_stopped_says_where_its_threads_are()
+    public void A_stopped_run_reports_where_its_threads_are()
     {
         HostedScenario scenario = ScenarioOf($"server={Programs} echo", $"m={Programs} caller server");
-        ScenarioOutcome whole = scenario.Run(new ScenarioRequest { Seed = Seed, Profile = Profiles.Performance });
+        ScenarioOutcome complete = scenario.Run(new ScenarioRequest { Seed = Seed, Profile = Profiles.Performance });
         var output = new List<string>();
         scenario = ScenarioOf(output.Add, $"server={Programs} echo", $"m={Programs} caller server");
-        var half = new ScenarioRequest { Seed = Seed, Profile = Profiles.Performance, StopAtStep = whole.Result.Steps / 2 };
+        var half = new ScenarioRequest { Seed = Seed, Profile = Profiles.Performance, StopAtStep = complete.Result.Steps / 2 };
         Assert.True(scenario.Run(half).Result.Stopped);
         Assert.Contains(output, static line => line.Contains("On server, main waits for", StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task A_test_gets_an_exception_that_says_how_to_see_it_again()
+    public async Task The_violation_exception_includes_a_repro_command()
     {
         HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoLimit }
             .Add("m", new HostedProgram(Programs, "exit", "3"));
@@ -205,7 +205,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [InlineData("statics", 6, 0)]
     [InlineData("hash-codes", 2, 0)]
     [InlineData("interned", 2, 1)]
-    public void A_warm_process_is_reset_or_given_up_without_a_false_alarm(string program, int seeds, int differences)
+    public void A_warm_process_is_reset_or_discarded_without_a_false_alarm(string program, int seeds, int differences)
     {
         var reports = new List<string>();
         using var pool = new WarmPool(reports.Add);
@@ -252,7 +252,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void A_run_with_a_break_waits_for_a_debugger_until_it_is_interrupted()
+    public void A_run_with_a_breakpoint_waits_for_a_debugger_until_it_is_interrupted()
     {
         using var interrupt = new CancellationTokenSource();
         string printed = string.Empty;

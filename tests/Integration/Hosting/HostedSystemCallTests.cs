@@ -86,7 +86,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     public void Socket_options_and_the_name_of_an_address_can_be_read() => AssertPrints("network", "True 65536 m ''");
 
     [Fact]
-    public void What_is_written_through_survives_a_power_loss()
+    public void Write_through_data_survives_a_power_loss()
     {
         var plan = new HostedPlan { Machines = [$"db={Programs} write-through {_folder}", $"m={Programs} seconds"], Unreliable = ["db"] };
         var kinds = new List<TraceKind>();

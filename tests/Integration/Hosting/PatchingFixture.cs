@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>The private runtime of all tests. It is created on first use, and later test runs reuse it.</summary>
+/// <summary>The private runtime that all tests share. It is created on first use, and later test runs reuse it.</summary>
 public sealed class PatchingFixture
 {
     private static readonly string Caches = RepositoryFiles.Find("tests", "Integration", "obj", "runtimes");

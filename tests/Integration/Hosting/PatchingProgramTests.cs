@@ -4,7 +4,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Assemblies of programs are patched in memory.</summary>
 public sealed class PatchingProgramTests(PatchingFixture fixture) : IDisposable
 {
     private const int DefaultLevel = 3;

@@ -10,11 +10,11 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>A private runtime is a copy that runs programs as before, until a simulator sets the fields of its hook.</summary>
+/// <summary>A private runtime is a patched copy that runs programs normally until a simulator sets the fields of its hook.</summary>
 public sealed class PatchingRuntimeTests(PatchingFixture fixture)
 {
     [Fact]
-    public void Of_two_creations_that_overlap_the_first_to_finish_remains()
+    public void The_first_of_two_overlapping_creations_to_finish_wins()
     {
         using var cache = new TemporaryFolder();
         string runtime = Path.Join(cache.Path, "runtime");
@@ -27,7 +27,7 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void One_that_exists_is_used_without_a_word()
+    public void An_existing_runtime_is_reused_silently()
     {
         string created = fixture.Runtime.Dotnet;
         Assert.Equal(created, PrivateRuntime.Ensure(Assert.Fail, TestContext.Current.CancellationToken, PatchingFixture.Cache).Dotnet);
@@ -47,14 +47,14 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
     [Theory]
     [InlineData("System.Private.CoreLib", "GetTimestamp", "GetTimestamp")]
     [InlineData("System.IO.FileSystem.DriveInfo", "GetSpaceInfoForMountPoint", "Refuse")]
-    public void A_call_asks_before_it_is_real(string assembly, string call, string field)
+    public void A_stub_checks_the_hook_before_making_the_real_call(string assembly, string call, string field)
     {
         using ModuleDefinition module = ReadModule(assembly);
         Collection<MethodDefinition> calls = module.GetType("Interop/Sys").Methods;
         MethodDefinition real = calls.Single(method => method.PInvokeInfo?.EntryPoint == $"SystemNative_{call}");
-        MethodDefinition asking = calls.Single(method => method.Name + SystemCallStubs.RealSuffix == real.Name);
-        Assert.Equal(field, Assert.IsAssignableFrom<FieldReference>(asking.Body.Instructions[0].Operand).Name);
-        Assert.Contains(asking.Body.Instructions, instruction => instruction.OpCode == OpCodes.Call && instruction.Operand == real);
+        MethodDefinition stub = calls.Single(method => method.Name + SystemCallStubs.RealSuffix == real.Name);
+        Assert.Equal(field, Assert.IsAssignableFrom<FieldReference>(stub.Body.Instructions[0].Operand).Name);
+        Assert.Contains(stub.Body.Instructions, instruction => instruction.OpCode == OpCodes.Call && instruction.Operand == real);
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public async Task A_simulator_answers_and_refuses_calls()
+    public async Task A_simulator_can_handle_and_refuse_calls()
     {
         ProcessStartInfo start = TestProcess.Dotnet("simgraph-storage-writer.dll");
         start.FileName = fixture.Runtime.Dotnet;

@@ -1,7 +1,8 @@
 using SimGraph.Tests.Hosting;
 
 /// <summary>
-/// The runtime finds this class by its name, without a namespace, and runs it before a program: so tests get into a private runtime.
+/// Lets tests run code inside a private runtime. The runtime looks this class up by name, without a namespace, and runs it before the
+/// program.
 /// </summary>
 internal static class StartupHook
 {

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>The database server as it ships, with its real files, sockets and web server, on machines that fail.</summary>
+/// <summary>Runs the shipped database server, with its production file, socket and web server code, on machines that fail.</summary>
 public sealed partial class ShippedServerTests(PatchingFixture fixture)
 {
     private const ulong Seed = 3;
@@ -44,14 +44,14 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
         Assert.Contains("disk.failed-flush", result.Faults);
         Assert.Contains("system-call.StatError", result.Faults);
 
-        // A wrong answer is noticed: a number that nobody has set.
+        // The checker detects a read of a value that was never written.
         int read = history.FindIndex(static line => AnswerOfRead().IsMatch(line));
         history[read] = AnswerOfRead().Replace(history[read], "$1 ok 987654321");
         Assert.Contains("987654321", scenario.Judge(result, [.. history]).Violation?.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Only_unknown_writes_that_nobody_has_read_count_as_failed()
+    public void Only_unobserved_writes_with_an_unknown_outcome_count_as_failed()
     {
         string[] start = ["0 call set n.k 1", "1 call set n.k 2", "0 unknown", "2 call get n.k", "2 ok 1", "2 call set n.k 3", "2 ok"];
         Assert.Equal([.. start, "1 failed"], UnobservedWrites.MarkAsFailed([.. start, "1 unknown"]));

@@ -3,11 +3,11 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>The sample with a web service and its client, as they were built, while the machine of the service fails.</summary>
+/// <summary>Runs the unmodified sample web service and its client while the service's machine fails.</summary>
 public sealed class ShopSampleTests(PatchingFixture fixture)
 {
     [Fact]
-    public Task The_fixed_shop_sells_what_it_has_even_if_it_crashes() =>
+    public Task The_fixed_shop_does_not_oversell_even_if_it_crashes() =>
         new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoLimit }
             .Add("shop", Sample("Shop", "--urls", "http://0.0.0.0:80", "--fixed=true"), isUnreliable: true)
             .Add("me", Sample("ShopClient", "shop", "20000"))

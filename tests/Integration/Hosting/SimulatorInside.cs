@@ -6,8 +6,8 @@ using SimGraph.Hosting.Threads;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>
-/// A simulator of a few lines, which runs before a program in a private runtime. There it can use the framework only, and numbers instead
-/// of names of <see cref="ThreadCall"/>.
+/// A minimal simulator that runs before a program in a private runtime. Only the framework is available there, so it uses the numeric
+/// values of <see cref="ThreadCall"/> instead of the names.
 /// </summary>
 internal static class SimulatorInside
 {
@@ -67,7 +67,7 @@ internal static class SimulatorInside
 
     private static void Refuse(string entryPoint) => Refused.Add(entryPoint);
 
-    /// <summary>Sleeping ends at once; everything else is left to the runtime.</summary>
+    /// <summary>Sleeps return immediately; the runtime handles all other calls.</summary>
     private static int Threading(int call, object? what, int milliseconds)
     {
         if (call is (int)ThreadCall.Start or (int)ThreadCall.Begin or (int)ThreadCall.End or (int)ThreadCall.Sleep)

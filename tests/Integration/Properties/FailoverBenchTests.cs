@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Properties;
 
 public sealed class FailoverBenchTests
 {
-    /// <summary>In virtual time, so the numbers are those of the seeds and not of the machine.</summary>
+    /// <summary>Uses virtual time, so the results depend only on the seeds, not on the machine.</summary>
     [Theory]
     [InlineData(3)]
     [InlineData(5)]
@@ -28,7 +28,7 @@ public sealed class FailoverBenchTests
 
         waits.Sort();
 
-        // Nobody is served before somebody can have noticed: otherwise nothing was measured.
+        // No client can be served before a follower detects the failure. A shorter wait means that the measurement is wrong.
         Assert.True(waits[0] > electionTimeout * 0.8, $"{waits[0]}");
         Assert.True(waits[waits.Count / 2] <= electionTimeout * 1.5, $"{waits[waits.Count / 2]}");
     }

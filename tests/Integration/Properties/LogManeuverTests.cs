@@ -5,7 +5,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Properties;
 
-/// <summary>The maneuvers get where they want to get, and the cluster bears it.</summary>
 public sealed class LogManeuverTests
 {
     private const int Seeds = 3;
@@ -20,7 +19,7 @@ public sealed class LogManeuverTests
     [InlineData(ManeuverKind.FollowerStopsWhileItWrites, 5)]
     [InlineData(ManeuverKind.StateStalls, 3)]
     [InlineData(ManeuverKind.LeaderStopsWhileStateStalls, 3)]
-    public void It_is_carried_through_and_nothing_is_lost(ManeuverKind kind, int nodes)
+    public void Each_maneuver_completes_without_a_violation(ManeuverKind kind, int nodes)
     {
         long completed = 0;
         for (ulong seed = 1; seed <= Seeds; seed++)
@@ -30,7 +29,7 @@ public sealed class LogManeuverTests
             completed += result.Counters.GetValueOrDefault($"cluster.maneuver-completed.{kind}");
         }
 
-        Assert.True(completed > 0, $"{kind} was never carried through in {Seeds} runs");
+        Assert.True(completed > 0, $"{kind} never completed in {Seeds} runs");
     }
 
     private static RunResult Run(ulong seed, ManeuverKind kind, int nodes)

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.RealCluster;
 
-/// <summary>Each fault of the proxy really happens, in its direction only.</summary>
+/// <summary>Each fault of the proxy takes effect, and only in its own direction.</summary>
 public sealed class FaultProxyTests : IAsyncDisposable
 {
     private readonly IReadOnlyList<int> _ports = LoopbackPorts.Free(2);
@@ -26,7 +26,7 @@ public sealed class FaultProxyTests : IAsyncDisposable
         await SendAsync(one, 7);
         await SendAsync(two, 9);
 
-        // What came the other way shows that the proxy is at work.
+        // Delivery in the opposite direction shows that the proxy is running.
         Assert.Equal(9, await ReceiveAsync(one));
         Assert.Equal(0, two.Available);
 
@@ -35,9 +35,9 @@ public sealed class FaultProxyTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_connection_that_is_dialled_through_a_cut_is_made_when_it_is_healed()
+    public async Task A_connection_attempt_across_a_cut_completes_after_healing()
     {
-        // The answer to the dialling would have to pass.
+        // Cut the direction in which the handshake reply travels.
         _proxy.Between(2, 1).Cut();
         using var one = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         await one.ConnectAsync(IPAddress.Loopback, _proxy.PortOf(1, 2), TestContext.Current.CancellationToken);
@@ -65,7 +65,7 @@ public sealed class FaultProxyTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_reset_breaks_both_ends_and_the_next_connection_is_whole()
+    public async Task A_reset_breaks_both_ends_and_the_next_connection_works()
     {
         (Socket one, Socket two) = await ConnectAsync();
         _proxy.Reset(1, 2);
@@ -79,7 +79,7 @@ public sealed class FaultProxyTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task An_end_that_is_closed_is_closed_at_the_other_side()
+    public async Task A_shutdown_propagates_to_the_peer()
     {
         (Socket one, Socket two) = await ConnectAsync();
         await SendAsync(one, 5);

@@ -6,13 +6,13 @@ using Xunit;
 
 namespace SimGraph.Tests.RealCluster;
 
-/// <summary>The parts of the real cluster's test that decide what counts.</summary>
+/// <summary>Tests the bookkeeping and the options of the real-cluster test.</summary>
 public sealed class RealClusterPartsTests
 {
     private static readonly long Second = Stopwatch.Frequency;
 
     [Fact]
-    public void Answers_that_were_on_their_way_do_not_end_the_silence_of_a_kill()
+    public void Replies_in_flight_at_a_kill_do_not_end_the_measured_outage()
     {
         var acknowledgements = new Acknowledgements();
         acknowledgements.Add(1 * Second, 2 * Second);
@@ -28,7 +28,7 @@ public sealed class RealClusterPartsTests
     }
 
     [Fact]
-    public void A_register_may_only_hold_what_was_read_or_what_is_unknown()
+    public void A_register_may_only_hold_its_final_value_or_that_of_an_unknown_write()
     {
         var cell = new Cell(new ElementId(1), "register0", "k0", isCounter: false) { Final = 5 };
         cell.MayBecome(7);
@@ -40,7 +40,7 @@ public sealed class RealClusterPartsTests
     }
 
     [Fact]
-    public void A_counter_may_only_grow_by_what_is_unknown()
+    public void A_counter_may_only_grow_by_increments_with_an_unknown_outcome()
     {
         var cell = new Cell(new ElementId(1), "counter0", "k0", isCounter: true) { Final = 5 };
         cell.MayBecome(2);
@@ -56,7 +56,7 @@ public sealed class RealClusterPartsTests
     [InlineData(2, 200, 1000)]
     [InlineData(3, 0, 1000)]
     [InlineData(3, 200, 10)]
-    public void Options_that_make_no_sense_are_refused(int nodes, int kills, int electionTimeoutMs)
+    public void Invalid_options_are_refused(int nodes, int kills, int electionTimeoutMs)
     {
         var options = new RealClusterOptions
         {

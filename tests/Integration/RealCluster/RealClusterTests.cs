@@ -3,7 +3,7 @@ using Xunit;
 
 namespace SimGraph.Tests.RealCluster;
 
-/// <summary>The short form of the long test: real processes, real sockets, kill -9.</summary>
+/// <summary>A short version of the real-cluster test, with real processes, real sockets and kill -9.</summary>
 public sealed class RealClusterTests(ITestOutputHelper output)
 {
     [Fact]
@@ -33,7 +33,7 @@ public sealed class RealClusterTests(ITestOutputHelper output)
         Assert.Equal(5, report.Kills.Count);
         Assert.Equal(2, report.Rounds);
 
-        // Clients that get nothing done would prove nothing.
+        // The test proves nothing unless the clients make progress.
         Assert.True(report.Counts.AcknowledgedWrites > 50 && report.Counts.AnsweredReads > 50 && report.Compared > 10, $"{report}");
     }
 }

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Running;
 
-/// <summary>Runs the explicit tests of this class in a second test process, and checks what they do to it.</summary>
+/// <summary>Runs the explicit tests of this class in a child test process, and checks how that process behaves.</summary>
 public sealed class TestRunTests
 {
     [Fact]

@@ -7,9 +7,8 @@ using Xunit;
 namespace SimGraph.Tests.Runtime;
 
 /// <summary>
-/// The real clock counts the time in which the machine was suspended. A time namespace of Linux tells the two clocks of the kernel apart
-/// without a suspension: in it, more time has passed since the boot
-/// than the machine has run.
+/// The production clock includes the time that the machine was suspended. A Linux time namespace simulates a suspension by moving the
+/// kernel's boot-time clock ahead of its monotonic clock.
 /// </summary>
 public sealed class BootTimeClockTests
 {
@@ -17,20 +16,20 @@ public sealed class BootTimeClockTests
     private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(5);
 
     [Fact]
-    public void Monotonic_time_is_the_time_since_the_boot_with_all_suspensions()
+    public void Monotonic_time_is_the_time_since_boot_including_suspensions()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux tells the time since its boot in a file");
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux has /proc/uptime");
         var clock = new BootTimeClock();
         TimeSpan before = SinceBoot();
         Assert.InRange(clock.Elapsed(), before - Tolerance, SinceBoot() + Tolerance);
     }
 
     [Fact]
-    public async Task Monotonic_time_is_ahead_of_the_time_that_the_machine_has_run_where_it_was_suspended()
+    public async Task Monotonic_time_includes_a_simulated_suspension()
     {
         Assert.SkipUnless(
-            OperatingSystem.IsLinux() && await RunSuspendedAsync("true") == 0, "this system lets nobody make a time namespace");
-        string test = $"{typeof(BootTimeClockTests).FullName}.{nameof(Monotonic_time_is_the_time_since_the_boot_with_all_suspensions)}";
+            OperatingSystem.IsLinux() && await RunSuspendedAsync("true") == 0, "this system does not allow time namespaces");
+        string test = $"{typeof(BootTimeClockTests).FullName}.{nameof(Monotonic_time_is_the_time_since_boot_including_suspensions)}";
         ProcessStartInfo run = TestProcess.Dotnet(typeof(BootTimeClockTests).Assembly.Location, "-method", test);
         Assert.Equal(0, await RunSuspendedAsync([run.FileName, .. run.ArgumentList]));
     }

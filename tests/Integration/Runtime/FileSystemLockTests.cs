@@ -32,7 +32,7 @@ public sealed class FileSystemLockTests : IDisposable
         CancellationToken cancelled = TestContext.Current.CancellationToken;
         var disk = new FileSystemDisk(_folder);
 
-        // One process: flock becomes the shell, and the shell becomes cat, which reads until it is killed.
+        // This stays a single process: flock execs the shell, which execs cat, which reads until it is killed.
         string[] arguments = ["--no-fork", "--nonblock", Path.Join(_folder, "lock"), "/bin/sh", "-c", "echo locked; exec cat"];
         using (var other = new TestProcess(new ProcessStartInfo("flock", arguments)))
         {

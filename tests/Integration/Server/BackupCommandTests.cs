@@ -10,7 +10,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>The commands for backups, as a user types them.</summary>
 public sealed class BackupCommandTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;
@@ -20,7 +19,7 @@ public sealed class BackupCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task A_running_node_is_backed_up_verified_and_restored_and_the_new_one_starts()
+    public async Task A_running_node_is_backed_up_and_the_backup_is_verified_and_restored()
     {
         NetworkAddress[] addresses = [.. LoopbackCluster.FreePorts(2).Select(static port => new NetworkAddress("127.0.0.1", port))];
         string backup = Path.Combine(_directory, "backup");

@@ -4,7 +4,9 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>Starts the server as the files in deploy/ say, with their paths and ports replaced. No service manager takes part.</summary>
+/// <summary>
+/// Starts the server as the files in deploy/ specify, with their paths and ports replaced. No service manager is involved.
+/// </summary>
 public sealed class DeploymentTests : IDisposable
 {
     private const string Installed = "/opt/simgraph/simgraph-server";

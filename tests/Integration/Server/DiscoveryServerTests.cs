@@ -12,7 +12,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>Servers that know each other's numbers and seeds, and no address of any member.</summary>
+/// <summary>The servers are configured with member ids and seeds, but without member addresses.</summary>
 public sealed class DiscoveryServerTests : IDisposable
 {
     private const int Size = 3;
@@ -37,7 +37,7 @@ public sealed class DiscoveryServerTests : IDisposable
     }
 
     [Fact]
-    public async Task Three_servers_that_know_only_seeds_find_each_other_and_one_that_comes_back_elsewhere()
+    public async Task Servers_find_each_other_through_seeds_even_after_an_address_change()
     {
         for (int node = 1; node <= Size; node++)
         {
@@ -56,7 +56,7 @@ public sealed class DiscoveryServerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_server_says_what_is_wrong_with_its_discovery()
+    public async Task Invalid_discovery_options_are_reported()
     {
         string[] node = ["--id", "1", "--data", Path.Combine(_directory, "data")];
         string[] member = [.. node, "--member", $"1={_addresses[0]}"];
@@ -86,7 +86,7 @@ public sealed class DiscoveryServerTests : IDisposable
         await server.SaysAsync(static line => line.Contains(", state at entry ", StringComparison.Ordinal));
     }
 
-    /// <summary>The leader can only say so once every voter has it.</summary>
+    /// <summary>Succeeds only once every voter has the write, which proves that the leader reaches all of them.</summary>
     private async Task WriteToAllAsync()
     {
         var client = new GraphClient(

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>The Python example, against a real node and a read replica.</summary>
+/// <summary>Runs the Python example against a real node and a read replica.</summary>
 public sealed class ExampleApplicationTests : IDisposable
 {
     private const string Expected = """
@@ -34,7 +34,7 @@ public sealed class ExampleApplicationTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task The_bookshop_prints_what_its_data_implies()
+    public async Task The_bookshop_example_prints_the_expected_output()
     {
         (NetworkAddress address, NetworkAddress publish) = ReadReplicaServerTests.Addresses();
         string[] http = [.. LoopbackCluster.FreePorts(2).Select(static port => $"127.0.0.1:{port}")];

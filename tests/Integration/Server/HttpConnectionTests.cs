@@ -1,4 +1,4 @@
-// What clients do that HttpClient does not, at a server as a user starts it.
+// Sends a real server raw requests that HttpClient cannot produce.
 
 using System.Collections.Immutable;
 using System.Net.Sockets;
@@ -46,7 +46,7 @@ public sealed class HttpConnectionTests : IDisposable
         Assert.Contains("\r\nContent-Length: 12\r\n", head, StringComparison.Ordinal);
         Assert.EndsWith("\r\n\r\n", head, StringComparison.Ordinal);
 
-        // The host of the target counts, whatever the header says.
+        // The host in the request target takes precedence over the Host header.
         string rebound = await AskAsync("GET http://page.example/count HTTP/1.1\r\nAccept-Language: en\r\nHost: localhost");
         Assert.StartsWith("HTTP/1.1 403 ", rebound, StringComparison.Ordinal);
 
@@ -60,7 +60,7 @@ public sealed class HttpConnectionTests : IDisposable
     }
 
     [Fact]
-    public async Task A_body_that_is_malformed_or_does_not_come_is_said()
+    public async Task A_malformed_or_stalled_body_is_reported()
     {
         using ServerProcess server = Start("127.0.0.1");
         await server.Leads;
@@ -75,7 +75,7 @@ public sealed class HttpConnectionTests : IDisposable
     }
 
     [Fact]
-    public async Task A_stop_waits_for_no_request_that_has_not_arrived()
+    public async Task A_stop_does_not_wait_for_incomplete_requests()
     {
         using ServerProcess server = Start("127.0.0.1");
         await server.Leads;
@@ -88,7 +88,7 @@ public sealed class HttpConnectionTests : IDisposable
 
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
 
-        // The server logs this warning if it has waited for a request until its limit.
+        // The server logs this warning if its wait for a request times out.
         Assert.DoesNotContain("HTTP requests did not end within", server.Output, StringComparison.Ordinal);
         Assert.Contains("\"stopping\"", await ReadAsync(follower), StringComparison.Ordinal);
     }

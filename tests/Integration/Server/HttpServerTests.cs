@@ -12,7 +12,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>A server as a user starts it, asked as a user asks it.</summary>
 public sealed class HttpServerTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;
@@ -31,7 +30,7 @@ public sealed class HttpServerTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task A_server_answers_http_until_it_is_told_to_stop()
+    public async Task A_server_serves_http_until_it_is_terminated()
     {
         using ServerProcess server = Start();
         await server.Leads;
@@ -54,7 +53,7 @@ public sealed class HttpServerTests : IDisposable
     }
 
     [Fact]
-    public async Task Who_changed_what_can_be_read_while_it_runs_and_checked_when_it_does_not()
+    public async Task The_audit_log_can_be_read_online_and_verified_offline()
     {
         using ServerProcess server = Start("--audit");
         await server.Leads;
@@ -78,7 +77,7 @@ public sealed class HttpServerTests : IDisposable
     }
 
     [Fact]
-    public async Task With_tls_it_answers_those_with_a_certificate_alone()
+    public async Task With_tls_only_clients_with_a_certificate_are_served()
     {
         using var authority = new TestAuthority();
         TlsOptions files = authority.Issue("server");
@@ -95,7 +94,7 @@ public sealed class HttpServerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_port_that_is_taken_is_said()
+    public async Task A_port_in_use_is_reported()
     {
         using ServerProcess server = Start();
         await server.Listens;

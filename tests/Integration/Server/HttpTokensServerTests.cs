@@ -9,7 +9,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>A server with a token file, whose owner edits the file.</summary>
 public sealed class HttpTokensServerTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;
@@ -32,7 +31,7 @@ public sealed class HttpTokensServerTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task Tokens_are_needed_and_replaced_while_the_server_runs()
+    public async Task Tokens_are_required_and_reloaded_while_the_server_runs()
     {
         await File.WriteAllTextAsync(_file, $"{TokenLine.Of("ada", "read", "first")}\n", Cancellation);
         var node = new NodeId(1);
@@ -43,7 +42,7 @@ public sealed class HttpTokensServerTests : IDisposable
         Assert.Equal(HttpStatusCode.Unauthorized, await AskAsync("/count", null));
         Assert.Equal(HttpStatusCode.OK, await AskAsync("/count", "first"));
 
-        // After a read, because the node logs that it leads before its status shows it.
+        // Check readiness after a read, because the node logs its leadership before its status shows it.
         Assert.Equal(HttpStatusCode.OK, await AskAsync("/health/ready", null));
         Assert.Equal(HttpStatusCode.Forbidden, await AskAsync("/status", "first"));
 
@@ -59,7 +58,7 @@ public sealed class HttpTokensServerTests : IDisposable
     }
 
     [Fact]
-    public async Task Wrong_tokens_refuse_the_start()
+    public async Task An_invalid_token_file_prevents_the_start()
     {
         await File.WriteAllTextAsync(_file, "# tokens\nada admin x", Cancellation);
         await ServerCommandLine.AssertRunsAsync(

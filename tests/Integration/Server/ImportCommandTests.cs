@@ -6,7 +6,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>The commands for imports and exports, as a user types them.</summary>
 public sealed class ImportCommandTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;

@@ -9,7 +9,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>The commands that change the members of a cluster, as an operator types them.</summary>
 public sealed class MemberCommandTests : IDisposable
 {
     private static readonly string[] NoLimit = ["--time-limit", RealTime.NoLimitArgument];
@@ -75,7 +74,7 @@ public sealed class MemberCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Servers_at_new_addresses_serve_again_and_say_what_their_command_lines_do_not_change()
+    public async Task Servers_restart_at_new_addresses_and_report_options_that_have_no_effect()
     {
         for (int node = 1; node <= 3; node++)
         {
@@ -113,7 +112,7 @@ public sealed class MemberCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Who_cannot_be_helped_is_told_why()
+    public async Task A_failed_command_reports_its_reason()
     {
         using var authority = new TestAuthority();
         TlsOptions files = authority.Issue("server");
@@ -137,7 +136,9 @@ public sealed class MemberCommandTests : IDisposable
         await RunsAsync(1, "no node can be reached at port 0", "add", "--id", "2", "--address", "here:0");
     }
 
-    /// <summary>Runs <c>member list</c> until it reports that it waits for a reason, and returns the whole reason.</summary>
+    /// <summary>
+    /// Runs <c>member list</c> until it reports a wait whose reason contains the given text, and returns the full reason.
+    /// </summary>
     private static async Task<string> WaitsAsync(string reason, params string[] args)
     {
         const string Prefix = "waiting: ";
@@ -147,7 +148,7 @@ public sealed class MemberCommandTests : IDisposable
         return command.Output.Split('\n').First(IsWanted)[Prefix.Length..];
     }
 
-    /// <summary>The last message of a command whose time limit expires while it waits for a reason.</summary>
+    /// <summary>The final message of a command that times out while it waits for the given reason.</summary>
     private static string ExplainTimeout(string reason, bool usesTls)
     {
         var waiting = new WaitingReport(TimeProvider.System, TextWriter.Null);
@@ -172,6 +173,6 @@ public sealed class MemberCommandTests : IDisposable
         await _servers[node].Listens;
     }
 
-    private Task<string> RunsAsync(int exitCode, string says, params string[] args) => ServerCommandLine.AssertRunsAsync(
-        exitCode, says, ["member", .. args, "--from", $"{_addresses[0]}", "--from", $"{_addresses[1]}", .. NoLimit]);
+    private Task<string> RunsAsync(int exitCode, string expected, params string[] args) => ServerCommandLine.AssertRunsAsync(
+        exitCode, expected, ["member", .. args, "--from", $"{_addresses[0]}", "--from", $"{_addresses[1]}", .. NoLimit]);
 }

@@ -9,7 +9,9 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>Accepts OTLP on a loopback port. Protobuf keeps names and ids as they are, so a request is searched as Latin-1 text.</summary>
+/// <summary>
+/// Accepts OTLP on a loopback port. Protobuf stores names and ids verbatim, so a request can be searched as Latin-1 text.
+/// </summary>
 internal sealed class MockCollector : IAsyncDisposable
 {
     private readonly WebApplication _application;
@@ -28,7 +30,7 @@ internal sealed class MockCollector : IAsyncDisposable
 
     public Task StartAsync() => _application.StartAsync();
 
-    /// <summary>Path, Authorization header and body of the next request that contains the text.</summary>
+    /// <summary>Returns the path, Authorization header and body of the next request that contains the text.</summary>
     public Task<string> NextAsync(string text) =>
         _wanted.GetOrAdd(text, static _ => new(TaskCreationOptions.RunContinuationsAsynchronously)).Task
             .WaitAsync(TestContext.Current.CancellationToken);
@@ -47,7 +49,7 @@ internal sealed class MockCollector : IAsyncDisposable
         context.Response.ContentType = context.Request.ContentType;
         if (context.Response.SupportsTrailers())
         {
-            // An empty message of gRPC.
+            // An empty gRPC message.
             await context.Response.Body.WriteAsync(new byte[5]);
             context.Response.AppendTrailer("grpc-status", "0");
         }

@@ -13,7 +13,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>The ports of --publish on a server with TLS, tokens or CURVE keys.</summary>
+/// <summary>Tests the ports of --publish on a server with TLS, tokens or CURVE keys.</summary>
 public sealed class ProtectedPublishingTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;

@@ -10,7 +10,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>A read replica answers HTTP from its copy of the state.</summary>
 public sealed class ReadReplicaHttpTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;
@@ -20,7 +19,7 @@ public sealed class ReadReplicaHttpTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task A_read_replica_answers_reads_follows_changes_and_names_who_takes_the_rest()
+    public async Task A_read_replica_serves_reads_and_changes_and_refers_writes_to_the_cluster()
     {
         (NetworkAddress address, NetworkAddress publish) = ReadReplicaServerTests.Addresses();
         List<int> ports = LoopbackCluster.FreePorts(2);

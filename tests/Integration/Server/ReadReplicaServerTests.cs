@@ -12,7 +12,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>A server that publishes, and a read replica in a process of its own that follows it.</summary>
+/// <summary>Runs a publishing server and a read replica in separate processes.</summary>
 public sealed partial class ReadReplicaServerTests : IDisposable
 {
     private const int Writes = 20;
@@ -24,7 +24,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
-    public async Task A_read_replica_catches_up_with_what_was_written_before_and_after_it_came_and_both_stop_when_told()
+    public async Task A_read_replica_applies_earlier_and_later_writes_and_both_processes_stop_cleanly()
     {
         (NetworkAddress address, NetworkAddress publish) = Addresses();
         using ServerProcess server = StartServer("data", address, "--publish", $"{publish}");
@@ -42,7 +42,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_read_replica_stops_when_told_though_nobody_publishes()
+    public async Task A_read_replica_stops_cleanly_without_a_publisher()
     {
         using var replica = new ServerProcess(
             "read-replica", "--from", $"{Addresses().Publish}", "--data", Path.Combine(_directory, "replica"));
@@ -51,7 +51,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_read_replica_outlives_a_name_that_does_not_resolve()
+    public async Task A_read_replica_survives_a_name_that_does_not_resolve()
     {
         using var replica = new ServerProcess(
             "read-replica", "--from", "no-such-host.invalid:9090", "--data", Path.Combine(_directory, "replica"));
@@ -60,7 +60,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_read_replica_takes_nothing_from_another_cluster_and_names_both()
+    public async Task A_read_replica_rejects_data_of_another_cluster_and_names_both_clusters()
     {
         (NetworkAddress address, NetworkAddress publish) = Addresses();
         using ServerProcess server = StartServer("data", address, "--cluster", "other", "--publish", $"{publish}");
@@ -82,7 +82,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
     }
 
     [Fact]
-    public async Task Wrong_addresses_of_the_fan_out_are_told()
+    public async Task Invalid_fan_out_addresses_are_reported()
     {
         string[] node = ["--id", "1", "--data", Path.Combine(_directory, "data"), "--member", $"1={Addresses().Server}"];
         await ServerCommandLine.AssertRunsAsync(1, "not an address", [.. node, "--publish", "nine"]);
@@ -108,7 +108,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
         }
     }
 
-    /// <summary>Where the server listens, and the first of three ports in a row.</summary>
+    /// <summary>Returns a free address for the server, and the first of three consecutive free ports for publishing.</summary>
     internal static (NetworkAddress Server, NetworkAddress Publish) Addresses()
     {
         List<int> ports = LoopbackCluster.FreePorts(40);

@@ -5,16 +5,14 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>
-/// A node, or what else the program can be, in a process of its own, as a user starts it. Watches its log for the role it plays.
-/// </summary>
+/// <summary>Runs a node or another server command in a child process, and watches its log.</summary>
 internal sealed class ServerProcess : IDisposable
 {
     private const string LeadsText = " is Leader in term ";
     private readonly TestProcess _process;
     private readonly object _gate = new();
     private readonly List<string> _output = [];
-    private readonly List<(Func<string, bool> Wanted, TaskCompletionSource Said)> _waiting = [];
+    private readonly List<(Func<string, bool> Wanted, TaskCompletionSource Seen)> _waiting = [];
     private ulong _ledTerm;
     private int _endedStreams;
 
@@ -28,14 +26,11 @@ internal sealed class ServerProcess : IDisposable
         Node = node;
     }
 
-    /// <param name="arguments">The whole command line.</param>
     public ServerProcess(params string[] arguments)
         : this(new Dictionary<string, string>(), arguments)
     {
     }
 
-    /// <param name="variables">Added to the environment.</param>
-    /// <param name="arguments">The whole command line.</param>
     public ServerProcess(IReadOnlyDictionary<string, string> variables, params string[] arguments)
     {
         ProcessStartInfo start = ServerCommandLine.Of(arguments);
@@ -53,13 +48,13 @@ internal sealed class ServerProcess : IDisposable
 
     public NodeId Node { get; }
 
-    /// <summary>Ends when the node says that it listens; fails if the process ends before.</summary>
+    /// <summary>Completes when the node logs that it is listening; fails if the process exits first.</summary>
     public Task Listens => SaysAsync(static line => line.Contains(" listens at ", StringComparison.Ordinal));
 
-    /// <summary>Ends when the node says for the first time that it leads; fails if the process ends before.</summary>
+    /// <summary>Completes when the node first logs that it is the leader; fails if the process exits first.</summary>
     public Task Leads => SaysAsync(static line => line.Contains(LeadsText, StringComparison.Ordinal));
 
-    /// <summary>The newest term that this node said to lead; 0 for none.</summary>
+    /// <summary>The latest term in which this node logged that it was the leader; 0 if there is none.</summary>
     public ulong LedTerm
     {
         get
@@ -82,37 +77,36 @@ internal sealed class ServerProcess : IDisposable
         }
     }
 
-    /// <summary>The operating system's number of it.</summary>
     public int ProcessId => _process.Id;
 
-    /// <summary>Ends when the process has written such a line; fails if it ends before.</summary>
+    /// <summary>Completes when the process has written a matching line; fails if the process exits first.</summary>
     public async Task SaysAsync(Func<string, bool> wanted)
     {
-        var said = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_gate)
         {
             if (_output.Any(wanted))
             {
-                said.SetResult();
+                seen.SetResult();
             }
             else
             {
                 Assert.True(_endedStreams < 2, $"node {Node.Value} ended:\n{Output}");
-                _waiting.Add((wanted, said));
+                _waiting.Add((wanted, seen));
             }
         }
 
-        await ExplainCancellationAsync(said.Task.WaitAsync(TestContext.Current.CancellationToken), "does not say what it should");
+        await ExplainCancellationAsync(seen.Task.WaitAsync(TestContext.Current.CancellationToken), "never logs the expected line");
     }
 
-    /// <summary>kill -9.</summary>
+    /// <summary>Sends SIGKILL and waits for the exit.</summary>
     public void Kill()
     {
         _process.Kill();
         _process.WaitForExit();
     }
 
-    /// <summary>SIGTERM; returns the exit code.</summary>
+    /// <summary>Sends SIGTERM and returns the exit code.</summary>
     public async Task<int> TerminateAsync(CancellationToken cancellationToken)
     {
         await _process.SignalAsync("TERM");
@@ -140,11 +134,11 @@ internal sealed class ServerProcess : IDisposable
         {
             lock (_gate)
             {
-                // Output and error end one after the other, and the second may still bring the awaited line.
+                // Stdout and stderr close separately, and the one that is still open may yet deliver the awaited line.
                 if (++_endedStreams == 2)
                 {
                     var ended = new InvalidOperationException($"node {Node.Value} ended:\n{Output}");
-                    _waiting.ForEach(waiter => waiter.Said.TrySetException(ended));
+                    _waiting.ForEach(waiter => waiter.Seen.TrySetException(ended));
                 }
             }
 
@@ -154,7 +148,7 @@ internal sealed class ServerProcess : IDisposable
         lock (_gate)
         {
             _output.Add(line);
-            _waiting.FindAll(waiter => waiter.Wanted(line)).ForEach(static waiter => waiter.Said.TrySetResult());
+            _waiting.FindAll(waiter => waiter.Wanted(line)).ForEach(static waiter => waiter.Seen.TrySetResult());
             int at = line.IndexOf(LeadsText, StringComparison.Ordinal);
             if (at >= 0)
             {

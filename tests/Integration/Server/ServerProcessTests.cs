@@ -10,7 +10,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>Three real processes, real sockets, real disks, and kill -9.</summary>
+/// <summary>Runs three server processes with real sockets and disks, and kills them with SIGKILL.</summary>
 public sealed class ServerProcessTests : IAsyncDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;
@@ -31,7 +31,7 @@ public sealed class ServerProcessTests : IAsyncDisposable
         ServerProcess leader = _servers.Values.MaxBy(server => server.LedTerm)!;
         leader.Kill();
         await WriteAsync(client, acknowledged, 40, cancellationToken);
-        await AssertAllThereAsync(client, acknowledged, cancellationToken);
+        await AssertAllExistAsync(client, acknowledged, cancellationToken);
         await client.StopAsync();
 
         foreach (ServerProcess server in _servers.Values)
@@ -41,7 +41,7 @@ public sealed class ServerProcessTests : IAsyncDisposable
 
         await StartAllAsync();
         client = NewClient();
-        await AssertAllThereAsync(client, acknowledged, cancellationToken);
+        await AssertAllExistAsync(client, acknowledged, cancellationToken);
         await client.StopAsync();
 
         foreach (ServerProcess server in _servers.Values)
@@ -72,7 +72,7 @@ public sealed class ServerProcessTests : IAsyncDisposable
         }
     }
 
-    private static async Task AssertAllThereAsync(GraphClient client, List<ElementId> acknowledged, CancellationToken cancellationToken)
+    private static async Task AssertAllExistAsync(GraphClient client, List<ElementId> acknowledged, CancellationToken cancellationToken)
     {
         for (int number = 0; number < acknowledged.Count; number++)
         {

@@ -8,10 +8,10 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>The output of the server is a pipe that nobody reads, such as that of a pager that was left open.</summary>
+/// <summary>The server writes its output to a pipe that is not being read, as when a pager is left open.</summary>
 public sealed class StalledReaderTests : IDisposable
 {
-    /// <summary>More than fit into the queue of the log (2,500) and the pipe after it (64 KiB).</summary>
+    /// <summary>More messages than fit into the log queue (2,500) plus the pipe (64 KiB).</summary>
     private const int Messages = 4000;
 
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;
@@ -28,14 +28,14 @@ public sealed class StalledReaderTests : IDisposable
     }
 
     [Fact]
-    public async Task A_node_answers_and_stops_while_nobody_reads_its_log()
+    public async Task A_node_responds_and_stops_while_its_log_is_not_read()
     {
         TestProcess server = await StartUnreadAsync("--log-format", "json");
         Assert.Equal(0, await TerminateAsync(server));
     }
 
     [Fact]
-    public async Task A_reader_that_returns_is_told_how_many_messages_were_dropped()
+    public async Task The_number_of_dropped_messages_is_reported_when_reading_resumes()
     {
         TestProcess server = await StartUnreadAsync();
         Task reading = server.StandardOutput.BaseStream.CopyToAsync(Stream.Null, Cancellation);
@@ -51,7 +51,7 @@ public sealed class StalledReaderTests : IDisposable
     }
 
     [Fact]
-    public async Task A_start_that_fails_ends_while_nobody_reads()
+    public async Task A_failed_start_exits_even_if_the_output_pipe_is_full()
     {
         await File.WriteAllTextAsync(Path.Combine(_directory, "file"), "not a folder", Cancellation);
         TestProcess server = StartOnFullPipe(Command("file"));
@@ -71,7 +71,7 @@ public sealed class StalledReaderTests : IDisposable
     private ProcessStartInfo Command(string data, params string[] options) =>
         ServerCommandLine.Of(["--id", "1", "--data", Path.Combine(_directory, data), "--member", $"1={_address}", .. options]);
 
-    /// <summary>Standard output and standard error are one pipe, which is full before the server starts.</summary>
+    /// <summary>Standard output and standard error share one pipe, which is full before the server starts.</summary>
     private TestProcess StartOnFullPipe(ProcessStartInfo server)
     {
         InstalledPrograms.Require("mkfifo");
@@ -84,7 +84,7 @@ public sealed class StalledReaderTests : IDisposable
         return Start(new ProcessStartInfo("sh", ["-c", Script, Path.Combine(_directory, "pipe"), server.FileName, .. server.ArgumentList]));
     }
 
-    /// <summary>A node that has logged more than its queue and its pipe hold.</summary>
+    /// <summary>Starts a node and makes it log more than its queue and its pipe can hold.</summary>
     private async Task<TestProcess> StartUnreadAsync(params string[] options)
     {
         TestProcess server = Start(Command("data", options));
@@ -101,7 +101,7 @@ public sealed class StalledReaderTests : IDisposable
         return server;
     }
 
-    /// <summary>The node refuses a client of another cluster, and logs that.</summary>
+    /// <summary>Connects as a client of another cluster, which the node refuses and logs.</summary>
     private async Task CauseWarningAsync()
     {
         var hello = new HandshakeRequest(HandshakeRequest.CurrentVersion, HandshakeRole.Client, 0, 0, "another", string.Empty);

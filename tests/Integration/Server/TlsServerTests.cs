@@ -12,9 +12,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>
-/// A server under TLS, as a user starts it, and a cluster of three whose members and client show each other certificates.
-/// </summary>
 public sealed class TlsServerTests : IDisposable
 {
     private static readonly GraphCommand Command = new(new CreateNode(LabelSet.Of("written"), PropertyMap.Empty));
@@ -30,7 +27,7 @@ public sealed class TlsServerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_server_serves_those_with_a_certificate_and_refuses_the_others()
+    public async Task A_server_serves_only_clients_with_a_certificate()
     {
         var node = new NodeId(1);
         var address = new NetworkAddress("127.0.0.1", LoopbackCluster.FreePorts(1)[0]);
@@ -57,7 +54,7 @@ public sealed class TlsServerTests : IDisposable
     }
 
     [Fact]
-    public async Task A_server_says_what_is_wrong_with_its_certificates()
+    public async Task Invalid_certificate_options_are_reported()
     {
         TlsOptions files = _authority.Issue("server");
         string[] node =

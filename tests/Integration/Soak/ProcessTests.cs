@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak;
 
-/// <summary>The built program in processes of its own.</summary>
+/// <summary>Runs the built <c>simgraph</c> tool in child processes.</summary>
 public sealed class ProcessTests
 {
     [Theory]
@@ -26,7 +26,7 @@ public sealed class ProcessTests
     [InlineData("TERM")]
     public async Task An_interrupt_ends_a_campaign_with_a_summary_and_130(string signal)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "a process cannot be sent an interrupt there");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no POSIX signals");
         Assert.SkipWhen(
             signal == "INT" && IgnoresInterrupt(), "this process was started in the background, so its children ignore SIGINT");
         using TestProcess process = Start(["run", "--scenario", "mailboxes", "--time", "1h", "--artifacts", "unused"]);
@@ -38,7 +38,7 @@ public sealed class ProcessTests
     }
 
     [Fact]
-    public async Task What_is_planted_is_listed_in_a_checkout_and_not_elsewhere()
+    public async Task Planted_defects_are_listed_only_inside_a_checkout()
     {
         string[] args = ["mutants", "--list", "--only", "C02"];
         string checkout = Path.GetDirectoryName(RepositoryFiles.Find("SimGraph.sln"))!;
@@ -50,7 +50,7 @@ public sealed class ProcessTests
     [Theory]
     [InlineData("GITHUB_ACTIONS")]
     [InlineData("TF_BUILD")]
-    public async Task Output_that_is_no_terminal_has_no_escape_sequences(string variableOfCiService)
+    public async Task Redirected_output_has_no_escape_sequences(string variableOfCiService)
     {
         string[] args = ["run", "--scenario", "mailboxes", "--seeds", "1", "--jobs", "1"];
         (int ExitCode, string Out) run = await RunAsync(args, environment: new() { [variableOfCiService] = "true" });

@@ -12,7 +12,7 @@ public sealed class CauseCommandTests
     private static readonly IScenario[] Scenarios = [new ErrandScenario(), ExplorationScenario.Sound()];
 
     [Fact]
-    public void It_says_what_is_needed_and_what_sealed_it()
+    public void The_command_reports_required_plan_parts_and_the_deciding_choice()
     {
         string seed = ErrandScenario.FailingSeed.ToString(CultureInfo.InvariantCulture);
         CommandRun run = CommandRun.Of(Scenarios, "cause", seed, "--scenario", "errands", "--time", RealTime.NoLimitArgument);
@@ -29,5 +29,5 @@ public sealed class CauseCommandTests
     [InlineData("cause 1 --scenario sound")]
     [InlineData("cause 1 --scenario errands --courses 0")]
     [InlineData("cause 1 --scenario nothing")]
-    public void A_mistake_gives_one_line_and_exit_code_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
 }

@@ -21,7 +21,7 @@ public sealed class CauseSearchTests
     };
 
     [Fact]
-    public void What_the_failure_cannot_do_without_is_needed_and_nothing_else()
+    public void Only_the_plan_parts_that_the_failure_depends_on_are_needed()
     {
         CauseReport report = Search(Errands, FirstFailing(Errands, Fragile));
         Assert.Equal(ErrandScenario.Broken, report.Outcome.Result.Violation?.Name);
@@ -34,7 +34,7 @@ public sealed class CauseSearchTests
     }
 
     [Fact]
-    public void The_choice_that_sealed_it_is_named()
+    public void The_deciding_choice_is_reported()
     {
         CauseReport report = Search(Errands, FirstFailing(Errands, Fragile));
         Assert.Equal(new MadeChoice("errand.luck", 0, 0, 3, 1), report.Sealed?.Choice);
@@ -43,7 +43,7 @@ public sealed class CauseSearchTests
     }
 
     [Fact]
-    public void Of_choices_of_one_kind_it_is_the_one_that_matters_and_the_event_before_it_is_shown()
+    public void The_deciding_choice_is_found_among_similar_ones_and_shown_with_the_preceding_event()
     {
         CauseReport report = Search(Dice, FirstFailing(Dice, new DicePlan { Dice = [6, 5, 4] }));
         Assert.Equal(new MadeChoice("dice.throw", 0, 2, 4, 0), report.Sealed?.Choice);
@@ -51,9 +51,9 @@ public sealed class CauseSearchTests
     }
 
     [Fact]
-    public void What_only_other_seeds_fail_without_is_not_needed()
+    public void A_plan_part_is_not_needed_if_other_seeds_fail_without_it()
     {
-        // The die before the last was thrown too, and did not show its least side.
+        // Find a seed that fails with both dice, but not with the first die alone.
         CauseReport report = Search(
             Dice, Enumerable.Range(1, 1000).Select(seed => FailingCase.Of((ulong)seed, new DicePlan { Dice = [3, 2] })).First(candidate =>
             Fails(Dice, candidate) && !Fails(Dice, candidate with { Plan = new DicePlan { Dice = [3] } })));
@@ -63,7 +63,7 @@ public sealed class CauseSearchTests
     }
 
     [Fact]
-    public void A_plan_that_leads_there_whatever_is_chosen_is_sealed_by_no_choice()
+    public void A_plan_that_always_fails_has_no_deciding_choice()
     {
         CauseReport report = Search(Errands, FailingCase.Of(1, new ErrandPlan { Couriers = 1 }));
         Assert.True(report.IsOfThePlan);
@@ -86,7 +86,7 @@ public sealed class CauseSearchTests
                 .Run(TestContext.Current.CancellationToken));
 
     [Fact]
-    public void When_the_time_is_up_there_is_what_it_has()
+    public void A_timeout_returns_a_partial_result()
     {
         CauseReport report = new CauseSearch(Errands, FirstFailing(Errands, Fragile), new CauseOptions { Time = TimeSpan.FromTicks(1) })
             .Run(TestContext.Current.CancellationToken)!;

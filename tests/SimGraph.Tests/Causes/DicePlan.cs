@@ -1,6 +1,6 @@
 namespace SimGraph.Tests.Causes;
 
-/// <summary>Dice with so many sides, thrown one after the other.</summary>
+/// <summary>The number of sides of each die, in the order in which the dice are thrown.</summary>
 public sealed record DicePlan
 {
     public IReadOnlyList<int> Dice { get; init; } = [];

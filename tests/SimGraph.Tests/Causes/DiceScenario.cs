@@ -6,7 +6,7 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Tests.Causes;
 
 /// <summary>
-/// Fails when the last die shows its least side: any of the dice can be taken away, but not all, and only the last throw decides.
+/// Fails when the last die shows its lowest face. Any die can be removed as long as one remains, and only the last throw decides.
 /// </summary>
 public sealed class DiceScenario : PlannedScenario<DicePlan>
 {

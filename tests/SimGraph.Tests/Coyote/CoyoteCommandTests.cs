@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Coyote;
 
-/// <summary>A failure that Coyote's engine found is an artifact like any other, and its own trace replays too.</summary>
+/// <summary>A failure that Coyote's engine finds is saved as an ordinary artifact, and its Coyote trace can be replayed too.</summary>
 public sealed class CoyoteCommandTests
 {
     private static readonly IScenario[] Scenarios = [ExplorationScenario.LostUpdate(), ExplorationScenario.Sound()];
@@ -13,7 +13,7 @@ public sealed class CoyoteCommandTests
     [Theory]
     [InlineData("random", "coyote")]
     [InlineData("q-learning", "coyote-q-learning")]
-    public void What_it_finds_comes_back_from_the_recording_and_from_its_trace(string strategy, string mark)
+    public void A_finding_is_reproduced_from_its_recording_and_from_its_trace(string strategy, string mark)
     {
         using var folder = new TemporaryFolder();
         CommandRun found = CommandRun.Of(
@@ -44,7 +44,7 @@ public sealed class CoyoteCommandTests
     }
 
     [Fact]
-    public void What_holds_holds_under_it_too()
+    public void A_correct_scenario_passes_under_Coyote()
     {
         CommandRun run = CommandRun.Of(Scenarios, "coyote", "--scenario", "sound", "--runs", "20");
         Assert.Equal(0, run.ExitCode);
@@ -56,7 +56,7 @@ public sealed class CoyoteCommandTests
     [InlineData("coyote --scenario sound --strategy wild")]
     [InlineData("coyote --scenario sound --runs 0")]
     [InlineData("repro missing.trace --scenario sound")]
-    public void A_mistake_gives_one_line_and_exit_code_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
 
     private static string HashIn(CommandRun run) =>
         run.Out.Split('\n').Single(static line => line.TrimStart().StartsWith("hash ", StringComparison.Ordinal));

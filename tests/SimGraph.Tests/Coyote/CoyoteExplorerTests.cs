@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Coyote;
 
-/// <summary>Coyote's engine answers every choice of whole simulated runs, un-rewritten.</summary>
+/// <summary>Coyote's engine makes every choice of a simulated run, without rewriting the code.</summary>
 public sealed class CoyoteExplorerTests
 {
     [Fact]
@@ -28,7 +28,7 @@ public sealed class CoyoteExplorerTests
             Assert.Equal(found.Result.Steps, replayed.Result.Steps);
         }
 
-        // The same choices without Coyote.
+        // Replay the same choices without Coyote.
         Assert.Equal(found.Result.Hash, Run(new ReplayChoices(found.Choices!), LostUpdateAsync).Hash);
     }
 
@@ -39,13 +39,13 @@ public sealed class CoyoteExplorerTests
         Assert.Equal(first, Hashes(seed: 9));
         Assert.NotEqual(first, Hashes(seed: 1000));
 
-        // Seeds are consecutive, whatever the number of runs before.
+        // Runs use consecutive seeds, and a run does not depend on the runs before it.
         Assert.Equal(first[13], Hashes(seed: 9 + 13)[0]);
         Assert.True(first.Distinct().Count() > 1);
     }
 
     [Fact]
-    public void A_program_without_the_bug_holds_in_every_run()
+    public void A_program_without_the_bug_passes_every_run()
     {
         CoyoteFinding finding = Explore(new CoyoteOptions { Runs = 100 }, choices => Run(choices, NoLostUpdateAsync));
         Assert.Null(finding.Report);
@@ -59,7 +59,7 @@ public sealed class CoyoteExplorerTests
     [InlineData(1U << 31)]
     [InlineData((1U << 31) + 12_345)]
     [InlineData(uint.MaxValue)]
-    public void Every_bound_is_kept_and_large_ones_are_reached(uint bound)
+    public void Choices_stay_below_their_bound_and_reach_large_values(uint bound)
     {
         uint largest = 0;
         CoyoteFinding finding = Explore(new CoyoteOptions { Runs = 8 }, choices => Run(choices, (world, _) =>
@@ -100,7 +100,7 @@ public sealed class CoyoteExplorerTests
 
     private static Task LostUpdateAsync(World world, IPlatform platform) => UpdateAsync(platform, isAtomic: false);
 
-    /// <summary>Four tasks add one to a register at random times; the broken ones wait between reading and writing.</summary>
+    /// <summary>Four tasks increment a register at random times. Unless atomic, they wait between the read and the write.</summary>
     private static async Task UpdateAsync(IPlatform platform, bool isAtomic)
     {
         int register = 0;

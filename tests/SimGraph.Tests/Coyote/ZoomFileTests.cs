@@ -4,7 +4,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Coyote;
 
-/// <summary>The files of a zoom come back as they were, and say what is wrong with them.</summary>
 public sealed class ZoomFileTests
 {
     private static readonly ZoomFile File = new(
@@ -27,7 +26,7 @@ public sealed class ZoomFileTests
         ]);
 
     [Fact]
-    public void A_file_comes_back_as_it_was()
+    public void A_file_round_trips()
     {
         string text = File.ToText();
         ZoomFile read = ZoomFile.Parse(text);
@@ -50,7 +49,7 @@ public sealed class ZoomFileTests
     [InlineData("\"caller\":\"replica-1/loop#7\"", "\"caller\":null", "line 3: ")]
     [InlineData("\"call\":\"append\",", "", "line 3: ")]
     [InlineData("{\"number\":5", "number 5", "line 3: ")]
-    public void A_damaged_file_says_where(string good, string bad, string problem)
+    public void A_damaged_file_is_refused_with_its_line_number(string good, string bad, string problem)
     {
         string text = File.ToText();
         Assert.Contains(good, text, StringComparison.Ordinal);
@@ -59,7 +58,7 @@ public sealed class ZoomFileTests
     }
 
     [Fact]
-    public void A_verdict_comes_back_as_it_was()
+    public void A_verdict_round_trips()
     {
         ZoomVerdict[] verdicts = [new(100, null, null), new(7, "/a/b.trace", "Deadlock.\n  at X")];
         foreach (ZoomVerdict verdict in verdicts)
@@ -75,7 +74,7 @@ public sealed class ZoomFileTests
     [InlineData(null)]
     [InlineData("{}")]
     [InlineData("{\"a\":1}\n{\"b\":2}")]
-    public void A_trace_keeps_what_its_scenario_was_made_from(string? input)
+    public void A_trace_keeps_the_input_of_its_scenario(string? input)
     {
         CoyoteTrace trace = new()
         {

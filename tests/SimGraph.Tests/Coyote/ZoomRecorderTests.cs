@@ -6,13 +6,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Coyote;
 
-/// <summary>Of all calls of a run, those of one component in a window are kept, with what they waited for.</summary>
+/// <summary>The recorder keeps the calls to one component within a window of steps, and the order in which they completed.</summary>
 public sealed class ZoomRecorderTests
 {
     private readonly TaskCompletionSource _answer = new();
 
     [Fact]
-    public void Only_calls_of_the_component_in_the_window_are_kept_and_others_are_known()
+    public void Only_calls_to_the_component_in_the_window_are_kept_and_other_components_are_listed()
     {
         var recorder = new ZoomRecorder("m", "wal", from: 10, until: 20, callsMax: 100);
         recorder.Hear(Input(1, ZoomCall.Open));
@@ -28,7 +28,7 @@ public sealed class ZoomRecorderTests
     }
 
     [Fact]
-    public void Of_too_many_calls_the_newest_are_kept_and_lives_without_any_are_not()
+    public void Over_the_limit_the_newest_calls_are_kept_and_boots_without_calls_are_dropped()
     {
         var recorder = new ZoomRecorder("m", "wal", from: 0, until: long.MaxValue, callsMax: 2);
         recorder.Hear(Input(1, ZoomCall.Open));
@@ -43,7 +43,7 @@ public sealed class ZoomRecorderTests
     }
 
     [Fact]
-    public void A_life_that_began_before_the_window_begins_where_the_component_stood()
+    public void A_boot_before_the_window_opens_at_the_last_position_of_the_component()
     {
         var recorder = new ZoomRecorder("m", "wal", from: 10, until: 20, callsMax: 1);
         recorder.Hear(Input(1, ZoomCall.Open, 0));
@@ -58,7 +58,7 @@ public sealed class ZoomRecorderTests
     }
 
     [Fact]
-    public void A_call_is_kept_with_the_first_one_before_which_it_had_ended()
+    public void A_call_records_the_first_call_that_began_after_it_ended()
     {
         var cancelled = new CancellationToken(canceled: true);
         var recorder = new ZoomRecorder("m", "wal", from: 0, until: long.MaxValue, callsMax: 100);

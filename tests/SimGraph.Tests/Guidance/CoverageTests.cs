@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Guidance;
 public sealed class CoverageTests
 {
     [Fact]
-    public void The_order_of_events_on_a_machine_is_seen_and_other_machines_between_them_are_not()
+    public void Pairs_reflect_the_order_of_events_per_machine_and_ignore_other_machines()
     {
         Assert.NotEqual(Pairs((1, "a"), (1, "b")), Pairs((1, "b"), (1, "a")));
         Assert.Equal(Pairs((1, "a"), (1, "b"), (2, "a")), Pairs((1, "a"), (2, "a"), (1, "b")));
@@ -15,7 +15,7 @@ public sealed class CoverageTests
     }
 
     [Fact]
-    public void Once_is_less_than_often_and_often_is_not_counted_exactly()
+    public void Visit_counts_are_grouped_into_coarse_levels()
     {
         int[] once = Levels(1);
         Assert.NotEqual(once, Levels(3));
@@ -25,7 +25,7 @@ public sealed class CoverageTests
     }
 
     [Fact]
-    public void Probes_events_and_log_messages_are_places_and_the_run_stays_what_it_is()
+    public void Probes_and_events_count_as_coverage_without_changing_the_run()
     {
         (ulong hash, int none) = Run(coverage: null);
         var coverage = new Coverage();

@@ -10,7 +10,7 @@ public sealed class GuideCommandTests
     private static readonly IScenario[] Scenarios = [new StairScenario(), ExplorationScenario.Sound()];
 
     [Fact]
-    public void What_a_variant_shows_is_recorded_comes_back_and_shrinks()
+    public void A_failure_of_a_variant_is_recorded_reproduced_and_shrunk()
     {
         using var folder = new TemporaryFolder();
         CommandRun guided = CommandRun.Of(Scenarios, "guide", "--scenario", "stairs", "--runs", "2000", "--artifacts", folder.Path);
@@ -25,7 +25,7 @@ public sealed class GuideCommandTests
     }
 
     [Fact]
-    public void It_says_what_may_be_left()
+    public void The_command_estimates_the_remaining_coverage()
     {
         CommandRun flat = CommandRun.Of(
             Scenarios, "guide", "--scenario", "stairs", "--until-flat", "100", "--fresh", "100", "--jobs", "1");
@@ -42,5 +42,5 @@ public sealed class GuideCommandTests
     [InlineData("guide --scenario stairs --fresh 101")]
     [InlineData("guide --scenario stairs --runs 0")]
     [InlineData("guide --scenario stairs --until-flat many")]
-    public void A_mistake_gives_one_line_and_exit_code_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
 }

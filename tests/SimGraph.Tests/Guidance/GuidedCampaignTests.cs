@@ -11,7 +11,7 @@ public sealed class GuidedCampaignTests
     private static readonly StairScenario Stairs = new();
 
     [Fact]
-    public void It_reaches_by_steps_what_no_fresh_run_does()
+    public void Guidance_finds_a_failure_that_fresh_runs_miss()
     {
         GuidedReport blind = Explore(new GuidedOptions { Runs = 2_000, FreshPercent = 100 });
         Assert.Empty(blind.Findings);
@@ -38,7 +38,7 @@ public sealed class GuidedCampaignTests
     }
 
     [Fact]
-    public void Fresh_runs_are_those_of_the_seeds()
+    public void Fresh_runs_equal_ordinary_runs_of_the_same_seeds()
     {
         GuidedReport report = Explore(new GuidedOptions { FromSeed = 7, Runs = 20, FreshPercent = 100 });
         ulong hash = Enumerable.Range(7, 20).Aggregate(
@@ -47,7 +47,7 @@ public sealed class GuidedCampaignTests
     }
 
     [Fact]
-    public void It_ends_when_nothing_new_comes_any_more()
+    public void The_campaign_ends_when_coverage_stops_growing()
     {
         GuidedReport report = Explore(new GuidedOptions { FlatRuns = 50, FreshPercent = 100 });
         Assert.True(report.IsFlat);

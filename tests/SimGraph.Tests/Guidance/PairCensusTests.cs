@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Guidance;
 public sealed class PairCensusTests
 {
     [Fact]
-    public void What_was_seen_once_says_how_much_is_unseen()
+    public void Pairs_seen_once_give_an_estimate_of_the_unseen_pairs()
     {
         var census = new PairCensus();
         Assert.Equal(1, census.NewChance);
@@ -15,14 +15,14 @@ public sealed class PairCensusTests
         census.Add([3, 2]);
         census.Add([2]);
 
-        // Once: 1 and 5. Twice: 3.
+        // Pairs 1 and 5 were seen once, and pair 3 twice.
         Assert.Equal((4L, 4), (census.Runs, census.Pairs));
         Assert.Equal(2.0 / 4, census.NewChance);
         Assert.Equal(2.0 * 2 / (2 * 1), census.UnseenLeast);
     }
 
     [Fact]
-    public void When_everything_was_seen_often_nothing_new_is_to_be_expected()
+    public void No_new_pairs_are_expected_when_all_were_seen_often()
     {
         var census = new PairCensus();
         for (int i = 0; i < 10; i++)

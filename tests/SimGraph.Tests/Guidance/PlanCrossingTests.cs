@@ -18,7 +18,7 @@ public sealed class PlanCrossingTests
     };
 
     [Fact]
-    public void Lines_of_a_script_are_mixed_in_the_order_of_their_times_and_numbers_stay()
+    public void Crossing_merges_script_lines_in_time_order_and_keeps_scalar_values()
     {
         StairPlan[] crossed =
             [.. Enumerable.Range(1, 200)

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Tests.Guidance;
 
-/// <summary>One run climbs a few steps of a stair, and says so at each; the last step is far above what any drawn plan climbs.</summary>
+/// <summary>A run climbs a few stairs and hits a probe on each. The top is far higher than any generated plan climbs.</summary>
 public sealed class StairScenario : PlannedScenario<StairPlan>
 {
     public const string Top = "stairs.top";

@@ -3,9 +3,9 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
-#pragma warning disable CA1050 // Programs of top-level statements declare their types so, and what is written of them must compile, too.
+#pragma warning disable CA1050 // Top-level programs have types without a namespace; code generated for them must compile too.
 
-/// <summary>Types that are named in unusual ways, and lists of all kinds.</summary>
+/// <summary>Types with unusual names (nested, generic, without a namespace), and many kinds of lists.</summary>
 public static class Bakery
 {
     public enum Size
@@ -27,7 +27,7 @@ public static class Bakery
         public IEnumerable<int> Counts => [Today.Count, Tomorrow.Length, Monday.Length, Tuesday.Count, Wednesday.Count, Thursday.Count];
     }
 
-    /// <summary>Fails while each list has an item.</summary>
+    /// <summary>Fails if every list has at least one item.</summary>
     public sealed class Scenario<TBaker> : PlannedScenario<Plan>
     {
         public override string Name => "bakery";

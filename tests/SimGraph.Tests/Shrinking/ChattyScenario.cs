@@ -6,7 +6,7 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Tests.Shrinking;
 
-/// <summary>Two machines talk over a bad network, and the run fails whatever the network does.</summary>
+/// <summary>Two machines communicate over a faulty network, and the run fails regardless of the faults.</summary>
 public sealed class ChattyScenario : PlannedScenario<NightWatchPlan>
 {
     private const int Messages = 20;

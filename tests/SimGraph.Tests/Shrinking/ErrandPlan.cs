@@ -2,7 +2,7 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Tests.Shrinking;
 
-/// <summary>A plan with everything that plans are made of.</summary>
+/// <summary>A plan with every kind of member that plans can have.</summary>
 public sealed record ErrandPlan
 {
     [ShrinksToLeast(1)]

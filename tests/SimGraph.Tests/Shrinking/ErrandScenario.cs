@@ -5,15 +5,15 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Tests.Shrinking;
 
 /// <summary>
-/// Two couriers or more break what is fragile on a road with holes, if they have bad luck; one alone fails in another way; none at all is
-/// refused.
+/// With two or more couriers, a fragile errand, a road with holes and bad luck, the run fails with <see cref="Broken"/>. A single courier
+/// causes a different violation, and a plan without couriers is rejected.
 /// </summary>
 public sealed class ErrandScenario : PlannedScenario<ErrandPlan>
 {
     public const string Broken = "errand.broken";
     private const uint BadLuck = 1;
 
-    /// <summary>A seed with a rich plan that ends in <see cref="Broken"/>.</summary>
+    /// <summary>A seed whose large plan fails with <see cref="Broken"/>.</summary>
     public static ulong FailingSeed { get; } = Enumerable.Range(1, 1000).Select(static seed => (ulong)seed).First(static seed =>
         new ErrandScenario().Run(new ScenarioRequest { Seed = seed }).Result.Violation?.Name == Broken);
 

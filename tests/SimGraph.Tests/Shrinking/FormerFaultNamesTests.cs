@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Shrinking;
 
-/// <summary>The plans here are spelled as <c>shrink</c> of 9039a12e writes them.</summary>
+/// <summary>These plans use the fault names that <c>shrink</c> wrote at commit 9039a12e.</summary>
 public sealed class FormerFaultNamesTests
 {
     [Fact]
@@ -55,7 +55,7 @@ public sealed class FormerFaultNamesTests
     }
 
     [Fact]
-    public void A_recorded_plan_may_have_a_former_name_but_no_unknown_one()
+    public void A_recorded_plan_may_use_a_former_name_but_not_an_unknown_one()
     {
         static object Read(string kind) => PlanText.Read(
             $$"""{"At":"00:00:01","Kind":{{kind}},"Node":0,"Duration":"00:00:01","Amount":0}""", typeof(DiscoveryFault));

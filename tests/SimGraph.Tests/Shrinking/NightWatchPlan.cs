@@ -2,7 +2,6 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Tests.Shrinking;
 
-/// <summary>How long somebody watches.</summary>
 public sealed record NightWatchPlan
 {
     [ShrinksToLeast(1)]

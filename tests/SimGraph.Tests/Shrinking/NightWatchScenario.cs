@@ -5,8 +5,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Tests.Shrinking;
 
 /// <summary>
-/// Somebody watches, and may fall asleep in any millisecond: the failure needs luck and nothing else, so a short watch shows it as well as
-/// a long one. Counts what all its runs cost.
+/// A guard can fall asleep in any millisecond. The failure depends only on chance, so a short watch can show it as well as a long one. The
+/// scenario counts the total cost of its runs.
 /// </summary>
 public sealed class NightWatchScenario : PlannedScenario<NightWatchPlan>
 {

@@ -12,7 +12,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Shrinking;
 
-/// <summary>Plans as texts, as code, and in artifacts.</summary>
+/// <summary>Tests the serialization of plans as text, as C# code and in artifacts.</summary>
 public sealed class PlanTests
 {
     private const int Seeds = 50;
@@ -22,7 +22,7 @@ public sealed class PlanTests
 
     [Theory]
     [MemberData(nameof(Planned))]
-    public void A_plan_that_was_written_and_read_makes_the_same_run(string name)
+    public void A_round_tripped_plan_produces_the_same_run(string name)
     {
         IPlannedScenario scenario = ScenarioCatalog.All.OfType<IPlannedScenario>().Single(candidate => candidate.Name == name);
         for (ulong seed = 1; seed <= Seeds; seed++)
@@ -41,14 +41,14 @@ public sealed class PlanTests
     [InlineData("{")]
     [InlineData("null")]
     [InlineData("""{ "Nodes": "three" }""")]
-    public void A_text_that_is_no_plan_is_refused(string text) =>
+    public void Text_that_is_not_a_plan_is_refused(string text) =>
         Assert.Throws<FormatException>(() => PlanText.Read(text, typeof(ClusterPlan)));
 
     [Fact]
     public void A_plan_is_written_as_a_test_that_compiles() => AssertIsWritten(new ClusterScenario(), Case(), "WrittenRegression");
 
     [Fact]
-    public void So_is_one_of_generic_and_nested_types_without_a_namespace()
+    public void A_plan_with_generic_nested_and_global_types_is_written_as_a_test_that_compiles()
     {
         var plan = new Bakery.Plan(
             [new Bakery.Order<string>("rye \"new\"\n", TimeSpan.Zero)],
@@ -62,7 +62,7 @@ public sealed class PlanTests
     }
 
     [Fact]
-    public void A_run_of_a_plan_is_recorded_with_it_and_comes_back()
+    public void A_recording_includes_its_plan_and_replays()
     {
         using var folder = new TemporaryFolder();
         var scenario = new ClusterScenario();
@@ -78,7 +78,7 @@ public sealed class PlanTests
         Assert.Throws<ArtifactException>(() => Replay.Run(ExplorationScenario.Sound(), artifact, new ScenarioRequest { Seed = 0 }));
     }
 
-    /// <summary>The file is compiled with the tests, and is a test itself: what is written is C# that runs.</summary>
+    /// <summary>The expected file is itself compiled and run as a test, which proves that the generated C# works.</summary>
     private static void AssertIsWritten(IPlannedScenario scenario, FailingCase failing, string name)
     {
         var violation = new Violation(ViolationClass.Safety, "some.check", "1 < 2 & more\nand a second line", 1, TimeSpan.Zero);

@@ -11,7 +11,7 @@ public sealed class ShrinkCommandTests
     private static readonly IScenario[] Scenarios = [new ErrandScenario(), ExplorationScenario.Sound()];
 
     [Fact]
-    public void A_seed_becomes_a_recording_and_a_test_and_the_recording_comes_back()
+    public void Shrinking_a_seed_writes_a_test_and_a_recording_that_replays()
     {
         using var folder = new TemporaryFolder();
         string test = Path.Join(folder.Path, "Bug-1.cs");
@@ -44,5 +44,5 @@ public sealed class ShrinkCommandTests
     [InlineData("shrink 1 --scenario errands --time soon")]
     [InlineData("shrink 1 --scenario errands --jobs 0")]
     [InlineData("shrink 1 --scenario nothing")]
-    public void A_mistake_gives_one_line_and_exit_code_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
 }

@@ -10,7 +10,7 @@ public sealed class ShrinkerTests
     private static readonly ErrandScenario Scenario = new();
 
     [Fact]
-    public void What_is_left_is_what_the_failure_needs()
+    public void Only_the_parts_that_the_failure_needs_remain()
     {
         ShrinkReport report = Shrink(jobs: 2)!;
         var plan = (ErrandPlan)report.Smallest.Plan;
@@ -61,7 +61,7 @@ public sealed class ShrinkerTests
     }
 
     [Fact]
-    public void What_a_small_world_shows_too_is_not_searched_in_large_ones()
+    public void Small_plans_are_tried_before_large_ones()
     {
         var scenario = new NightWatchScenario();
         (ulong seed, long first) = FindLateFailure(scenario);
@@ -82,7 +82,7 @@ public sealed class ShrinkerTests
                 .Run(TestContext.Current.CancellationToken));
 
     [Fact]
-    public void When_the_time_is_up_there_is_what_it_has()
+    public void A_timeout_returns_a_partial_result()
     {
         FailingCase failing = Failing();
         ShrinkReport report = new Shrinker(Scenario, failing, new ShrinkOptions { Time = TimeSpan.FromTicks(1) })
@@ -92,7 +92,7 @@ public sealed class ShrinkerTests
     }
 
     [Fact]
-    public void Fixed_sites_answer_as_they_are_told_and_the_others_as_before()
+    public void Fixed_sites_return_their_fixed_answers_and_other_sites_are_unaffected()
     {
         const ulong Seed = 5;
         var choices = new PlanChoices(FixedSites.Of(Seed, ("plan.low", FixedAnswer.Least), ("plan.high", FixedAnswer.Largest)));

@@ -55,7 +55,7 @@ public sealed class CommandLineTests
     [InlineData("mutants C01")]
     [InlineData("mutants --list --fast")]
     [InlineData("mutants --list --tests")]
-    public void A_mistake_gives_one_line_and_exit_code_1(string line)
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line)
     {
         CommandRun run = CommandRun.Of(Scenarios, line.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         Assert.Equal(1, run.ExitCode);
@@ -72,7 +72,7 @@ public sealed class CommandLineTests
     [InlineData(ViolationClass.Nondeterminism, 5)]
     [InlineData(ViolationClass.Unhandled, 6)]
     [InlineData(ViolationClass.Harness, 7)]
-    public void The_exit_code_is_that_of_the_class(ViolationClass violationClass, int exitCode)
+    public void The_exit_code_matches_the_violation_class(ViolationClass violationClass, int exitCode)
     {
         using var folder = new TemporaryFolder();
         IScenario[] scenarios = [ExplorationScenario.Failing(violationClass)];
@@ -92,7 +92,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public void A_campaign_that_holds_says_what_it_did()
+    public void A_passing_campaign_prints_its_summary()
     {
         CommandRun run = CommandRun.Of(Scenarios, "run", "--scenario", "sound", "--seeds", "300", "--jobs", "2");
         Assert.Equal((0, string.Empty), (run.ExitCode, run.Error));
@@ -133,7 +133,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public void Repro_prints_one_line_an_event_in_fixed_columns_and_the_same_every_time()
+    public void Repro_prints_one_line_per_event_in_fixed_columns_deterministically()
     {
         CommandRun run = CommandRun.Of(Scenarios, "repro", "1", "--scenario", "sound", "--twice");
         string[] lines = run.Out.Split('\n');
@@ -153,7 +153,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public void A_picture_of_a_failed_run_leads_from_its_beginning_to_its_violation()
+    public void A_picture_of_a_failed_run_highlights_the_path_to_its_violation()
     {
         using var folder = new TemporaryFolder();
         string page = Path.Combine(folder.Path, "run.html");
@@ -170,14 +170,14 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public void Repro_stops_before_the_step_that_it_is_told()
+    public void Repro_stops_before_the_given_step()
     {
-        CommandRun whole = CommandRun.Of(Scenarios, "repro", "1", "--scenario", "sound", "--no-events");
+        CommandRun full = CommandRun.Of(Scenarios, "repro", "1", "--scenario", "sound", "--no-events");
         CommandRun part = CommandRun.Of(Scenarios, "repro", "1", "--scenario", "sound", "--until", "4", "--no-events");
         Assert.Equal(0, part.ExitCode);
         Assert.Contains("Stopped before step 4", part.Out, StringComparison.Ordinal);
         Assert.Contains("run        4 steps", part.Out, StringComparison.Ordinal);
-        Assert.DoesNotContain("run        4 steps", whole.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("run        4 steps", full.Out, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -209,7 +209,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public void A_damaged_artifact_is_one_line_and_exit_code_1()
+    public void A_damaged_artifact_prints_one_line_and_exits_with_1()
     {
         using var folder = new TemporaryFolder();
         string path = Path.Combine(folder.Path, "damaged.simgraph");
@@ -228,7 +228,7 @@ public sealed class CommandLineTests
     [InlineData("bench replication --help", "--clients")]
     [InlineData("mutants --help", "--markdown")]
     [InlineData("scenarios", "lost-update  for tests: lost-update")]
-    public void Help_teaches(string line, string expected)
+    public void Help_contains_the_expected_text(string line, string expected)
     {
         CommandRun run = CommandRun.Of(Scenarios, line.Split(' '));
         Assert.Equal((0, string.Empty), (run.ExitCode, run.Error));
@@ -270,7 +270,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public void An_interrupted_storage_benchmark_says_so_and_leaves_no_file()
+    public void An_interrupted_storage_benchmark_reports_the_interrupt_and_leaves_no_file()
     {
         using var folder = new TemporaryFolder();
         CommandRun run = CommandRun.Of(

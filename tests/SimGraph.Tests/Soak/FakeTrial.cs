@@ -2,7 +2,7 @@ using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Tests.Soak;
 
-/// <summary>Knows what becomes of each defect beforehand.</summary>
+/// <summary>Returns a predefined outcome for each defect.</summary>
 internal sealed class FakeTrial(params DefectOutcome[] outcomes) : IDefectTrial
 {
     private bool _prepared;

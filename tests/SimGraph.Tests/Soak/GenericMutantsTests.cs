@@ -14,7 +14,7 @@ public sealed class GenericMutantsTests
     private static readonly IReadOnlyList<Mutation> All = Catalogue.FindAll(MutationArea.All);
 
     [Fact]
-    public void There_are_places_for_every_mistake_and_each_has_a_name_of_its_own()
+    public void Every_operator_has_mutations_and_every_mutation_has_a_unique_id()
     {
         Assert.Equal(Enum.GetValues<MutationOperator>(), All.Select(mutation => mutation.Operator).Distinct().Order());
         Assert.Equal(MutationArea.All, All.Select(mutation => mutation.Area).Distinct());
@@ -37,7 +37,7 @@ public sealed class GenericMutantsTests
     }
 
     [Fact]
-    public void A_sample_takes_of_everything_and_a_larger_one_begins_with_the_smaller()
+    public void A_sample_covers_all_operators_and_areas_and_is_a_prefix_of_larger_samples()
     {
         IReadOnlyList<Mutation> sample = MutationCatalogue.Sample(All, 150);
         Assert.Equal(150, sample.Distinct().Count());
@@ -49,7 +49,7 @@ public sealed class GenericMutantsTests
     }
 
     [Fact]
-    public void Every_mistake_leaves_code_that_the_runtime_accepts()
+    public void Sampled_mutations_produce_valid_IL()
     {
         using var folder = new TemporaryFolder();
 
@@ -83,7 +83,7 @@ public sealed class GenericMutantsTests
             .OfType<MethodBase>()
             .Where(method => mutation.Method.Contains($"::{method.Name}(", StringComparison.Ordinal));
 
-    /// <summary>Compiles the methods of that name: wrong code is refused with an exception.</summary>
+    /// <summary>JIT-compiles the mutated method and its overloads, and returns their number. Invalid IL throws.</summary>
     private static int Compile(string path, Mutation mutation)
     {
         var context = new AssemblyLoadContext(mutation.Id, isCollectible: true);

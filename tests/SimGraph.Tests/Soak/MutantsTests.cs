@@ -16,7 +16,7 @@ public sealed class MutantsTests
     private static readonly MutantsOptions Options = new(TimeSpan.FromSeconds(60), Jobs: 1, KeepFolder: null);
 
     [Fact]
-    public void Every_patch_has_a_row_and_every_row_a_patch_and_something_that_finds_it()
+    public void The_index_matches_the_patches_and_names_existing_scenarios_and_tests()
     {
         PlantedIndex index = PlantedIndex.Load(RepositoryFiles.Find("properties", "planted"));
         string[] sources = [.. TestProgram.FilesIn(RepositoryFiles.Find(), "*.cs")];
@@ -49,13 +49,13 @@ public sealed class MutantsTests
     [InlineData(
         """[{ "patch": "X01-a", "title": "a", "scenarios": ["s"] }, { "patch": "X02-b", "title": "b", "test": "T.t" }]""",
         "'X02-b' has a row and no patch")]
-    public void A_mistake_in_the_index_is_named(string json, string expected)
+    public void An_error_in_the_index_is_reported(string json, string expected)
     {
         using var folder = new TemporaryFolder();
         File.WriteAllText(Path.Combine(folder.Path, "X01-a.patch"), string.Empty);
         File.WriteAllText(Path.Combine(folder.Path, PlantedIndex.FileName), json);
-        UsageException mistake = Assert.Throws<UsageException>(() => PlantedIndex.Load(folder.Path));
-        Assert.Contains(expected, mistake.Message, StringComparison.Ordinal);
+        UsageException error = Assert.Throws<UsageException>(() => PlantedIndex.Load(folder.Path));
+        Assert.Contains(expected, error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -73,7 +73,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public void Outside_of_a_checkout_there_is_nothing_to_plant_in()
+    public void Planting_defects_requires_a_checkout()
     {
         using var folder = new TemporaryFolder();
         Assert.StartsWith(
@@ -83,7 +83,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public void A_folder_to_keep_must_be_new_and_another_one_goes_with_what_is_in_it()
+    public void A_kept_workspace_must_be_new_and_a_temporary_workspace_is_deleted()
     {
         using var folder = new TemporaryFolder();
         string kept = Path.Combine(folder.Path, "kept");
@@ -98,7 +98,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public async Task When_all_are_found_the_table_says_as_what_and_the_targets_are_met()
+    public async Task When_all_defects_are_found_the_table_lists_their_violations_and_the_targets_are_met()
     {
         (int exitCode, string output) = await RunAsync(
             new FakeTrial(
@@ -127,7 +127,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public async Task One_that_survives_gives_exit_code_2_and_misses_the_target()
+    public async Task A_surviving_defect_gives_exit_code_2_and_misses_the_target()
     {
         (int exitCode, string output) = await RunAsync(
             new FakeTrial(
@@ -143,7 +143,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public async Task One_that_its_test_passes_has_survived()
+    public async Task A_defect_survives_if_its_test_passes()
     {
         (int exitCode, string output) = await RunAsync(
             new FakeTrial(Tested("X01-a", DefectVerdict.Survived), Tested("X02-b", DefectVerdict.FoundByTest)));
@@ -155,7 +155,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public async Task One_that_cannot_be_tried_is_no_success()
+    public async Task A_defect_that_cannot_be_tried_fails_the_command()
     {
         (int exitCode, string output) = await RunAsync(
             new FakeTrial(NotTried("X01-a"), Found("X02-b", ViolationClass.Unhandled, "Exception", seed: 1, cpuSeconds: 1)));
@@ -164,7 +164,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public async Task An_interrupt_shows_what_was_done_until_then_and_ends_with_130()
+    public async Task An_interrupt_prints_partial_results_and_exits_with_130()
     {
         using var interrupt = new CancellationTokenSource();
         var trial = new FakeTrial(
@@ -182,7 +182,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public void The_table_for_a_document_escapes_its_cells()
+    public void The_markdown_table_escapes_its_cells()
     {
         DefectOutcome found = Found("X01-a", ViolationClass.Safety, "test.first", seed: 7, cpuSeconds: 2) with { Scenario = "cluster" };
         found = found with { Defect = found.Defect with { Title = "a | b" } };
@@ -196,7 +196,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public async Task What_was_shrunk_is_told_with_its_size_and_in_the_middle()
+    public async Task Shrunk_failures_are_reported_with_their_sizes_and_the_median()
     {
         var small = new ShrinkSummary { Operations = 1, Faults = 0, Steps = 50, Runs = 9, WallSeconds = 3, IsFinished = true };
         DefectOutcome first = Found("X01-a", ViolationClass.Safety, "test.first", seed: 7, cpuSeconds: 2) with { Shrunk = small };
@@ -218,7 +218,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public async Task Campaigns_that_run_out_count_towards_the_time_for_each_find()
+    public async Task Unsuccessful_campaigns_count_towards_the_time_per_find()
     {
         DefectOutcome found = Found("X01-a", ViolationClass.Safety, "test.first", seed: 7, cpuSeconds: 2);
         DefectOutcome missed = found with { Verdict = DefectVerdict.Survived, CpuTime = TimeSpan.FromSeconds(10) };
@@ -230,7 +230,7 @@ public sealed class MutantsTests
     }
 
     [Fact]
-    public void The_list_says_what_explores_each()
+    public void The_list_shows_the_scenario_or_test_of_each_defect()
     {
         using var output = new StringWriter();
         MutantsView.WriteList(

@@ -3,14 +3,14 @@ using System.Reflection.Emit;
 
 namespace SimGraph.Tests.Soak;
 
-/// <summary>Writes assemblies as a user of the command line builds them.</summary>
+/// <summary>Emits assemblies like those that users pass to <c>--assembly</c>.</summary>
 internal static class UserAssembly
 {
-    /// <summary>One with a scenario for each class name.</summary>
-    /// <returns>Its path.</returns>
+    /// <summary>Writes an assembly with one scenario for each class name.</summary>
+    /// <returns>The path of the assembly.</returns>
     public static string Write(string folder, params string[] scenarios) => Write(folder, "My.Tests", version: null, scenarios);
 
-    /// <summary>What lies beside it when it was built with another version of the simulator.</summary>
+    /// <summary>Writes a stand-in simulator assembly, as found next to a user assembly that was built with that version.</summary>
     public static void WriteSimulator(string folder, string version) => Write(folder, "SimGraph.Simulation", version, []);
 
     private static string Write(string folder, string name, string? version, string[] scenarios)

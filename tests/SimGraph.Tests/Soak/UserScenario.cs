@@ -4,7 +4,7 @@ using SimGraph.Tests.Simulation;
 
 namespace SimGraph.Tests.Soak;
 
-/// <summary>The base of scenarios in assemblies that <see cref="UserAssembly"/> writes. It always fails.</summary>
+/// <summary>The base class of the scenarios that <see cref="UserAssembly"/> emits. Every run fails.</summary>
 public abstract class UserScenario : IScenario
 {
     private readonly ExplorationScenario _failing = ExplorationScenario.Failing(ViolationClass.Safety);

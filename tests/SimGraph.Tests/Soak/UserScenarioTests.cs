@@ -29,7 +29,7 @@ public sealed class UserScenarioTests
     }
 
     [Fact]
-    public void What_is_no_assembly_with_scenarios_is_refused()
+    public void A_file_that_is_not_an_assembly_with_valid_scenarios_is_refused()
     {
         using var folder = new TemporaryFolder();
         string text = Path.Combine(folder.Path, "text.dll");
@@ -38,7 +38,7 @@ public sealed class UserScenarioTests
         Refuse(text, "is not a .NET assembly");
         Refuse(UserAssembly.Write(folder.Path), "has no scenario");
 
-        // In a folder of its own: the runtime keeps the file that it has loaded from a path.
+        // Use a separate folder, because the runtime caches a loaded assembly by its path.
         using var other = new TemporaryFolder();
         Refuse(UserAssembly.Write(other.Path, "First", "Second"), "has two scenarios named 'mine': First, Second");
     }

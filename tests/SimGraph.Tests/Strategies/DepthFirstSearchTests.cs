@@ -25,7 +25,7 @@ public sealed class DepthFirstSearchTests
     }
 
     [Fact]
-    public void A_bound_keeps_it_from_late_decisions_and_it_says_so()
+    public void A_decision_bound_limits_the_search_and_is_reported()
     {
         var program = new TinyProgram(tasks: 2, yields: 2);
         StrategyReport report = Search(program, new StrategyOptions { DecisionsMax = 2 });
@@ -36,7 +36,7 @@ public sealed class DepthFirstSearchTests
     }
 
     [Fact]
-    public void A_program_that_is_no_function_of_its_choices_is_noticed()
+    public void A_nondeterministic_program_is_detected()
     {
         var search = new DepthFirstSearch(decisionsMax: 100);
         TinyProgram.OrderOf(2, 1, search.Begin(1));

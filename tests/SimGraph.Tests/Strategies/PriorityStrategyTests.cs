@@ -9,14 +9,14 @@ namespace SimGraph.Tests.Strategies;
 
 public sealed class PriorityStrategyTests
 {
-    /// <summary>One step before the tasks of a tiny program begin.</summary>
+    /// <summary>The number of steps before the tasks of a <see cref="TinyProgram"/> start.</summary>
     private const int StepsBefore = 1;
     private const int Tasks = 3;
     private const int Yields = 9;
     private const int StepsOfTasks = Tasks * (Yields + 1);
 
     [Fact]
-    public void Change_points_lie_where_they_were_drawn_and_nowhere_else_is_a_task_preempted()
+    public void Tasks_are_preempted_only_at_the_drawn_change_points()
     {
         var seen = new HashSet<long>();
         for (ulong seed = 0; seed < 300; seed++)
@@ -33,7 +33,7 @@ public sealed class PriorityStrategyTests
             }
         }
 
-        // Everywhere but at the first step of all, and where no second task is left to go on.
+        // Preemption is possible at every step except the first, and except when no other task is left to run.
         Assert.True(seen.Count > StepsOfTasks / 2, $"preempted at {seen.Count} places only");
     }
 
@@ -52,7 +52,7 @@ public sealed class PriorityStrategyTests
     }
 
     [Fact]
-    public void Delays_pass_over_the_task_that_would_run_and_without_them_the_schedule_is_one()
+    public void A_delay_skips_the_next_task_and_without_delays_there_is_one_schedule()
     {
         var orders = new SortedSet<string>(StringComparer.Ordinal);
         for (ulong seed = 0; seed < 50; seed++)
@@ -70,7 +70,7 @@ public sealed class PriorityStrategyTests
     }
 
     [Fact]
-    public void A_task_that_looks_again_and_again_starves_others_under_pct_and_not_under_fair_pct()
+    public void A_spinning_task_starves_others_under_pct_but_not_under_fair_pct()
     {
         var spinning = new InterleavingScenario(new Spinning(), repaired: false);
         StrategyReport unfair = Explore(spinning, StrategyCatalog.Pct);
@@ -81,10 +81,10 @@ public sealed class PriorityStrategyTests
     }
 
     [Fact]
-    public void Partial_order_sampling_draws_anew_only_what_is_on_the_machine_of_the_step()
+    public void Partial_order_sampling_redraws_only_for_tasks_on_the_same_machine()
     {
-        // A draw for each continuation that runs, and one more for each that was ready on the same machine when another ran: none where
-        // each machine has one task.
+        // There is one draw for each continuation that runs, plus a redraw for each continuation that was ready on the same machine when
+        // another ran. With one task per machine there are no redraws.
         (long draws, long steps) = DrawsOfPos(machines: 3, tasksEach: 1);
         Assert.Equal(steps, draws);
         (draws, steps) = DrawsOfPos(machines: 1, tasksEach: 3);
@@ -130,7 +130,7 @@ public sealed class PriorityStrategyTests
         Assert.Null(result.Violation);
     }
 
-    /// <summary>Where the task of the step before has steps left and another goes on.</summary>
+    /// <summary>The steps at which another task runs although the previous task has steps left.</summary>
     private static IEnumerable<long> Preemptions(string order)
     {
         for (int i = 1; i < order.Length; i++)
@@ -142,7 +142,7 @@ public sealed class PriorityStrategyTests
         }
     }
 
-    /// <summary>What a delay at a step makes of aaabbbccc: the task stops there, and is next again when the others have ended.</summary>
+    /// <summary>The order aaabbbccc after a delay at the given step: the delayed task resumes when the others have ended.</summary>
     private static string Delayed(long step)
     {
         const string Order = "aaabbbccc";
@@ -189,10 +189,10 @@ public sealed class PriorityStrategyTests
 
         public int Count { get; private set; }
 
-        public uint Next(ChoiceSite asked, int machine, ulong ordinal, uint bound)
+        public uint Next(ChoiceSite requested, int machine, ulong ordinal, uint bound)
         {
-            Count += asked.Name == site ? 1 : 0;
-            return _seeded.Next(asked, machine, ordinal, bound);
+            Count += requested.Name == site ? 1 : 0;
+            return _seeded.Next(requested, machine, ordinal, bound);
         }
     }
 }

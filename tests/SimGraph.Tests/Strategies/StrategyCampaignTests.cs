@@ -19,7 +19,7 @@ public sealed class StrategyCampaignTests
 
     [Theory]
     [MemberData(nameof(Strategies))]
-    public void Each_strategy_finds_what_it_must_and_says_the_same_when_asked_again(string strategy)
+    public void Each_strategy_finds_the_bug_deterministically(string strategy)
     {
         IScenario bug = InterleavingScenarios.Broken.First(scenario => scenario.Name == "interleavings-lost-wake-up");
         var options = new StrategyCampaignOptions { Strategy = strategy, Seeds = 5_000 };
@@ -55,7 +55,7 @@ public sealed class StrategyCampaignTests
     }
 
     [Fact]
-    public void The_portfolio_takes_turns_and_says_which_strategy_found_what()
+    public void The_portfolio_rotates_strategies_and_reports_findings_per_strategy()
     {
         StrategyCampaignReport report = Explore(
             "interleavings-lost-wake-up", InterleavingScenarios.Broken, StrategyCatalog.Portfolio, seeds: 700, keepGoing: true);
@@ -66,7 +66,7 @@ public sealed class StrategyCampaignTests
     }
 
     [Fact]
-    public void The_strategy_basic_pos_is_what_a_run_does()
+    public void Basic_pos_is_the_strategy_of_an_ordinary_run()
     {
         ExplorationScenario sound = ExplorationScenario.Sound();
         ulong hash = sound.Run(new ScenarioRequest { Seed = 5 }).Result.Hash;
@@ -99,7 +99,7 @@ public sealed class StrategyCampaignTests
     [InlineData("explore --depth 0 --scenario interleavings-aba")]
     [InlineData("explore --seeds 0 --scenario interleavings-aba")]
     [InlineData("bench strategies --trials 0")]
-    public void A_mistake_gives_one_line_and_exit_code_1(string line)
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line)
     {
         CommandRun run = CommandRun.Of(InterleavingScenarios.Broken, line.Split(' '));
         Assert.Equal(1, run.ExitCode);

@@ -7,8 +7,8 @@ using SimGraph.Tests.Simulation;
 namespace SimGraph.Tests.Strategies;
 
 /// <summary>
-/// Tasks that all begin at once and give way a number of times. The scenario itself has a step only before and after them, so their
-/// schedules are all the schedules there are: the multinomial coefficient of their steps, of which each has one more than it gives way.
+/// Starts tasks together that each yield a given number of times. The scenario has steps of its own only before and after them, so the
+/// number of schedules is the multinomial coefficient of the tasks' step counts (yields + 1 each).
 /// </summary>
 internal sealed class TinyProgram(int tasks, int yields) : IScenario
 {
@@ -20,7 +20,7 @@ internal sealed class TinyProgram(int tasks, int yields) : IScenario
 
     public IReadOnlyList<string> RequiredProbes => [];
 
-    /// <summary>The order of steps of each run, a letter for each task.</summary>
+    /// <summary>The step order of each run, with one letter per task.</summary>
     public IReadOnlyList<string> Orders => _orders;
 
     public static string OrderOf(int tasks, int yields, IChoiceSource choices)

@@ -4,7 +4,7 @@ using SimGraph.Tests.Simulation;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
-/// <summary>A scenario whose defects are files in the current folder, so that a commit can add one without a compiler.</summary>
+/// <summary>A scenario whose defects are files in the current folder, so that a commit can add a defect without a rebuild.</summary>
 public sealed class FileDefectsScenario : IScenario
 {
     public const string Message = "<script>|```\0\nsecond line";

@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Soak.Nightly;
 public sealed class FleetTests
 {
     [Fact]
-    public async Task Workers_finish_the_campaign_of_a_killed_one_and_count_each_seed_once()
+    public async Task Workers_finish_the_campaign_of_a_killed_worker_and_count_each_seed_once()
     {
         await using var server = new PostgresServer();
         await server.StartAsync();
@@ -14,7 +14,7 @@ public sealed class FleetTests
         string[] campaign =
             ["--postgres", server.ConnectionString, "--campaign", "night", "--seeds", "210", "--lease", "3s", "--time", "9h"];
 
-        // It dies in its first block, whose seeds are not stored: while it builds the planted defect.
+        // The first worker is killed while it builds the planted defect, before the seeds of its first block are stored.
         project.Write("3.defect", "lost");
         project.Write("index.json", """[{ "patch": "X1-canary", "title": "a canary", "scenarios": ["files"] }]""");
         project.Write("X1-canary.patch", "--- /dev/null\n+++ b/canary\n@@ -0,0 +1 @@\n+canary\n");

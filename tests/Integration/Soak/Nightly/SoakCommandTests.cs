@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
-/// <summary>Sessions as real processes. The first turn always runs seed 1, however slow the machine is.</summary>
+/// <summary>Runs sessions as real processes. The first turn always runs seed 1, however slow the machine is.</summary>
 public sealed class SoakCommandTests : IDisposable
 {
     private readonly SoakProject _project = new();
@@ -12,7 +12,7 @@ public sealed class SoakCommandTests : IDisposable
     public void Dispose() => _project.Dispose();
 
     [Fact]
-    public async Task A_new_failure_is_reported_and_announced_once_and_is_known_to_those_who_merge_it()
+    public async Task A_new_failure_is_announced_once_and_is_known_after_a_merge()
     {
         _project.Write("1.defect", "lost");
         string[] announce = ["--on-new", "echo \"$SIMGRAPH_FAILURE\" >> told"];
@@ -51,7 +51,7 @@ public sealed class SoakCommandTests : IDisposable
         await _project.CommitAsync("plant", "echo lost > 1.defect");
         await _project.SoakAsync(2);
 
-        // The profiles take turns, so two sessions explore both.
+        // The profiles alternate, so two sessions explore both.
         await _project.CommitAsync("branch", "git tag bad && git checkout -q --detach HEAD~");
         await _project.SoakAsync(0);
         Assert.Contains(". 0 clean runs since; fixed after", await _project.SoakAsync(0));
@@ -61,7 +61,7 @@ public sealed class SoakCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_killed_session_continues_and_announces_what_it_had_found()
+    public async Task A_killed_session_resumes_and_announces_its_earlier_findings()
     {
         _project.Write("1.defect", "lost");
         await _project.SoakAsync(137, "--on-new", "kill -9 $PPID");
@@ -117,7 +117,7 @@ public sealed class SoakCommandTests : IDisposable
     }
 
     [Fact]
-    public void Another_file_is_refused_and_stays_as_it_is()
+    public void A_state_file_that_is_not_a_database_is_refused_and_left_unchanged()
     {
         _project.Write("soak.db", "notes");
         CommandRun.Of([], "soak", "--state", _project.PathOf("soak.db")).AssertIsMistake("soak.db");

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
-/// <summary>The folder of a user who runs <c>simgraph soak</c> with <see cref="FileDefectsScenario"/>.</summary>
+/// <summary>A temporary project folder in which <c>simgraph soak</c> runs <see cref="FileDefectsScenario"/>.</summary>
 internal sealed class SoakProject : IDisposable
 {
     private static readonly TimeSpan Limit = RealTime.NoLimit;
@@ -28,7 +28,7 @@ internal sealed class SoakProject : IDisposable
 
     public void Write(string file, string text) => File.WriteAllText(PathOf(file), text);
 
-    /// <summary>Runs a shell command, and commits what it has changed.</summary>
+    /// <summary>Runs a shell command and commits the resulting changes.</summary>
     public async Task CommitAsync(string subject, string change)
     {
         InstalledPrograms.Require("git");

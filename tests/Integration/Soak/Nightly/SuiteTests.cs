@@ -9,7 +9,8 @@ using Xunit;
 namespace SimGraph.Tests.Soak.Nightly;
 
 /// <summary>
-/// Sessions with the real test programs. The checkout's projects build nothing, because other tests run these programs meanwhile.
+/// Runs sessions with the real test programs. The projects of the temporary checkout build nothing, because other tests run these programs
+/// concurrently.
 /// </summary>
 public sealed class SuiteTests : IDisposable
 {
@@ -59,7 +60,7 @@ public sealed class SuiteTests : IDisposable
     [Theory]
     [InlineData("coyote/planted-lost-wakeup", 3, "Only the failing schedule: .*")]
     [InlineData("stops/planted-TasksEnd", 6, "StopPlan .*")]
-    public async Task A_seed_repeats_its_schedule_or_plan_and_another_seed_has_another(string test, int exitCode, string found)
+    public async Task The_seed_determines_the_schedule_or_plan(string test, int exitCode, string found)
     {
         async Task<string> RepeatAsync(string seed) =>
             Regex.Match(await RunAsync(exitCode, "repro", seed, "--scenario", test), found).Value;
@@ -71,7 +72,7 @@ public sealed class SuiteTests : IDisposable
     }
 
     [Fact]
-    public async Task Each_session_continues_after_the_seeds_of_the_one_before()
+    public async Task Each_session_continues_after_the_seeds_of_the_previous_session()
     {
         string[] soak = ["soak", "--scenario", "coyote/operation-gate", "--scenario", "stops/WorkerPool", "--time", "1ms", "--jobs", "2"];
         Assert.Matches(@"(?s)Passed.*coyote: [\d,]+ Coyote schedules.*stops: [\d,]+ FsCheck stop plans", await RunAsync(0, soak));
@@ -89,7 +90,7 @@ public sealed class SuiteTests : IDisposable
     [InlineData("soak --scenario coyote-memory", "has no test program")]
     [InlineData("soak --scenario stops --postgres x --campaign c --seeds 1", "does not support stops")]
     [InlineData("repro 1 --scenario stops", "name one test")]
-    public async Task A_wrong_choice_is_refused(string command, string problem) =>
+    public async Task An_invalid_suite_selection_is_refused(string command, string problem) =>
         Assert.Contains(problem, await RunAsync(1, command.Split(' ')));
 
     [Fact]

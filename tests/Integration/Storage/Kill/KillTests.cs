@@ -1,6 +1,6 @@
-// kill -9, on a real kernel, with real files. A killed process loses what it had in memory and nothing that it had handed to the kernel;
-// so this finds acknowledgements that come too early, names and handles that are left behind, and openings that cannot cope. What power
-// loss takes is the business of the simulated disk.
+// Sends SIGKILL to a process that writes real files. A killed process loses its memory, but no data that it has handed to the kernel. So
+// this test finds premature acknowledgements, leftover files and handles, and failed recoveries. Power loss is covered by the simulated
+// disk.
 
 using System.Buffers.Binary;
 using System.Globalization;
@@ -21,13 +21,13 @@ public sealed class KillTests(ITestOutputHelper output)
     private const int KillsInLane = 100;
 
     [Fact]
-    public async Task After_200_kills_nothing_acknowledged_is_missing_and_nothing_is_left_behind()
+    public async Task After_200_kills_no_acknowledged_write_is_lost_and_nothing_leaks()
     {
-        Lane[] lanes = await Task.WhenAll(Enumerable.Range(0, Lanes).Select(lane => Task.Run(() => LiveAsync(new Random(lane)))));
+        Lane[] lanes = await Task.WhenAll(Enumerable.Range(0, Lanes).Select(lane => Task.Run(() => KillLoopAsync(new Random(lane)))));
         Array.ForEach(lanes, lane => output.WriteLine(lane.ToString()));
     }
 
-    private static async Task<Lane> LiveAsync(Random random)
+    private static async Task<Lane> KillLoopAsync(Random random)
     {
         using var folder = new TemporaryFolder();
         var total = new Lane(0, 0, 0, 0);
@@ -38,14 +38,14 @@ public sealed class KillTests(ITestOutputHelper output)
         {
             Assert.True(kill < 10 * KillsInLane, $"a component does not write: {total}");
 
-            // Some die while they open, most in the middle of it all.
+            // Some writers are killed while they open their files, most while they write.
             int lines = random.Next(5) == 0 ? random.Next(5) : random.Next(5, 150);
-            WriterProcess life = await WriterProcess.RunAsync(folder.Path, lines);
+            WriterProcess run = await WriterProcess.RunAsync(folder.Path, lines);
             total = new Lane(
-                await CheckWalAsync(folder.Path, Math.Max(total.Wal, life.Acknowledged("wal"))),
-                await CheckKeyValueAsync(folder.Path, Math.Max(total.KeyValue, life.Acknowledged("kv"))),
-                await CheckAuditAsync(folder.Path, Math.Max(total.Audit, life.Acknowledged("audit"))),
-                total.Busy + (life.Lines > 4 ? 1 : 0));
+                await CheckWalAsync(folder.Path, Math.Max(total.Wal, run.Acknowledged("wal"))),
+                await CheckKeyValueAsync(folder.Path, Math.Max(total.KeyValue, run.Acknowledged("kv"))),
+                await CheckAuditAsync(folder.Path, Math.Max(total.Audit, run.Acknowledged("audit"))),
+                total.Busy + (run.Lines > 4 ? 1 : 0));
             AssertNoHandle(folder.Path);
         }
 
@@ -82,7 +82,7 @@ public sealed class KillTests(ITestOutputHelper output)
         Assert.True(last >= acknowledged, $"batch {acknowledged} of the store was acknowledged, the last one is {last}");
         for (ulong number = last; number > 0 && number + KeyValueWriting.Keys > last; number--)
         {
-            // Each batch is there as a whole, and nothing of those that it replaced.
+            // Each batch is complete, and the values that it replaced are gone.
             LsmValue value = await store.GetAsync(KeyValueWriting.Key(number), at: null, CancellationToken.None);
             byte[]? expected = KeyValueWriting.Value(number);
             Assert.True(

@@ -2,21 +2,21 @@ using System.Globalization;
 
 namespace SimGraph.Tests.Storage.Kill;
 
-/// <summary>One life of the writer: from its start to SIGKILL. Knows what it acknowledged.</summary>
+/// <summary>One run of the writer, from its start to SIGKILL. Records the writes that it acknowledged.</summary>
 internal sealed class WriterProcess
 {
     private readonly Dictionary<string, ulong> _acknowledged = [];
 
-    /// <summary>Lines that it wrote.</summary>
+    /// <summary>The number of complete lines that the writer printed.</summary>
     public int Lines { get; private set; }
 
     /// <summary>The highest number that was acknowledged under a name; 0 for none.</summary>
     public ulong Acknowledged(string name) => _acknowledged.GetValueOrDefault(name);
 
-    /// <summary>Starts a writer, and kills it once it has written so many lines; then reads what else it wrote before it died.</summary>
+    /// <summary>Starts a writer, kills it after the given number of lines, and reads its remaining output.</summary>
     public static async Task<WriterProcess> RunAsync(string folder, int linesUntilDeath)
     {
-        var life = new WriterProcess();
+        var run = new WriterProcess();
         using var process = new TestProcess(TestProcess.Dotnet("simgraph-storage-writer.dll", folder));
         Task<string> errors = process.StandardError.ReadToEndAsync();
         bool killed = false;
@@ -24,7 +24,7 @@ internal sealed class WriterProcess
         char[] buffer = new char[4096];
         while (true)
         {
-            if (!killed && life.Lines >= linesUntilDeath)
+            if (!killed && run.Lines >= linesUntilDeath)
             {
                 process.Kill();
                 killed = true;
@@ -36,14 +36,14 @@ internal sealed class WriterProcess
                 break;
             }
 
-            // A line that was cut off by the kill says nothing.
+            // Ignore a line that the kill truncated.
             string[] lines = (rest + new string(buffer, 0, count)).Split('\n');
             rest = lines[^1];
-            life.Note(lines.AsSpan(..^1));
+            run.Note(lines.AsSpan(..^1));
         }
 
         await process.WaitForExitAsync();
-        return killed ? life
+        return killed ? run
             : throw new InvalidOperationException($"the writer ended by itself, with code {process.ExitCode}: {await errors}");
     }
 

@@ -9,7 +9,9 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
-/// <summary>Each session has 100 runs with one failure, or 1,000 clean ones. 300 clean runs show that the failure is fixed.</summary>
+/// <summary>
+/// Each session has either 100 runs with one failure, or 1,000 clean runs. A failure counts as fixed after 300 clean runs.
+/// </summary>
 public sealed class FailureVerdictTests : IDisposable
 {
     private static readonly Dictionary<string, string[]> Parents = new()
@@ -32,7 +34,7 @@ public sealed class FailureVerdictTests : IDisposable
     [InlineData("change bad, night later, change fix", "Known")]
     [InlineData("night bad, change bad", "Known")]
     [InlineData("night bad, change later, change later", "Known")]
-    public void A_failure_that_came_with_a_change_stays_new_for_it(string sessions, string status) =>
+    public void A_failure_introduced_by_a_change_stays_new_for_that_change(string sessions, string status) =>
         Assert.Equal(status, $"{Play(sessions).Status}");
 
     [Theory]
@@ -88,7 +90,7 @@ public sealed class FailureVerdictTests : IDisposable
     }
 
     [Fact]
-    public void A_file_of_9039a12e_keeps_its_results_and_its_change_is_recognized()
+    public void A_file_from_commit_9039a12e_keeps_its_results_and_its_change_is_recognized()
     {
         using var folder = new TemporaryFolder();
         string path = Path.Join(folder.Path, "soak.db");

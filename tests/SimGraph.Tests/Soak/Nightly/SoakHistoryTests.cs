@@ -12,7 +12,7 @@ namespace SimGraph.Tests.Soak.Nightly;
 public sealed class SoakHistoryTests
 {
     [Fact]
-    public void A_failure_is_new_then_known_then_fixed_by_the_rule_of_three_and_new_when_it_comes_back()
+    public void A_failure_is_new_then_known_then_fixed_by_the_rule_of_three_and_new_when_it_recurs()
     {
         using var database = SoakDatabase.OpenFile(":memory:");
         Assert.Empty(Session(database, runs: 1_000_000, fails: false).History.Failures());
@@ -33,7 +33,7 @@ public sealed class SoakHistoryTests
     }
 
     [Fact]
-    public void The_corpus_of_a_session_and_what_it_found_go_to_the_next_one()
+    public void The_next_session_inherits_the_corpus_and_the_novel_seeds()
     {
         using var database = SoakDatabase.OpenFile(":memory:");
         var guided = new Turn("s", "swarm", 11) { Variant = new Variant(Variant.Guide, [3]) };

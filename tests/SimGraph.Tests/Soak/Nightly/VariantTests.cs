@@ -12,7 +12,7 @@ namespace SimGraph.Tests.Soak.Nightly;
 public sealed class VariantTests
 {
     [Fact]
-    public void A_guided_turn_finds_what_no_drawn_plan_shows_and_its_recording_needs_no_corpus()
+    public void A_guided_turn_finds_a_failure_that_drawn_plans_miss_and_its_recording_needs_no_corpus()
     {
         var stairs = new StairScenario();
         var corpus = new GuidedCorpus(Variant.CorpusMax);

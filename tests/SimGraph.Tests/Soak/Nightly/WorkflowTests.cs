@@ -5,7 +5,7 @@ namespace SimGraph.Tests.Soak.Nightly;
 
 public sealed class WorkflowTests
 {
-    /// <summary>A service refuses a second artifact of one name, so a job with a fixed name cannot be rerun.</summary>
+    /// <summary>CI services reject a second artifact with the same name, so a job with a fixed artifact name cannot be rerun.</summary>
     [Theory]
     [InlineData(".ci/azure-pipelines.yml", @"publish: .* artifact: (.*)", "$(System.JobAttempt)")]
     [InlineData(".github/workflows/simulation.yml", @"upload-artifact[^{]*\{ name: (.*)", "${{ github.run_attempt }}")]
