@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace SimGraph.Tests;
 
 /// <summary>
-/// What asynchronous code allocates. It runs on one thread of its own, to which every continuation comes back: what a thread of the pool
-/// has allocated would be another's.
+/// Measures the allocations of asynchronous code. The code and all its continuations run on a dedicated thread, because the counter of a
+/// pool thread would include unrelated work.
 /// </summary>
 internal static class AllocatedBytes
 {

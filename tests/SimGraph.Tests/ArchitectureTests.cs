@@ -3,10 +3,10 @@ using Xunit;
 
 namespace SimGraph.Tests;
 
-/// <summary>The arrows between the projects point one way (docs/architecture.md).</summary>
+/// <summary>Checks the dependency rules of docs/architecture.md.</summary>
 public sealed class ArchitectureTests
 {
-    private static readonly (string Project, string[] MayUse)[] Arrows =
+    private static readonly (string Project, string[] MayUse)[] Dependencies =
     [
         ("SimGraph.Runtime", []),
         ("SimGraph.ZeroMq", ["SimGraph.Runtime"]),
@@ -23,13 +23,13 @@ public sealed class ArchitectureTests
         "SimGraph.Simulation"]),
     ];
 
-    public static TheoryData<string> Projects => [.. Arrows.Select(arrow => arrow.Project)];
+    public static TheoryData<string> Projects => [.. Dependencies.Select(rule => rule.Project)];
 
     [Theory]
     [MemberData(nameof(Projects))]
-    public void Arrows_between_projects_point_one_way(string project)
+    public void Projects_reference_only_their_allowed_dependencies(string project)
     {
-        string[] mayUse = Arrows.Single(arrow => arrow.Project == project).MayUse;
+        string[] mayUse = Dependencies.Single(rule => rule.Project == project).MayUse;
 
         IEnumerable<string> used = Assembly.Load(project).GetReferencedAssemblies()
             .Select(reference => reference.Name!)

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Documentation;
 
-/// <summary>Links lead somewhere, C# is compiled code, and <c>simgraph</c> understands each command line.</summary>
+/// <summary>Checks that links resolve, that C# blocks quote compiled code, and that <c>simgraph</c> parses each command line.</summary>
 public sealed class DocumentationTests
 {
     private static readonly string[] Readmes =
@@ -43,12 +43,12 @@ public sealed class DocumentationTests
     }
 
     /// <summary>
-    /// A package's README has no such comments, which package sites would show: <see cref="Packaging.PackageReadmeTests"/> looks for
-    /// its code.
+    /// Package READMEs omit the source comments, because package sites would display them. <see cref="Packaging.PackageReadmeTests"/>
+    /// checks their code instead.
     /// </summary>
     [Theory]
     [MemberData(nameof(PagesWithSources))]
-    public void Code_is_code_of_the_file_that_the_comment_above_it_names(string name) =>
+    public void Code_blocks_match_the_source_file_named_above_them(string name) =>
         Assert.All(MarkdownPage.Load(name).CSharpBlocks, static block =>
         {
             Assert.True(block.Source is not null, $"there is no <!-- code: FILE --> above the block that begins with {block.Lines[0]}");
@@ -57,14 +57,14 @@ public sealed class DocumentationTests
             foreach (string part in Normalized(block.Lines).Split("...\n"))
             {
                 int begin = source.IndexOf(part, end, StringComparison.Ordinal);
-                Assert.True(begin >= 0, $"{block.Source} does not have these lines, or not in this order:\n{part}");
+                Assert.True(begin >= 0, $"{block.Source} does not contain these lines in this order:\n{part}");
                 end = begin + part.Length;
             }
         });
 
     [Theory]
     [MemberData(nameof(Pages))]
-    public void Command_lines_are_understood(string name)
+    public void Documented_command_lines_parse(string name)
     {
         var terminal = Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None);
         var app = new SimGraphApp(ScenarioCatalog.All, ScenarioCatalog.ClusterBench, terminal);
@@ -74,7 +74,7 @@ public sealed class DocumentationTests
             {
                 ParseResult parsed = app.Build().Parse(arguments);
 
-                // One word alone is the name of a command in a sentence, without the arguments that it needs.
+                // A single word is a command mentioned in a sentence, so its required arguments are absent.
                 bool isUnderstood = arguments is [var command] ? parsed.CommandResult.Command.Name == command : parsed.Errors.Count == 0;
                 Assert.True(isUnderstood, $"{line}: {string.Join(' ', parsed.Errors)}");
             }
@@ -90,7 +90,6 @@ public sealed class DocumentationTests
             : File.Exists(target) && MarkdownPage.Load(Path.GetRelativePath(RepositoryFiles.Find(), target)).Anchors.Contains(parts[1]);
     }
 
-    /// <summary>Without indentation and empty lines.</summary>
     private static string Normalized(IEnumerable<string> lines) =>
         string.Concat(lines.Select(static line => line.Trim()).Where(static line => line.Length > 0).Select(static line => $"{line}\n"));
 }

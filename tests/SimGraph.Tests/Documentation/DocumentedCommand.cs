@@ -2,21 +2,21 @@ using System.Text;
 
 namespace SimGraph.Tests.Documentation;
 
-/// <summary>Finds command lines of <c>simgraph</c> in what a page shows as code.</summary>
+/// <summary>Extracts <c>simgraph</c> command lines from the code on a documentation page.</summary>
 internal static class DocumentedCommand
 {
-    private static readonly string[] Beginnings = ["simgraph ", "dotnet run -c Release --project soak -- "];
+    private static readonly string[] Prefixes = ["simgraph ", "dotnet run -c Release --project soak -- "];
 
-    /// <summary>The arguments, or null if the line runs something else.</summary>
+    /// <summary>Returns the arguments, or null if the line runs another program.</summary>
     public static string[]? ArgumentsOf(string line)
     {
-        string? beginning = Beginnings.FirstOrDefault(beginning => line.StartsWith(beginning, StringComparison.Ordinal));
+        string? beginning = Prefixes.FirstOrDefault(beginning => line.StartsWith(beginning, StringComparison.Ordinal));
         return beginning is null ? null : [.. Words(line[beginning.Length..])];
     }
 
     /// <summary>
-    /// Splits as a shell does, up to a comment, a pipe or a redirection. Of a synopsis it takes the first alternative, and the optional
-    /// parts.
+    /// Splits the line like a shell, stopping at a comment, pipe or redirection. For a synopsis, picks the first alternative and includes
+    /// the optional parts.
     /// </summary>
     private static IEnumerable<string> Words(string line)
     {

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace SimGraph.Tests.Documentation;
 
-/// <summary>What a page of the documentation claims that a test can check: links, code and command lines.</summary>
+/// <summary>The testable parts of a documentation page: links, code and command lines.</summary>
 internal sealed partial class MarkdownPage
 {
     private const string CodeSource = "<!-- code: ";
@@ -23,18 +23,17 @@ internal sealed partial class MarkdownPage
     /// <summary>The C# blocks, each with the file that the comment above it names.</summary>
     public List<(string? Source, string[] Lines)> CSharpBlocks { get; } = [];
 
-    /// <summary>Targets of links, without those to other sites.</summary>
+    /// <summary>Link targets, excluding external URLs.</summary>
     public IEnumerable<string> Links => _text
         .SelectMany(static line => Link().Matches(InlineCode().Replace(line, string.Empty)))
         .Select(static match => match.Groups[1].Value)
         .Where(static target => !target.Contains("://", StringComparison.Ordinal));
 
-    /// <summary>Names by which links reach the headings.</summary>
     public IEnumerable<string> Anchors => _text
         .Where(static line => line.StartsWith('#'))
         .Select(static line => AnchorOf(line.TrimStart('#').Trim()));
 
-    /// <summary>Lines of code blocks and code within the text, as a shell would read them.</summary>
+    /// <summary>Code block lines and inline code, as a shell would read them.</summary>
     public IEnumerable<string> ShellLines => _codeLines.Concat(_text
         .SelectMany(static line => InlineCode().Matches(line))
         .Select(static match => match.Groups[1].Value.Replace(@"\|", "|", StringComparison.Ordinal)));
@@ -81,14 +80,14 @@ internal sealed partial class MarkdownPage
             return;
         }
 
-        var whole = new StringBuilder();
+        var joined = new StringBuilder();
         foreach (string line in block)
         {
-            whole.Append(line.TrimEnd('\\').Trim()).Append(' ');
+            joined.Append(line.TrimEnd('\\').Trim()).Append(' ');
             if (!line.EndsWith('\\'))
             {
-                _codeLines.Add(whole.ToString().Trim());
-                whole.Clear();
+                _codeLines.Add(joined.ToString().Trim());
+                joined.Clear();
             }
         }
     }

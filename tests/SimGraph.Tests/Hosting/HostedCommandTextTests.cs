@@ -3,7 +3,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Machines on the command line.</summary>
 public sealed class HostedCommandTextTests
 {
     private static readonly string Program = typeof(HostedCommandTextTests).Assembly.Location;
@@ -18,7 +17,7 @@ public sealed class HostedCommandTextTests
     }
 
     [Fact]
-    public void What_is_written_is_read()
+    public void Formatted_arguments_round_trip()
     {
         string[] arguments = ["plain", "a b", "it's", "\"", "", "'\"'"];
         Assert.Equal(arguments, HostedCommandText.Parse(HostedCommandText.Format(new HostedCommand("n1", Program, arguments))).Arguments);

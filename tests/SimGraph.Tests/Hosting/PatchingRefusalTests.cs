@@ -4,14 +4,14 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Handlers that do not fit this version of the framework are named, and nothing is patched.</summary>
+/// <summary>Handlers that do not match the framework version are reported by name, and nothing is patched.</summary>
 public sealed class PatchingRefusalTests : IDisposable
 {
     private const string CoreFile = "System.Private.CoreLib.dll";
     private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-patching-").FullName;
 
     [Fact]
-    public void Changed_signatures_and_missing_calls_are_named()
+    public void Changed_signatures_and_missing_calls_are_reported()
     {
         string file = Path.Join(_folder, CoreFile);
         File.Copy(typeof(object).Assembly.Location, file);
@@ -29,7 +29,7 @@ public sealed class PatchingRefusalTests : IDisposable
     }
 
     [Fact]
-    public void A_renamed_private_field_is_named()
+    public void A_renamed_private_field_is_reported()
     {
         using ModuleDefinition core = ModuleDefinition.ReadModule(typeof(object).Assembly.Location);
         Assert.Empty(PrivateMembers.MissingIn(core));
@@ -38,7 +38,7 @@ public sealed class PatchingRefusalTests : IDisposable
     }
 
     [Fact]
-    public void A_structure_with_another_field_is_a_difference()
+    public void A_struct_with_different_fields_is_a_mismatch()
     {
         using ModuleDefinition core = ModuleDefinition.ReadModule(typeof(object).Assembly.Location);
         MethodDefinition call = core.GetType("Interop/Sys").Methods.Single(
@@ -50,7 +50,7 @@ public sealed class PatchingRefusalTests : IDisposable
     }
 
     [Fact]
-    public void A_handler_that_cannot_leave_the_call_to_the_system_is_named()
+    public void A_handler_that_cannot_fall_back_to_the_real_call_is_reported()
         => Assert.Contains(
             nameof(HandlersWithoutReal.GetTimestamp),
             Assert.Throws<PrivateRuntimeException>(() => HandlerList.Read(typeof(HandlersWithoutReal), _folder)).Message,
@@ -65,7 +65,7 @@ public sealed class PatchingRefusalTests : IDisposable
     }
 
     [Fact]
-    public void Of_many_runtimes_the_last_used_stay()
+    public void Cleanup_keeps_the_most_recently_used_runtimes()
     {
         string[] runtimes = [.. Enumerable.Range(0, 9).Select(i => Path.Join(_folder, $"10.0.{i}-0123456789abcdef"))];
         foreach (string runtime in runtimes)

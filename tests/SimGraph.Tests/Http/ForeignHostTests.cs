@@ -3,7 +3,9 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>DNS rebinding: to a browser, a page whose name was made to resolve to this node is of the node's own origin.</summary>
+/// <summary>
+/// DNS rebinding: if a page's host name resolves to this node, the browser treats the page and the node as the same origin.
+/// </summary>
 public sealed class ForeignHostTests
 {
     private const string Firefox = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
@@ -17,7 +19,7 @@ public sealed class ForeignHostTests
     [InlineData("GET", "User-Agent", Firefox)]
     [InlineData("HEAD", "Accept-Language", "en")]
     [InlineData("POST", "Origin", "http://page.example:8080")]
-    public void A_page_under_another_name_gets_nothing(string method, string header, string value) => HttpLab.Run(1, async lab =>
+    public void A_browser_request_for_a_foreign_host_is_refused(string method, string header, string value) => HttpLab.Run(1, async lab =>
     {
         foreach (string path in new[] { "/nodes?label=a", "/status", "/changes", "/" })
         {
@@ -42,7 +44,7 @@ public sealed class ForeignHostTests
     [InlineData("Graph.Example.com.:8080", 200)]
     [InlineData("127.0.0.1.example.com:8080", 403)]
     [InlineData("graph.example.com.page.example", 403)]
-    public void A_browser_may_ask_by_names_that_no_other_site_has(string host, int status) => HttpLab.Run(
+    public void A_browser_may_use_host_names_that_no_other_site_can_own(string host, int status) => HttpLab.Run(
         1,
         async lab => Assert.Equal(status, await StatusAsync(lab, host, ("Accept-Language", "en"))),
         static options => options with { HostNames = ["graph.example.com"] });
@@ -52,16 +54,16 @@ public sealed class ForeignHostTests
     [InlineData("User-Agent", "kube-probe/1.34")]
     [InlineData("User-Agent", PowerShell)]
     [InlineData("Accept", "application/openmetrics-text;version=1.0.0")]
-    public void A_program_may_ask_by_any_name(string header, string value) => HttpLab.Run(
+    public void A_non_browser_client_may_use_any_host_name(string header, string value) => HttpLab.Run(
         1, async lab => Assert.Equal(200, await StatusAsync(lab, "graph.example.com:8080", (header, value))));
 
     [Fact]
-    public void A_program_that_is_built_on_a_browsers_interface_is_none() => HttpLab.Run(
+    public void A_program_that_uses_the_fetch_api_is_not_treated_as_a_browser() => HttpLab.Run(
         1,
         async lab => Assert.Equal(200, await StatusAsync(lab, "graph.example.com", ("Sec-Fetch-Mode", "cors"), ("Accept-Language", "*"))));
 
     [Fact]
-    public void Where_a_certificate_proves_the_name_any_will_do() => HttpLab.Run(
+    public void Any_host_name_is_accepted_when_a_certificate_verifies_it() => HttpLab.Run(
         1,
         async lab => Assert.Equal(200, await StatusAsync(lab, "graph.example.com", ("Accept-Language", "en"))),
         static options => options with { HostNames = null });

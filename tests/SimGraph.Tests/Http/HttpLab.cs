@@ -15,7 +15,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>Nodes n1, n2, … of a simulated cluster, each with its HTTP service, and requests to them.</summary>
+/// <summary>A simulated cluster of nodes n1, n2, …, each with an HTTP service, and helpers that send requests to them.</summary>
 internal sealed class HttpLab
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
@@ -33,7 +33,7 @@ internal sealed class HttpLab
 
     public World World { get; }
 
-    /// <summary>Each node has the index of its number less one here and below.</summary>
+    /// <summary>Indexed by node number minus one, as are the arrays below.</summary>
     public Machine[] Machines { get; }
 
     public ReplicaNode[] Nodes { get; }
@@ -42,10 +42,9 @@ internal sealed class HttpLab
 
     public IPlatform[] Platforms { get; }
 
-    /// <summary>The tokens that are valid now; null: requests need none.</summary>
+    /// <summary>The valid tokens, or null if requests need no token.</summary>
     public AccessTokens? Tokens { get; private init; }
 
-    /// <summary>The options of the services, for a cluster of so many.</summary>
     public static HttpOptions Options(int members) => new()
     {
         Cluster = ClusterAround.Client(members),
@@ -58,10 +57,10 @@ internal sealed class HttpLab
     };
 
     /// <summary>
-    /// Runs a story when all nodes are ready; it must end without a violation, and nothing may be left when the nodes have stopped.
+    /// Runs the test once all nodes are ready. The run must end without a violation, and nothing may leak after the nodes stop.
     /// </summary>
     public static RunResult Run(
-        int size, Func<HttpLab, Task> story, Func<HttpOptions, HttpOptions>? configure = null, AccessTokens? tokens = null)
+        int size, Func<HttpLab, Task> test, Func<HttpOptions, HttpOptions>? configure = null, AccessTokens? tokens = null)
     {
         RunResult result = Worlds.Run(1, async (world, harness) =>
         {
@@ -73,7 +72,7 @@ internal sealed class HttpLab
             }
 
             await lab.UntilAsync(() => lab.Nodes.All(static node => node is { Status: { Leader: not null, AppliedIndex: > 0 } }));
-            await story(lab);
+            await test(lab);
             world.Network.HealAll();
             foreach (Machine machine in lab.Machines.Where(static machine => machine.IsOn))
             {
@@ -84,7 +83,6 @@ internal sealed class HttpLab
         return result;
     }
 
-    /// <summary>Asks a node, and waits for the answer.</summary>
     public async Task<MemoryExchange> AskAsync(int node, string method, string target, string? body = null)
     {
         var exchange = new MemoryExchange(method, target, body);
@@ -92,7 +90,7 @@ internal sealed class HttpLab
         return exchange;
     }
 
-    /// <summary>Creates nodes, all with one label, in one command; returns their ids.</summary>
+    /// <summary>Creates graph nodes with the same label in one command, and returns their ids.</summary>
     public async Task<string[]> CreateAsync(int node, int count, string label)
     {
         string operations = string.Join(
@@ -114,7 +112,7 @@ internal sealed class HttpLab
 
     public Task DelayAsync(TimeSpan delay) => _harness.Clock.DelayAsync(delay, CancellationToken.None);
 
-    /// <summary>Starts a node whose machine is off, and waits until it runs.</summary>
+    /// <summary>Boots a node whose machine is off, and waits until the node is running.</summary>
     public async Task RestartAsync(int node)
     {
         ReplicaNode before = Nodes[node - 1];

@@ -1,4 +1,4 @@
-// Changes that are larger than one command may be: each is made of several, and can be interrupted.
+// Changes that are too large for one command are split into several, and can be interrupted in between.
 
 using SimGraph.Storage.Graph;
 using Xunit;
@@ -32,7 +32,7 @@ public sealed class HttpLargeChangesTests
     });
 
     [Fact]
-    public void An_index_that_cannot_be_leaves_nothing() => HttpLab.Run(1, async lab =>
+    public void A_failed_index_definition_leaves_no_index() => HttpLab.Run(1, async lab =>
     {
         await CreateManyAsync(lab);
         await lab.AskAsync(
@@ -45,18 +45,18 @@ public sealed class HttpLargeChangesTests
     });
 
     [Fact]
-    public void A_change_that_is_interrupted_between_its_steps_goes_on_when_it_is_asked_for_again() => HttpLab.Run(2, async lab =>
+    public void An_interrupted_change_resumes_when_it_is_requested_again() => HttpLab.Run(2, async lab =>
     {
         await CreateManyAsync(lab);
         ulong before = lab.Nodes[0].Status.AppliedIndex;
-        Task<MemoryExchange> asking = lab.AskAsync(1, "POST", "/commands", DefineIndex);
+        Task<MemoryExchange> pending = lab.AskAsync(1, "POST", "/commands", DefineIndex);
         while (lab.Nodes[0].Status.AppliedIndex < before + 3)
         {
             await lab.DelayAsync(TimeSpan.FromTicks(1000));
         }
 
         lab.World.Network.CutAll(lab.Machines[1]);
-        MemoryExchange interrupted = await asking;
+        MemoryExchange interrupted = await pending;
         Assert.Equal((503, "unfinished"), (interrupted.Status, interrupted.Code));
         Assert.Matches(
             """{"of":"nodes","key":"number","entries":[1-9]\d+,"finished":false,"built-to":"\d+"}""",

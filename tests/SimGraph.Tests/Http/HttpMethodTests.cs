@@ -2,7 +2,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>HEAD, OPTIONS, and what a path says of the methods that it takes.</summary>
 public sealed class HttpMethodTests
 {
     [Theory]
@@ -29,7 +28,7 @@ public sealed class HttpMethodTests
     });
 
     [Fact]
-    public void Head_of_a_stream_without_an_end_ends_at_once() => HttpLab.Run(1, async lab =>
+    public void Head_of_an_endless_stream_ends_at_once() => HttpLab.Run(1, async lab =>
     {
         MemoryExchange head = await lab.AskAsync(1, "HEAD", "/changes");
         Assert.Equal((200, "application/x-ndjson", string.Empty, false), (head.Status, head.Head!.ContentType, head.Text, head.IsCut));
@@ -42,7 +41,7 @@ public sealed class HttpMethodTests
     [InlineData("OPTIONS", "*", 204, "DELETE, GET, HEAD, OPTIONS, POST, PUT")]
     [InlineData("PATCH", "/nodes", 405, "GET, HEAD, OPTIONS, POST")]
     [InlineData("HEAD", "/commands", 405, "OPTIONS, POST")]
-    public void A_path_says_which_methods_it_takes(string method, string target, int status, string allow) => HttpLab.Run(1, async lab =>
+    public void A_path_reports_its_allowed_methods(string method, string target, int status, string allow) => HttpLab.Run(1, async lab =>
     {
         MemoryExchange answer = await lab.AskAsync(1, method, target);
         Assert.Equal(status, answer.Status);

@@ -1,4 +1,4 @@
-// The service of simulated nodes: what it answers, and what becomes of requests when clients, nodes or the cluster do not do their part.
+// Tests the HTTP service on simulated nodes: its responses, and how requests end when a client, a node or the cluster fails.
 
 using System.Text.Json;
 using SimGraph.Runtime.Time;
@@ -13,7 +13,7 @@ public sealed class HttpServiceTests
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(100);
 
     [Fact]
-    public void What_one_node_was_told_every_node_knows() => HttpLab.Run(3, async lab =>
+    public void A_write_to_one_node_is_visible_on_every_node() => HttpLab.Run(3, async lab =>
     {
         string ada = await CreateAsync(
             lab, 1, "/nodes", """{"labels":["person"],"properties":{"name":"Ada","born":1815,"height":1.6,"dead":true}}""");
@@ -38,7 +38,7 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void Elements_are_changed_part_by_part() => HttpLab.Run(1, async lab =>
+    public void Properties_and_labels_are_changed_individually() => HttpLab.Run(1, async lab =>
     {
         string id = await CreateAsync(lab, 1, "/nodes", """{"labels":["a"],"properties":{"x":1}}""");
         Assert.Equal(204, (await lab.AskAsync(1, "PUT", $"/nodes/{id}/properties/a%2Fb%20c", "\"text\"")).Status);
@@ -53,7 +53,7 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void Long_answers_come_in_pages_that_lead_to_each_other() => HttpLab.Run(1, async lab =>
+    public void Long_results_are_split_into_linked_pages() => HttpLab.Run(1, async lab =>
     {
         string[] ids = await lab.CreateAsync(1, 7, "many");
         Assert.Equal(
@@ -67,7 +67,7 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void Queries_over_everything_read_one_state_and_say_which() => HttpLab.Run(2, async lab =>
+    public void Whole_graph_queries_read_one_snapshot_and_report_its_index() => HttpLab.Run(2, async lab =>
     {
         string[] ids = await lab.CreateAsync(1, 9, "many");
         string operations = string.Join(
@@ -117,7 +117,7 @@ public sealed class HttpServiceTests
     [InlineData("POST", "/commands", """{"operations":[{"create-node":{}},{"delete-node":{"node":"#1"}}]}""", 400, "bad-request")]
     [InlineData("POST", "/commands", """{"operations":[{"create-node":{}},{"delete-node":{"node":"1"}}]}""", 404, "no-such-node")]
     [InlineData("GET", "/debug/tasks", null, 404, "not-counted")]
-    public void What_makes_no_sense_is_refused_in_words(
+    public void Invalid_requests_are_refused_with_an_explanation(
         string method, string target, string? body, int status, string code) => HttpLab.Run(1, async lab =>
     {
         MemoryExchange answer = await lab.AskAsync(1, method, target, body);
@@ -127,7 +127,7 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void Who_follows_the_changes_is_told_of_each_and_of_what_he_missed() => HttpLab.Run(1, async lab =>
+    public void A_subscriber_receives_each_change_or_a_notice_of_missed_changes() => HttpLab.Run(1, async lab =>
     {
         string before = (await lab.CreateAsync(1, 1, "before"))[0];
         var follower = new MemoryExchange("GET", "/changes");
@@ -162,7 +162,7 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void Who_asked_for_which_change_and_what_came_of_it_is_in_the_audit_log() => HttpLab.Run(1, async lab =>
+    public void The_audit_log_records_the_actor_action_and_outcome_of_each_change() => HttpLab.Run(1, async lab =>
     {
         string node = (await lab.CreateAsync(1, 1, "a"))[0];
         await lab.AskAsync(1, "DELETE", "/edges/7");
@@ -195,7 +195,7 @@ public sealed class HttpServiceTests
     [Fact]
     public void The_longest_request_fits_into_a_line_of_the_audit_log() => HttpLab.Run(1, async lab =>
     {
-        // What grows most when it is written as JSON, in a target as long as Kestrel takes one.
+        // Quotes expand most when escaped as JSON, and the target is as long as Kestrel allows.
         string target = $"/nodes/1/properties/{new string('"', 16 * 1024)}";
         Assert.Equal(400, (await lab.AskAsync(1, "PUT", target, new string('\u0001', 100_000))).Status);
         Assert.Contains(
@@ -203,15 +203,15 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void Without_its_audit_log_a_node_takes_no_changes() => HttpLab.Run(1, async lab =>
+    public void A_node_refuses_changes_after_its_audit_log_fails() => HttpLab.Run(1, async lab =>
     {
         // Each of the two clients gets a session, so that the next write flushes the node's own log, and then the audit log.
         await lab.CreateAsync(1, 1, "first");
         await lab.CreateAsync(1, 1, "second");
         SimulatedDisk disk = lab.Machines[0].Disk;
         disk.FailAt(DiskFaultKind.FailedFlush, disk.OpportunitiesOf(DiskFaultKind.FailedFlush) + 2);
-        MemoryExchange met = await lab.AskAsync(1, "POST", "/nodes", "{}");
-        Assert.Equal((504, "outcome-unknown"), (met.Status, met.Code));
+        MemoryExchange faulted = await lab.AskAsync(1, "POST", "/nodes", "{}");
+        Assert.Equal((504, "outcome-unknown"), (faulted.Status, faulted.Code));
         MemoryExchange next = await lab.AskAsync(1, "POST", "/nodes", "{}");
         Assert.Equal((503, "audit-failed"), (next.Status, next.Code));
         Assert.Equal("{\"nodes\":3}\n", (await lab.AskAsync(1, "GET", "/count")).Text);
@@ -219,7 +219,7 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void A_refusal_is_told_though_the_audit_log_fails_to_take_it() => HttpLab.Run(1, async lab =>
+    public void A_refusal_is_returned_even_if_the_audit_log_cannot_record_it() => HttpLab.Run(1, async lab =>
     {
         lab.Machines[0].Disk.FailNext(DiskFaultKind.FailedFlush);
         Assert.Equal(400, (await lab.AskAsync(1, "POST", "/nodes", "[]")).Status);
@@ -227,7 +227,7 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void A_stop_does_not_wait_for_who_follows_the_changes() => HttpLab.Run(1, async lab =>
+    public void A_stop_does_not_wait_for_change_subscribers() => HttpLab.Run(1, async lab =>
     {
         var follower = new MemoryExchange("GET", "/changes");
         Task following = lab.Services[0].ServeAsync(follower);
@@ -264,7 +264,7 @@ public sealed class HttpServiceTests
         static options => options with { BodyBytesMax = 100 });
 
     [Fact]
-    public void Without_a_quorum_a_write_that_was_sent_is_unknown_and_one_that_was_not_is_refused() => HttpLab.Run(3, async lab =>
+    public void Without_a_quorum_a_sent_write_has_an_unknown_outcome_and_an_unsent_write_is_refused() => HttpLab.Run(3, async lab =>
     {
         int leader = Array.FindIndex(lab.Nodes, node => node.Status.Leader == node.Status.Self) + 1;
 
@@ -284,7 +284,7 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void Too_many_requests_are_told_to_come_back_and_health_is_answered_all_the_same() => HttpLab.Run(
+    public void Excess_requests_get_retry_after_while_health_checks_still_succeed() => HttpLab.Run(
         1,
         async lab =>
         {
@@ -305,7 +305,7 @@ public sealed class HttpServiceTests
         static options => options with { RequestsMax = 1 });
 
     [Fact]
-    public void A_stop_lets_requests_end_and_refuses_new_ones() => HttpLab.Run(1, async lab =>
+    public void A_stop_drains_running_requests_and_refuses_new_ones() => HttpLab.Run(1, async lab =>
     {
         await lab.CreateAsync(1, 20, "many");
         MemoryExchange slow = new MemoryExchange("GET", "/scan").Slowly(lab.Platforms[0], Moment);
@@ -325,14 +325,14 @@ public sealed class HttpServiceTests
     });
 
     [Fact]
-    public void A_stop_cuts_off_who_does_not_read_and_his_answer_never_looks_whole()
+    public void A_stop_cuts_off_a_stalled_reader_and_the_response_never_looks_complete()
     {
         RunResult result = HttpLab.Run(1, async lab =>
         {
             await lab.CreateAsync(1, 60, "many");
             MemoryExchange slow = new MemoryExchange("GET", "/scan").Slowly(lab.Platforms[0], TimeSpan.FromSeconds(0.4));
-            MemoryExchange deaf = new MemoryExchange("GET", "/scan").Slowly(lab.Platforms[0], TimeSpan.FromHours(1));
-            Task[] scans = [lab.Services[0].ServeAsync(slow), lab.Services[0].ServeAsync(deaf)];
+            MemoryExchange stalled = new MemoryExchange("GET", "/scan").Slowly(lab.Platforms[0], TimeSpan.FromHours(1));
+            Task[] scans = [lab.Services[0].ServeAsync(slow), lab.Services[0].ServeAsync(stalled)];
             await lab.UntilAsync(() => slow.Text.Length > 0);
 
             await lab.Services[0].StopAsync();
@@ -341,13 +341,13 @@ public sealed class HttpServiceTests
             await scans[1];
             Assert.Equal("stopping", JsonDocument.Parse(slow.Lines[^1]).RootElement.GetProperty("error").GetProperty("code").GetString());
             Assert.False(slow.IsCut);
-            Assert.True(deaf.IsCut);
+            Assert.True(stalled.IsCut);
         });
         Assert.Contains("http.cut-off", result.Probes.Keys);
     }
 
     [Fact]
-    public void Nothing_goes_on_for_a_client_that_is_gone()
+    public void Work_stops_when_the_client_disconnects()
     {
         RunResult result = HttpLab.Run(1, async lab =>
         {
@@ -362,9 +362,9 @@ public sealed class HttpServiceTests
         Assert.Contains("http.client-gone", result.Probes.Keys);
     }
 
-    private static async Task<(int Status, string? Code)> StatusAsync(Task<MemoryExchange> asking)
+    private static async Task<(int Status, string? Code)> StatusAsync(Task<MemoryExchange> pending)
     {
-        MemoryExchange answer = await asking;
+        MemoryExchange answer = await pending;
         return (answer.Status, answer.Code);
     }
 

@@ -4,7 +4,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>Import and export over HTTP, on simulated nodes.</summary>
 public sealed class HttpTransferTests
 {
     private const string Import = "/import?format=csv&label=item";

@@ -8,7 +8,7 @@ public sealed class HttpUpsertTests
     private const string Upsert = """{"upsert-node":{"label":"a","key":"number","value":0.0,"properties":{"seen":true}}}""";
 
     [Fact]
-    public void Concurrent_upserts_create_one_node_and_changes_name_it() => HttpLab.Run(3, async lab =>
+    public void Concurrent_upserts_create_one_node_and_the_change_feed_reports_its_id() => HttpLab.Run(3, async lab =>
     {
         await SendAsync(lab, Define);
         var changes = new MemoryExchange("GET", "/changes");

@@ -1,5 +1,3 @@
-// Values as programs send them, and what is found by them.
-
 using System.IO.Compression;
 using System.Text;
 using Xunit;
@@ -15,13 +13,13 @@ public sealed class HttpValuesTests
         { [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes(Person)], null },
         { [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(Person)], null },
         { [.. Encoding.BigEndianUnicode.Preamble, .. Encoding.BigEndianUnicode.GetBytes(Person)], null },
-        { Packed(static target => new GZipStream(target, CompressionLevel.Fastest)), "gzip" },
-        { Packed(static target => new ZLibStream(target, CompressionLevel.Fastest)), "Deflate" },
-        { Packed(static target => new BrotliStream(target, CompressionLevel.Fastest)), "identity, br" },
+        { Compress(static target => new GZipStream(target, CompressionLevel.Fastest)), "gzip" },
+        { Compress(static target => new ZLibStream(target, CompressionLevel.Fastest)), "Deflate" },
+        { Compress(static target => new BrotliStream(target, CompressionLevel.Fastest)), "identity, br" },
     };
 
     [Fact]
-    public void Numbers_are_found_by_value_whatever_their_kinds() => HttpLab.Run(1, async lab =>
+    public void Numbers_are_found_by_value_regardless_of_their_type() => HttpLab.Run(1, async lab =>
     {
         await lab.AskAsync(1, "POST", "/commands", """{"operations":[{"define-index":{"of":"nodes","key":"price"}}]}""");
         var ids = new List<string>();
@@ -42,7 +40,7 @@ public sealed class HttpValuesTests
 
     [Theory]
     [MemberData(nameof(Bodies))]
-    public void A_body_is_taken_as_editors_and_clients_save_it(byte[] body, string? encoding) => HttpLab.Run(1, async lab =>
+    public void A_body_is_accepted_in_common_text_and_content_encodings(byte[] body, string? encoding) => HttpLab.Run(1, async lab =>
     {
         MemoryExchange created = await SendAsync(lab, body, encoding);
         Assert.Equal(201, created.Status);
@@ -51,7 +49,7 @@ public sealed class HttpValuesTests
             $$$$"""{"node":"{{{{id}}}}","labels":["person"],"properties":{"name":{"text":"Zoé"}}}""" + "\n",
             (await lab.AskAsync(1, "GET", $"/nodes/{id}")).Text);
 
-        // The audit log has it in clear text.
+        // The audit log records the decoded body.
         Assert.Contains("Zo", Assert.Single((await lab.AskAsync(1, "GET", "/audit")).Lines), StringComparison.Ordinal);
     });
 
@@ -60,13 +58,13 @@ public sealed class HttpValuesTests
     {
         await AssertRefusedAsync(lab, Encoding.UTF8.GetBytes(Person), "zstd", 415, "Content-Encoding: zstd");
         await AssertRefusedAsync(lab, Encoding.UTF8.GetBytes(Person), "gzip", 400, "not gzip");
-        byte[] packed = Packed(static target => new GZipStream(target, CompressionLevel.Fastest));
+        byte[] packed = Compress(static target => new GZipStream(target, CompressionLevel.Fastest));
         await AssertRefusedAsync(lab, packed[..^12], "gzip", 400, "body: it is not JSON");
         await AssertRefusedAsync(lab, Encoding.Latin1.GetBytes(Person), null, 400, "not in UTF-8: byte 46 is 0xE9");
         await AssertRefusedAsync(lab, Encoding.Unicode.GetBytes(Person), null, 400, "UTF-16 without a byte order mark");
 
-        // 9 MiB of blanks in some KiB.
-        byte[] large = Packed(static target => new GZipStream(target, CompressionLevel.Fastest), new string(' ', 9 * 1024 * 1024));
+        // 9 MiB of spaces, compressed to a few KiB.
+        byte[] large = Compress(static target => new GZipStream(target, CompressionLevel.Fastest), new string(' ', 9 * 1024 * 1024));
         await AssertRefusedAsync(lab, large, "gzip", 413, "more than");
     });
 
@@ -81,7 +79,7 @@ public sealed class HttpValuesTests
         + "straight double quotes.")]
     [InlineData("""{"labels":["\ud800"]}""", "surrogate")]
     [InlineData("", "it is empty")]
-    public void What_is_wrong_in_a_body_is_named(string body, string reason) => HttpLab.Run(1, async lab =>
+    public void An_invalid_body_is_refused_with_the_reason(string body, string reason) => HttpLab.Run(1, async lab =>
         await AssertRefusedAsync(lab, Encoding.UTF8.GetBytes(body), null, 400, reason));
 
     [Fact]
@@ -105,7 +103,7 @@ public sealed class HttpValuesTests
         Assert.Equal("bad-request", (await lab.AskAsync(1, "GET", "/nodes?is=1")).Code);
     });
 
-    private static byte[] Packed(Func<Stream, Stream> pack, string text = Person)
+    private static byte[] Compress(Func<Stream, Stream> pack, string text = Person)
     {
         using var target = new MemoryStream();
         using (Stream packing = pack(target))

@@ -8,7 +8,7 @@ namespace SimGraph.Tests.Http;
 public sealed class ImportRecordFilterTests
 {
     [Fact]
-    public async Task Records_are_removed_from_a_page_also_when_they_fill_several_answers()
+    public async Task Records_are_removed_from_a_page_even_when_they_span_several_answers()
     {
         ImmutableArray<ElementId> page = [.. Enumerable.Range(1, 10).Select(static index => ElementId.Of((ulong)index, 0))];
         ElementId[] records = [.. page.Where(static (_, place) => place % 2 == 1)];

@@ -2,7 +2,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>The record of an import is only in answers that ask for it.</summary>
+/// <summary>Import records appear only in responses to requests that select them explicitly.</summary>
 public sealed class ImportRecordTests
 {
     [Theory]
@@ -19,14 +19,14 @@ public sealed class ImportRecordTests
     [InlineData("/query", """{"nodes":{},"algorithm":{"name":"page-rank"}}""", "\"rank\":1}")]
     [InlineData("/query", """{"edges":{},"count":true}""", """{"count":1}""")]
     [InlineData("/query", """{"nodes":{"label":"simgraph-import"}}""", """{"node":"RECORD",""")]
-    public void An_answer_has_only_what_was_asked_for(string target, string? query, string expected) => HttpLab.Run(1, async lab =>
+    public void Import_records_are_hidden_unless_requested(string target, string? query, string expected) => HttpLab.Run(1, async lab =>
     {
         await lab.AskAsync(1, "POST", "/import?format=csv&label=task", "done:boolean\ntrue\n");
         string task = await FindAsync(lab, "task");
         string record = await FindAsync(lab, "simgraph-import");
         await lab.AskAsync(1, "POST", "/commands", """{"operations":[{"define-index":{"of":"nodes","key":"done"}}]}""");
 
-        // The record of an unfinished import has such loops.
+        // The record of an unfinished import has self-loops like these.
         foreach (string node in (string[])[task, record])
         {
             string loop = $$"""{"from":"{{node}}","to":"{{node}}","type":"lane-0"}""";

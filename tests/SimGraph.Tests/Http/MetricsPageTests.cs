@@ -19,7 +19,7 @@ public sealed class MetricsPageTests : IDisposable
     }
 
     [Fact]
-    public void Names_have_their_units_and_old_names_stay()
+    public void Names_include_units_and_legacy_names_are_kept()
     {
         _meter.CreateCounter<long>("bytes.sent", "By").Add(3);
         _meter.CreateObservableGauge("tasks.live", static () => 7, "{task}");
@@ -33,7 +33,7 @@ public sealed class MetricsPageTests : IDisposable
     }
 
     [Fact]
-    public void Reads_and_writes_are_told_apart_and_the_old_histogram_has_both()
+    public void Reads_and_writes_are_separate_and_the_legacy_histogram_combines_them()
     {
         Histogram<double> duration = _meter.CreateHistogram<double>("http.request.duration", "s");
         duration.Record(0.001, new("http.request.method", "GET"), new("http.route", "/nodes"));
@@ -48,7 +48,7 @@ public sealed class MetricsPageTests : IDisposable
     }
 
     [Fact]
-    public void What_was_counted_stays_and_what_is_observed_is_what_is_there_now()
+    public void Counters_persist_and_gauges_show_only_current_values()
     {
         Counter<long> requests = _meter.CreateCounter<long>("requests");
         KeyValuePair<string, object?>[] followers = [new("follower", 2), new("follower", 3)];
@@ -62,14 +62,14 @@ public sealed class MetricsPageTests : IDisposable
     }
 
     [Fact]
-    public void Any_text_may_be_in_a_label()
+    public void Label_values_are_escaped()
     {
         _meter.CreateCounter<long>("odd", description: "a\\b\nc").Add(1, new KeyValuePair<string, object?>("a.b", "say \"x\\\n\""));
         Assert.Contains("""simgraph_odd_total{a_b="say \"x\\\n\""}""", Read().Samples.Keys);
     }
 
     [Fact]
-    public void An_instrument_that_fails_does_not_take_the_others_with_it()
+    public void A_failing_instrument_does_not_affect_the_others()
     {
         Func<long> ended = static () => throw new ObjectDisposedException("node");
         _meter.CreateObservableGauge("ended", ended);

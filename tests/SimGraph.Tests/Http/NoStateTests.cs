@@ -10,7 +10,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>A node or read replica that has applied nothing does not present its empty graph as that of the cluster.</summary>
+/// <summary>A node or read replica that has applied nothing must not serve its empty graph as the cluster's state.</summary>
 public sealed class NoStateTests
 {
     private static readonly string[] Reads =

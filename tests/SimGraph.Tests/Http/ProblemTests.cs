@@ -11,7 +11,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>What a client is told when its request fails.</summary>
 public sealed class ProblemTests
 {
     [Fact]
@@ -47,7 +46,7 @@ public sealed class ProblemTests
     [InlineData("{\"a\":NaN}", "line 1, byte 6", "JSON has no such number")]
     [InlineData("{\n\"a\":NaN}", "line 2, byte 5", "JSON has no such number")]
     [InlineData("{\n\"a\":1,\n  'b':2}", "line 3, byte 3", "straight double quotes")]
-    public void A_mistake_in_JSON_is_explained_on_any_line(string text, string place, string advice)
+    public void A_JSON_error_is_explained_on_any_line(string text, string place, string advice)
     {
         string message = Assert.Throws<FormatException>(() => JsonText.Parse(Encoding.UTF8.GetBytes(text))).Message;
         Assert.Contains(place, message, StringComparison.Ordinal);
@@ -58,6 +57,6 @@ public sealed class ProblemTests
     [InlineData("/?a", "a", "")]
     [InlineData("/?a=b=c", "a", "b=c")]
     [InlineData("/?=b", "", "b")]
-    public void A_parameter_ends_its_name_at_the_first_equals_sign(string target, string name, string value) =>
+    public void A_parameter_name_ends_at_the_first_equals_sign(string target, string name, string value) =>
         Assert.Equal(value, RequestTarget.Parse(target).Find(name));
 }

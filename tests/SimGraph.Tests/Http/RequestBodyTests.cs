@@ -4,7 +4,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>Bodies that do not arrive, or say what no text can say.</summary>
 public sealed class RequestBodyTests
 {
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(100);
@@ -12,7 +11,7 @@ public sealed class RequestBodyTests
     [Theory]
     [InlineData(true, 408, "body-too-slow")]
     [InlineData(false, 400, "body-malformed")]
-    public void A_body_that_is_not_whole_is_the_clients_fault(bool isTooSlow, int status, string code) => HttpLab.Run(1, async lab =>
+    public void An_incomplete_body_is_a_client_error(bool isTooSlow, int status, string code) => HttpLab.Run(1, async lab =>
     {
         var exchange = new MemoryExchange("POST", "/nodes") { Upload = _ => throw new RequestBodyException("bad chunk size", isTooSlow) };
         await lab.Services[0].ServeAsync(exchange);
@@ -20,7 +19,7 @@ public sealed class RequestBodyTests
     });
 
     [Fact]
-    public void A_body_that_comes_for_too_long_is_not_told_as_a_slow_cluster() => HttpLab.Run(1, async lab =>
+    public void A_stalled_body_is_not_reported_as_a_slow_cluster() => HttpLab.Run(1, async lab =>
     {
         MemoryExchange stalled = Stalled(lab);
         await lab.Services[0].ServeAsync(stalled);
@@ -67,14 +66,14 @@ public sealed class RequestBodyTests
     [Theory]
     [InlineData("""{"labels":["\ud83d\ude00"]}""")]
     [InlineData("""{"labels":["😀"]}""")]
-    public void Any_character_may_be_sent_however_it_is_written(string body) => HttpLab.Run(1, async lab =>
+    public void Any_character_is_accepted_escaped_or_literal(string body) => HttpLab.Run(1, async lab =>
     {
         Assert.Equal(201, (await lab.AskAsync(1, "POST", "/nodes", body)).Status);
         Assert.Equal("{\"nodes\":1}\n", (await lab.AskAsync(1, "GET", "/count?label=%F0%9F%98%80")).Text);
     });
 
     [Fact]
-    public void A_percent_sign_that_encodes_nothing_stands_for_itself() => HttpLab.Run(1, async lab =>
+    public void A_percent_sign_without_hex_digits_is_literal() => HttpLab.Run(1, async lab =>
     {
         Assert.Equal(201, (await lab.AskAsync(1, "POST", "/nodes", """{"labels":["100%"]}""")).Status);
         Assert.Equal("{\"nodes\":1}\n", (await lab.AskAsync(1, "GET", "/count?label=100%")).Text);

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Linearizability.Models;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>Operations drawn at random and answered by a state: one for each model.</summary>
+/// <summary>For each model, a generator that draws a random operation and computes its result in a given state.</summary>
 internal static class Actors
 {
     public static (RegisterAction, RegisterState) Register(Random random, RegisterState state)
@@ -24,7 +24,7 @@ internal static class Actors
         }
     }
 
-    /// <summary>Answers that may be those of no state at all.</summary>
+    /// <summary>Draws an operation with a random result, which may be impossible in every state.</summary>
     public static RegisterAction Guess(Random random) => random.Next(3) switch
     {
         0 => RegisterAction.Read(random.Next(3)),
@@ -47,13 +47,13 @@ internal static class Actors
         return (new KeyValueAction(kind, $"k{key}", kind == KeyValueActionKind.Get ? texts[key] : text, Outcome.Done), next);
     }
 
-    /// <summary>A graph of two owners, some nodes, and a property on each of them.</summary>
+    /// <summary>Operates on a graph with two owners and four nodes, each with one property.</summary>
     public static (GraphAction, GraphState) Graph(Random random, GraphState state)
     {
         var model = new GraphModel();
         string node = $"n{random.Next(4)}";
         string owner = $"owner{random.Next(2)}";
-        GraphAction asked = random.Next(9) switch
+        GraphAction request = random.Next(9) switch
         {
             0 => new GraphAction(GraphActionKind.Create, node) { Other = random.Next(2) == 0 ? owner : null },
             1 => new GraphAction(GraphActionKind.Delete, node),
@@ -65,23 +65,23 @@ internal static class Actors
             7 => new GraphAction(GraphActionKind.Get, owner, "q"),
             _ => new GraphAction(GraphActionKind.Get, node, "p"),
         };
-        return Answer(model, asked, state);
+        return Answer(model, request, state);
     }
 
-    private static (GraphAction, GraphState) Answer(GraphModel model, GraphAction asked, GraphState state)
+    private static (GraphAction, GraphState) Answer(GraphModel model, GraphAction request, GraphState state)
     {
-        GraphAction refused = asked with { Outcome = Outcome.Refused };
+        GraphAction refused = request with { Outcome = Outcome.Refused };
         if (model.TryStep(state, refused, out _))
         {
             return (refused, state);
         }
 
-        model.TryStep(state, asked, out GraphState next);
-        GraphAction answered = asked.Kind switch
+        model.TryStep(state, request, out GraphState next);
+        GraphAction answered = request.Kind switch
         {
-            GraphActionKind.Get or GraphActionKind.Add => asked.Answered(next.NumberOf(asked.Cell)),
-            GraphActionKind.Neighbours => asked.Answered(state.LinkedFrom(asked.Node)),
-            _ => asked.Done(),
+            GraphActionKind.Get or GraphActionKind.Add => request.Answered(next.NumberOf(request.Cell)),
+            GraphActionKind.Neighbours => request.Answered(state.LinkedFrom(request.Node)),
+            _ => request.Done(),
         };
         return (answered, next);
     }

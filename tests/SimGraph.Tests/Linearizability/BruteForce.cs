@@ -2,7 +2,7 @@ using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>The definition, tried on every permutation: slow, and simple enough to believe.</summary>
+/// <summary>Checks the definition of linearizability on every permutation. It is slow, but simple enough to trust.</summary>
 internal static class BruteForce
 {
     public static bool IsLinearizable<TState, TAction>(

@@ -5,14 +5,14 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary><c>simgraph check</c>, and <c>repro --history</c> that feeds it.</summary>
+/// <summary>Tests <c>simgraph check</c>, and <c>repro --history</c>, which produces its input.</summary>
 public sealed class CheckCommandTests
 {
     private static readonly string Good = Path.Combine(HistoryFiles.Folder, "kv/c01-ok.txt");
     private static readonly string Bad = Path.Combine(HistoryFiles.Folder, "kv/c01-bad.txt");
 
     [Fact]
-    public void All_good_is_exit_code_0_with_a_line_for_each_file_and_the_total()
+    public void Linearizable_histories_exit_with_0_and_print_a_line_per_file_and_a_total()
     {
         CommandRun run = CommandRun.Of([], "check", "--model", "kv", Good, Good);
 
@@ -24,7 +24,7 @@ public sealed class CheckCommandTests
     }
 
     [Fact]
-    public void A_bad_one_is_exit_code_2_with_an_explanation_and_a_picture()
+    public void A_non_linearizable_history_exits_with_2_and_gets_an_explanation_and_a_picture()
     {
         using var folder = new TemporaryFolder();
         string picture = Path.Combine(folder.Path, "bad.html");
@@ -36,7 +36,7 @@ public sealed class CheckCommandTests
     }
 
     [Fact]
-    public void An_unclear_one_is_exit_code_3()
+    public void An_unknown_verdict_exits_with_3()
     {
         using var folder = new TemporaryFolder();
         string file = Path.Combine(folder.Path, "hard.log");
@@ -71,7 +71,7 @@ public sealed class CheckCommandTests
     [InlineData("check", "--model", "kv", "--time-limit", "soon", "kv.txt")]
     [InlineData("check", "--model", "kv", "--memory", "0", "kv.txt")]
     [InlineData("repro", "1", "--scenario", "mailbox", "--no-events", "--history", "/tmp/none")]
-    public void A_mistake_is_exit_code_1(params string[] line)
+    public void A_usage_error_exits_with_1(params string[] line)
     {
         CommandRun run = CommandRun.Of(ScenarioCatalog.All, line);
 
@@ -79,7 +79,7 @@ public sealed class CheckCommandTests
     }
 
     [Fact]
-    public void A_file_of_another_kind_is_refused_with_file_and_line()
+    public void A_file_in_another_format_is_refused_with_file_and_line()
     {
         CommandRun run = CommandRun.Of([], "check", "--model", "register", Good);
 
@@ -88,11 +88,11 @@ public sealed class CheckCommandTests
     }
 
     [Fact]
-    public void An_interrupted_check_ends_with_130() =>
+    public void An_interrupted_check_exits_with_130() =>
         Assert.Equal(130, CommandRun.Of([], new CancellationToken(canceled: true), "check", "--model", "kv", Good).ExitCode);
 
     [Fact]
-    public void What_clients_of_a_simulated_run_saw_is_written_and_linearizable_without_the_witness()
+    public void The_history_of_a_simulated_run_is_written_and_is_linearizable_without_the_witness()
     {
         using var folder = new TemporaryFolder();
         string file = Path.Combine(folder.Path, "history.txt");

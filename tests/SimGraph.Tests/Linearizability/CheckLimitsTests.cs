@@ -4,10 +4,10 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>A check that reaches a limit says so, and never guesses.</summary>
+/// <summary>A check that reaches a limit returns an unknown verdict instead of guessing.</summary>
 public sealed class CheckLimitsTests
 {
-    /// <summary>Many writes of unknown outcome, and a read that no order of them explains: the search must try all of them.</summary>
+    /// <summary>Many writes with unknown outcomes, and a read that no order of them explains, so the search must try every order.</summary>
     private static readonly string[] Hard =
     [
         .. Enumerable.Range(0, 18).SelectMany(
@@ -19,7 +19,7 @@ public sealed class CheckLimitsTests
     ];
 
     [Fact]
-    public void At_the_limit_of_steps_the_verdict_is_unknown()
+    public void The_verdict_is_unknown_at_the_step_limit()
     {
         HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new CheckLimits { StepsMax = 5000 });
 
@@ -27,7 +27,7 @@ public sealed class CheckLimitsTests
     }
 
     [Fact]
-    public void At_the_limit_of_memory_the_verdict_is_unknown()
+    public void The_verdict_is_unknown_at_the_memory_limit()
     {
         HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new CheckLimits { MemoryBytesMax = 1 << 20 });
 
@@ -38,15 +38,15 @@ public sealed class CheckLimitsTests
     [Fact]
     public void At_the_deadline_the_verdict_is_unknown()
     {
-        int looks = 0;
-        HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new CheckLimits { IsTimeUp = () => ++looks > 3 });
+        int polls = 0;
+        HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new CheckLimits { IsTimeUp = () => ++polls > 3 });
 
         Assert.Equal(Verdict.Unknown, report.Verdict);
-        Assert.Equal(4, looks);
+        Assert.Equal(4, polls);
     }
 
     [Fact]
-    public void An_unclear_part_does_not_hide_a_broken_one()
+    public void An_undecided_partition_does_not_hide_a_non_linearizable_one()
     {
         string[] lines =
         [
@@ -65,7 +65,7 @@ public sealed class CheckLimitsTests
     }
 
     [Fact]
-    public void Limits_that_make_no_sense_are_refused() =>
+    public void Invalid_limits_are_refused() =>
         Assert.Throws<ArgumentException>(() => HistoryFiles.Model("register").Check("test", Hard, new CheckLimits { StepsMax = 0 }));
 
     private static string Line(int client, string what, string value) =>

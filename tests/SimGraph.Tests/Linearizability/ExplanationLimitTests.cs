@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>An explanation that its limits cut off is longer than it could be, and says so; what it shows is true.</summary>
+/// <summary>An explanation that hits a limit is still correct, and states that it may not be minimal.</summary>
 public sealed class ExplanationLimitTests
 {
     private static readonly KeyValueModel Model = new();
@@ -22,7 +22,7 @@ public sealed class ExplanationLimitTests
             List<Operation<KeyValueAction>> history = ManyClients.History(seed);
             Explanation<KeyValueState, KeyValueAction> explanation = Explain(history, new CheckLimits { ExplanationStepsMax = steps });
 
-            AssertIsTrue(history, explanation);
+            AssertIsCorrect(history, explanation);
             string text = ExplanationText.Write(explanation, Model, "line");
             Assert.Equal(!explanation.IsSmallest, text.Contains("It may not be the smallest", StringComparison.Ordinal));
             cutOff += explanation.IsSmallest ? 0 : 1;
@@ -32,13 +32,13 @@ public sealed class ExplanationLimitTests
     }
 
     [Fact]
-    public void One_without_any_time_is_correct()
+    public void An_explanation_with_no_time_budget_is_correct()
     {
         List<Operation<KeyValueAction>> history = ManyClients.History(1);
         Explanation<KeyValueState, KeyValueAction> explanation = Explain(history, new CheckLimits { IsTimeUp = static () => true });
 
         Assert.False(explanation.IsSmallest);
-        AssertIsTrue(history, explanation);
+        AssertIsCorrect(history, explanation);
     }
 
     private static Explanation<KeyValueState, KeyValueAction> Explain(List<Operation<KeyValueAction>> history, CheckLimits limits)
@@ -47,8 +47,11 @@ public sealed class ExplanationLimitTests
         return new HistoryChecker<KeyValueState, KeyValueAction>(Model, limits).Explain(verdict).Broken!.Explanation!;
     }
 
-    /// <summary>The core contradicts itself; without the answer that cannot be, and what is later, the history does not.</summary>
-    private static void AssertIsTrue(List<Operation<KeyValueAction>> history, Explanation<KeyValueState, KeyValueAction> explanation)
+    /// <summary>
+    /// Asserts that the core is not linearizable, and that the history is linearizable without the impossible response and everything after
+    /// it.
+    /// </summary>
+    private static void AssertIsCorrect(List<Operation<KeyValueAction>> history, Explanation<KeyValueState, KeyValueAction> explanation)
     {
         string key = explanation.Break.Action.Key;
         long end = explanation.Break.ReturnedAt;

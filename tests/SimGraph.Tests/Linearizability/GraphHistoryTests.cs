@@ -3,14 +3,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>Small histories of a graph, good and bad, in the line format.</summary>
 public sealed class GraphHistoryTests
 {
     [Theory]
     [InlineData("a read of what was set", "1 call set n.p 4", "1 ok", "2 call get n.p", "2 ok 4")]
     [InlineData("0 before the first write", "2 call get n.p", "2 ok 0")]
     [InlineData(
-        "a read beside the write may see either", "1 call set n.p 4", "2 call get n.p", "2 ok 0", "3 call get n.p", "3 ok 4", "1 ok")]
+        "a concurrent read sees old or new", "1 call set n.p 4", "2 call get n.p", "2 ok 0", "3 call get n.p", "3 ok 4", "1 ok")]
     [InlineData("two sums", "1 call add n.p 1", "2 call add n.p 1", "1 ok 2", "2 ok 1")]
     [InlineData(
         "a write without an answer that takes effect late", "1 call set n.p 4", "1 unknown", "2 call get n.p", "2 ok 0", "2 call get n.p",
@@ -18,7 +17,7 @@ public sealed class GraphHistoryTests
     [InlineData("a write without an answer that never does", "1 call set n.p 4", "1 unknown", "2 call get n.p", "2 ok 0")]
     [InlineData("a write that failed", "1 call set n.p 4", "1 failed", "2 call get n.p", "2 ok 0")]
     [InlineData(
-        "what an owner has", "1 call create a o", "1 ok", "1 call create b o", "1 ok", "1 call delete a", "1 ok", "2 call neighbours o",
+        "an owner's items", "1 call create a o", "1 ok", "1 call create b o", "1 ok", "1 call delete a", "1 ok", "2 call neighbours o",
         "2 ok b")]
     [InlineData("a node is created once", "1 call create a", "1 ok", "2 call create a", "2 refused")]
     [InlineData(
@@ -28,7 +27,7 @@ public sealed class GraphHistoryTests
         "links", "1 call link a b", "1 ok", "1 call link a c", "1 ok", "1 call unlink a b", "1 ok", "2 call neighbours a", "2 ok c",
         "1 call unlink a b", "1 refused")]
     [InlineData("a comment and an open call", "# a comment", "1 call neighbours a")]
-    public void These_are_linearizable(string what, params string[] lines)
+    public void Valid_histories_are_linearizable(string what, params string[] lines)
     {
         HistoryReport report = HistoryFiles.Check("graph", ["simgraph-history 1", .. lines]);
 
@@ -49,7 +48,7 @@ public sealed class GraphHistoryTests
     [InlineData(
         "two elements that are read in no common state", "1 call create a o", "1 ok", "2 call delete a", "3 call neighbours o", "3 ok",
         "3 call get a.p", "3 ok 0", "2 ok")]
-    public void These_are_not(string what, params string[] lines)
+    public void Invalid_histories_are_not_linearizable(string what, params string[] lines)
     {
         HistoryReport report = HistoryFiles.Check("graph", ["simgraph-history 1", .. lines]);
 
@@ -58,13 +57,13 @@ public sealed class GraphHistoryTests
     }
 
     [Fact]
-    public void What_no_operation_connects_is_judged_apart()
+    public void Unconnected_elements_are_checked_in_separate_partitions()
     {
         HistoryReport report = HistoryFiles.Check(
             "graph", "simgraph-history 1", "1 call set a.p 1", "1 ok", "1 call set a.q 1", "1 ok", "1 call create x a", "1 ok",
             "1 call set x.p 1", "1 ok", "1 call link b c", "1 ok");
 
-        // The properties of a; a with x and its property, as x has not always been there; b with c.
+        // The partitions: a.p; a.q; a with x and x.p, because x did not always exist; b with c.
         Assert.Equal(4, report.Partitions);
     }
 

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>The checker against histories made from a real order, and against the definition.</summary>
+/// <summary>Tests the checker on histories generated from a sequential order, and compares it with the brute-force definition.</summary>
 public sealed class HistoryCheckerProperties
 {
     private static readonly GraphModel Graphs = new();
@@ -39,7 +39,7 @@ public sealed class HistoryCheckerProperties
         var nodes = GraphState.Without(["n0", "n1", "n2", "n3"]);
         List<Operation<GraphAction>> history = RandomHistory.Of(new Random(seed), nodes, 5, 60, Actors.Graph, Graphs.Forget);
 
-        // Nodes that no operation creates count as there from the start, so each is created before.
+        // A node that no operation creates is assumed to exist from the start, so each node is first created and deleted.
         long time = -10;
         history.InsertRange(0, Enumerable.Range(0, 4).SelectMany(node => (Operation<GraphAction>[])
         [
@@ -51,7 +51,7 @@ public sealed class HistoryCheckerProperties
     }
 
     [Fact]
-    public void The_definition_tried_on_all_permutations_agrees()
+    public void The_checker_agrees_with_brute_force()
     {
         int linearizable = 0;
         int not = 0;
@@ -70,15 +70,15 @@ public sealed class HistoryCheckerProperties
             HistoryVerdict<RegisterState, RegisterAction> verdict = Check(Registers, history);
             Assert.True(
                 verdict.Verdict == (expected ? Verdict.Linearizable : Verdict.NotLinearizable),
-                $"seed {seed}: {verdict.Verdict}, but the definition says {expected}");
+                $"seed {seed}: {verdict.Verdict}, but brute force returns {expected}");
             (linearizable, not) = expected ? (linearizable + 1, not) : (linearizable, not + 1);
         }
 
-        Assert.True(linearizable > 1000 && not > 1000, $"{linearizable} were linearizable and {not} were not: one side was hardly tried");
+        Assert.True(linearizable > 1000 && not > 1000, $"{linearizable} were linearizable and {not} were not: too few of one kind");
     }
 
     [Fact]
-    public void The_witness_never_accepts_what_the_definition_refuses()
+    public void The_witness_never_accepts_a_history_that_brute_force_rejects()
     {
         int accepted = 0;
         int refused = 0;
@@ -96,15 +96,15 @@ public sealed class HistoryCheckerProperties
 
             Assert.True(
                 !isWitnessed || BruteForce.IsLinearizable(Registers, default, history),
-                $"seed {seed}: the witness accepts what no order explains");
+                $"seed {seed}: the witness accepts a history that no order explains");
             (accepted, refused) = isWitnessed ? (accepted + 1, refused) : (accepted, refused + 1);
         }
 
-        Assert.True(accepted > 500 && refused > 500, $"{accepted} were accepted and {refused} were not: one side was hardly tried");
+        Assert.True(accepted > 500 && refused > 500, $"{accepted} were accepted and {refused} were not: too few of one kind");
     }
 
     [Fact]
-    public void Partitions_change_no_verdict()
+    public void Partitioning_does_not_change_the_verdict()
     {
         var model = new KeyValueModel();
         int linearizable = 0;
@@ -121,15 +121,15 @@ public sealed class HistoryCheckerProperties
             };
 
             Verdict whole = Check(new WholeKeyValueModel(), history).Verdict;
-            Assert.True(whole == Check(model, history).Verdict, $"seed {seed}: as a whole it is {whole}");
+            Assert.True(whole == Check(model, history).Verdict, $"seed {seed}: the unpartitioned verdict is {whole}");
             (linearizable, not) = whole == Verdict.Linearizable ? (linearizable + 1, not) : (linearizable, not + 1);
         }
 
-        Assert.True(linearizable > 200 && not > 200, $"{linearizable} were linearizable and {not} were not: one side was hardly tried");
+        Assert.True(linearizable > 200 && not > 200, $"{linearizable} were linearizable and {not} were not: too few of one kind");
     }
 
     [Fact]
-    public void What_an_explanation_shows_is_broken_and_what_was_answered_before_is_not()
+    public void The_core_of_an_explanation_is_not_linearizable_but_the_history_before_it_is()
     {
         int explained = 0;
         for (int seed = 0; seed < 300; seed++)

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>The recorded histories beside these tests, and a model by its name.</summary>
+/// <summary>Loads the recorded histories in the Histories folder, and finds models by name.</summary>
 internal static class HistoryFiles
 {
     public static HistoryModel Model(string name) => HistoryModels.All.Single(model => model.Name == name);

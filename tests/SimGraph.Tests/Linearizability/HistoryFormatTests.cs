@@ -5,7 +5,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>A file that cannot be understood is refused with the line, whatever is in it.</summary>
 public sealed class HistoryFormatTests
 {
     private const string Header = "simgraph-history 1";
@@ -43,7 +42,7 @@ public sealed class HistoryFormatTests
     [InlineData("graph", 3, Header, "1 call get n.p", "1 call get n.p")]
     [InlineData("graph", 3, Header, "1 call set n.p 1", "1 ok 1")]
     [InlineData("graph", 3, Header, "1 call set n.p 1", "1 perhaps")]
-    public void A_mistake_is_named_with_its_line(string model, int line, params string[] lines)
+    public void A_format_error_is_reported_with_its_line(string model, int line, params string[] lines)
     {
         HistoryFormatException exception = Assert.Throws<HistoryFormatException>(() => HistoryFiles.Check(model, lines));
 
@@ -58,7 +57,7 @@ public sealed class HistoryFormatTests
     [InlineData("kv")]
     [InlineData("kv", "", "  ")]
     [InlineData("graph", Header)]
-    public void A_history_without_an_operation_proves_nothing(string model, params string[] lines) =>
+    public void A_history_without_operations_is_refused(string model, params string[] lines) =>
         Assert.Contains(
             "no operation", Assert.Throws<HistoryFormatException>(() => HistoryFiles.Check(model, lines)).Problem,
             StringComparison.Ordinal);
@@ -80,7 +79,7 @@ public sealed class HistoryFormatTests
     }
 
     [Fact]
-    public void Registers_with_keys_are_judged_one_by_one()
+    public void Registers_with_keys_are_checked_independently()
     {
         string[] lines =
         [
@@ -104,7 +103,7 @@ public sealed class HistoryFormatTests
     [InlineData("register", "jepsen-etcd/etcd_004.log")]
     [InlineData("kv", "kv/c01-ok.txt")]
     [InlineData("graph", null)]
-    public void Changed_bytes_are_read_or_refused_and_nothing_else(string model, string? file)
+    public void A_mutated_file_is_either_parsed_or_refused_with_a_format_error(string model, string? file)
     {
         byte[] good = Encoding.UTF8.GetBytes(string.Join('\n', file is null ? Graph : HistoryFiles.Lines(file)));
         var random = new Random(7);

@@ -11,7 +11,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>The check at the end of a simulated run.</summary>
 public sealed class HistoryJudgeTests
 {
     [Fact]
@@ -34,8 +33,8 @@ public sealed class HistoryJudgeTests
     public void A_stale_read_is_a_violation_with_its_explanation()
     {
         var history = new ClientHistory();
-        Do(history, 1, Register(GraphActionKind.Set) with { Argument = 7 }, static asked => asked.Done());
-        Do(history, 2, Register(GraphActionKind.Get), static asked => asked.Answered(0));
+        Do(history, 1, Register(GraphActionKind.Set) with { Argument = 7 }, static request => request.Done());
+        Do(history, 2, Register(GraphActionKind.Get), static request => request.Answered(0));
 
         Violation violation = Judge(history)!;
 
@@ -46,11 +45,11 @@ public sealed class HistoryJudgeTests
     }
 
     [Fact]
-    public void An_item_that_is_there_twice_is_a_violation()
+    public void A_duplicated_item_is_a_violation()
     {
         var history = new ClientHistory();
         var create = new GraphAction(GraphActionKind.Create, WorkloadHistory.ItemName(0, 0)) { Other = WorkloadHistory.RootName(0) };
-        Do(history, 1, create, static asked => asked.Done());
+        Do(history, 1, create, static request => request.Done());
         history.Name(new ElementId(5), create.Node);
         history.Name(new ElementId(6), create.Node);
         var owned = new GraphAction(GraphActionKind.Neighbours, WorkloadHistory.RootName(0));
@@ -63,7 +62,7 @@ public sealed class HistoryJudgeTests
     }
 
     [Fact]
-    public void A_write_that_certainly_failed_may_not_be_seen_and_one_of_unknown_outcome_may()
+    public void A_write_with_an_unknown_outcome_may_be_visible_but_a_failed_write_may_not()
     {
         foreach (bool isUnknown in (bool[])[true, false])
         {
@@ -78,20 +77,20 @@ public sealed class HistoryJudgeTests
                 history.NotApplied(write);
             }
 
-            Do(history, 2, Register(GraphActionKind.Get), static asked => asked.Answered(7));
+            Do(history, 2, Register(GraphActionKind.Get), static request => request.Answered(7));
 
             Assert.Equal(isUnknown, Judge(history) is null);
         }
     }
 
     [Fact]
-    public void What_is_written_is_what_is_judged()
+    public void The_written_history_matches_the_checked_history()
     {
         var history = new ClientHistory();
         int open = history.Call(1, Register(GraphActionKind.Set) with { Argument = 7 });
         int failed = history.Call(2, WorkloadHistory.OnCounter(GraphActionKind.Add, 0) with { Argument = 1 });
         history.NotApplied(failed);
-        Do(history, 2, WorkloadHistory.OnCounter(GraphActionKind.Add, 0) with { Argument = 1 }, static asked => asked.Answered(1));
+        Do(history, 2, WorkloadHistory.OnCounter(GraphActionKind.Add, 0) with { Argument = 1 }, static request => request.Answered(1));
         history.GaveUp(open);
         history.Return(history.Call(3, new GraphAction(GraphActionKind.Neighbours, "client1")), [new ElementId(9)]);
 
@@ -107,8 +106,8 @@ public sealed class HistoryJudgeTests
 
     private static GraphAction Register(GraphActionKind kind) => WorkloadHistory.OnRegister(kind, 0);
 
-    private static void Do(ClientHistory history, int client, GraphAction asked, Func<GraphAction, GraphAction> answer) =>
-        history.Return(history.Call(client, asked), answer(asked));
+    private static void Do(ClientHistory history, int client, GraphAction request, Func<GraphAction, GraphAction> answer) =>
+        history.Return(history.Call(client, request), answer(request));
 
     private static Violation? Judge(ClientHistory history) => Worlds.Run(1, (world, _) =>
     {

@@ -5,7 +5,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>The picture is a page by itself, well formed, and nothing in it covers anything else.</summary>
 public sealed class HistoryPictureTests
 {
     private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";

@@ -5,8 +5,8 @@ using SimGraph.Simulation.Linearizability.Models;
 namespace SimGraph.Tests.Linearizability;
 
 /// <summary>
-/// Fifty clients that read ten keys and append to them, many at a time. Late in the history one read of each key is stale, so every key
-/// is broken; but some are found to be so after a thousand states, and others after a hundred thousand.
+/// Generates a history of fifty concurrent clients that read and append to ten keys. One late read of each key is stale, so no key is
+/// linearizable. The search needs about a thousand states to prove this for some keys, and a hundred thousand for others.
 /// </summary>
 internal static class ManyClients
 {

@@ -3,7 +3,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>What a search keeps of a set of operations is short, and still tells it from every other set.</summary>
 public sealed class OperationSetTests
 {
     private const int Pending = 70;
@@ -12,7 +11,7 @@ public sealed class OperationSetTests
     [Theory]
     [InlineData(0)]
     [InlineData(Pending)]
-    public void What_is_kept_is_the_same_for_equal_sets_only(int pending)
+    public void The_compact_form_is_equal_only_for_equal_sets(int pending)
     {
         var random = new Random(1);
         var set = new OperationSet(pending, Answered);
@@ -21,8 +20,8 @@ public sealed class OperationSetTests
         var keptOf = new Dictionary<string, string>();
         for (int step = 0; step < 20_000; step++)
         {
-            // A search moves forwards and back, and seldom leaves gaps: most operations before a moving place are in, and most behind it
-            // are not.
+            // A search moves forward and backward and rarely leaves gaps: most operations before a moving position are in the set, and most
+            // after it are not.
             int place = (int)((1 + Math.Sin(step / 900.0)) * Answered / 2);
             int answered = set.FirstAnswered + Math.Clamp(place + random.Next(-6, 6), 0, Answered - 1);
             int bit = pending > 0 && random.Next(20) == 0 ? random.Next(pending) : answered;

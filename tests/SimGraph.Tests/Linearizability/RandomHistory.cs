@@ -3,18 +3,18 @@ using SimGraph.Simulation.Linearizability;
 namespace SimGraph.Tests.Linearizability;
 
 /// <summary>
-/// Histories from a real order: operations take effect one after the other, and calls and answers are put around those moments. Some lose
-/// their answers; with mistakes wanted, some answers are those of another moment.
+/// Generates linearizable histories: operations take effect sequentially, and each call and response is placed around its effect. Some
+/// operations lose their responses.
 /// </summary>
 internal static class RandomHistory
 {
-    /// <param name="random">Draws.</param>
-    /// <param name="initial">The first state.</param>
-    /// <param name="clients">How many.</param>
-    /// <param name="length">How many operations.</param>
-    /// <param name="act">Draws an operation and answers it in a state.</param>
-    /// <param name="forget">Takes the answer away.</param>
-    /// <param name="reach">How many effects earlier a call may be than its own, and how much later the answer.</param>
+    /// <param name="random">The source of randomness.</param>
+    /// <param name="initial">The initial state.</param>
+    /// <param name="clients">The number of clients.</param>
+    /// <param name="length">The maximum number of operations.</param>
+    /// <param name="act">Draws an operation and computes its result in the given state.</param>
+    /// <param name="forget">Removes the result from an operation.</param>
+    /// <param name="reach">The maximum distance of a call or response from its effect, counted in effects.</param>
     public static List<Operation<TAction>> Of<TState, TAction>(
         Random random,
         TState initial,

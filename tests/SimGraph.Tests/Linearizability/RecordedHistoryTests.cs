@@ -33,7 +33,7 @@ public sealed class RecordedHistoryTests
     public void Key_value_histories(string file, bool isLinearizable) => Judge("kv", $"kv/{file}", isLinearizable);
 
     [Fact]
-    public void All_of_them_are_here() => Assert.Equal(20, Etcd.Count);
+    public void All_etcd_histories_are_present() => Assert.Equal(20, Etcd.Count);
 
     private static void Judge(string model, string file, bool isLinearizable)
     {

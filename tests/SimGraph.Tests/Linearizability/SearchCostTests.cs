@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>What a verdict costs, counted in states.</summary>
+/// <summary>Measures the cost of a verdict in visited states.</summary>
 public sealed class SearchCostTests
 {
     private static readonly KeyValueModel Model = new();
@@ -14,7 +14,7 @@ public sealed class SearchCostTests
     [InlineData(5)]
     [InlineData(10)]
     [InlineData(20)]
-    public void A_part_that_breaks_soon_is_found_behind_one_that_takes_long(int seed)
+    public void A_partition_that_fails_quickly_is_found_even_after_an_expensive_one(int seed)
     {
         const int StatesMax = 50_000;
         List<Operation<KeyValueAction>> history = ManyClients.History(seed);
@@ -25,13 +25,13 @@ public sealed class SearchCostTests
 
         Assert.Equal(Verdict.NotLinearizable, verdict.Verdict);
         Assert.InRange(verdict.States, 1, StatesMax);
-        Assert.True(first.States > 2 * StatesMax, $"the first part takes only {first.States} states");
+        Assert.True(first.States > 2 * StatesMax, $"the first partition takes only {first.States} states");
     }
 
     [Fact]
-    public void Parts_that_need_the_memory_of_the_others_get_it()
+    public void A_partition_can_use_the_memory_of_the_others()
     {
-        // Each of the two takes more than half of this memory until it is found to be broken.
+        // Each of the two partitions needs more than half of this memory to be proven non-linearizable.
         const long Memory = 12L << 20;
         IReadOnlyList<PartitionVerdict<KeyValueState, KeyValueAction>> parts = Judge(ManyClients.History(5), new CheckLimits()).Partitions;
         List<Operation<KeyValueAction>> history = [.. parts[1].Partition.Operations, .. parts[2].Partition.Operations];

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Linearizability.Models;
 
 namespace SimGraph.Tests.Linearizability;
 
-/// <summary>The key-value model without partitions: its state is all keys.</summary>
+/// <summary>The key-value model without partitioning: one state holds all keys.</summary>
 internal sealed class WholeKeyValueModel : ISequentialModel<WholeKeyValueModel.Keys, KeyValueAction>
 {
     private readonly KeyValueModel _model = new();
@@ -32,7 +32,7 @@ internal sealed class WholeKeyValueModel : ISequentialModel<WholeKeyValueModel.K
 
     public string DescribeState(Keys state) => state.All;
 
-    /// <summary>Texts of two keys, k0 and k1, as one.</summary>
+    /// <summary>The values of the keys k0 and k1, joined in one string.</summary>
     internal readonly record struct Keys(string All)
     {
         public string TextOf(string key) => All.Length == 0 ? string.Empty : All.Split('|')[key == "k0" ? 0 : 1];

@@ -9,14 +9,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Packaging;
 
-/// <summary>The sample of a key-value server, on a machine that fails.</summary>
 public sealed class KeyValueServerSampleTests
 {
     [Fact]
     public void No_confirmed_write_is_lost() => SimulationTest.Run((world, harness) => PlayAsync(world, harness, flushes: true));
 
     [Fact]
-    public void Without_flushes_a_power_loss_takes_confirmed_writes() => Assert.Contains(
+    public void Without_flushes_a_power_loss_loses_confirmed_writes() => Assert.Contains(
         "history.not-linearizable",
         Assert.Throws<SimulationFailedException>(() => SimulationTest.Run((world, harness) => PlayAsync(world, harness, flushes: false)))
             .Message,
@@ -52,7 +51,7 @@ public sealed class KeyValueServerSampleTests
             }
             catch (IOException)
             {
-                // No response: the write may have been done.
+                // No response: the write may or may not have been applied.
             }
         }
     }

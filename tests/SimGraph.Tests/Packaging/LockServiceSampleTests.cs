@@ -6,14 +6,15 @@ using Xunit;
 namespace SimGraph.Tests.Packaging;
 
 /// <summary>
-/// The sample of the package SimGraph.Simulation does what its README says. <c>.ci/package</c> builds and runs it with the packages.
+/// Checks that the sample of the SimGraph.Simulation package behaves as its README describes. <c>.ci/package</c> builds and runs the sample
+/// against the packages.
 /// </summary>
 public sealed class LockServiceSampleTests
 {
     private const int LinesMax = 149;
 
     [Fact]
-    public void The_planted_bug_is_found_within_100_seeds_and_comes_back()
+    public void The_planted_bug_is_found_within_100_seeds_and_reproduces()
     {
         var scenario = new LockScenario(fencing: false);
         CampaignReport report = Explore(scenario, seeds: 100);
@@ -48,7 +49,7 @@ public sealed class LockServiceSampleTests
         Assert.InRange(File.ReadLines(Path.Join(PackageFiles.Sample, "..", "LockServiceTests", "LockTests.cs")).Count(), 1, 59);
 
     [Fact]
-    public void A_copy_of_the_sample_takes_the_newest_package_of_this_major_version() => Assert.Contains(
+    public void A_copy_of_the_sample_references_the_newest_package_of_this_major_version() => Assert.Contains(
         $"""<PackageReference Include="SimGraph.Simulation" Version="{PackageFiles.MajorVersion}.*-*" />""",
         File.ReadAllText(Path.Join(PackageFiles.Sample, "LockService.csproj")),
         StringComparison.Ordinal);

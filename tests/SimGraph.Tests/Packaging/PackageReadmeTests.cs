@@ -2,13 +2,11 @@ using Xunit;
 
 namespace SimGraph.Tests.Packaging;
 
-/// <summary>
-/// A newcomer types what the README shows, so it is code that is compiled: each block stands in a file of the sample, line for line.
-/// </summary>
+/// <summary>New users copy code from the README, so it must compile: each block appears line for line in a file of the sample.</summary>
 public sealed class PackageReadmeTests
 {
     [Fact]
-    public void Code_in_the_README_is_code_of_the_sample()
+    public void Code_in_the_README_matches_the_sample()
     {
         string[] sources = [.. Directory.GetFiles(PackageFiles.Sample, "*.cs").Select(file => Normalized(File.ReadLines(file)))];
         string[] blocks = [.. Blocks(File.ReadAllLines(RepositoryFiles.Find("simulation", "Core", "README.md")))];
@@ -27,7 +25,6 @@ public sealed class PackageReadmeTests
         }
     }
 
-    /// <summary>Without indentation and empty lines.</summary>
     private static string Normalized(IEnumerable<string> lines) =>
         string.Concat(lines.Select(line => line.Trim()).Where(line => line.Length > 0).Select(line => $"{line}\n"));
 }

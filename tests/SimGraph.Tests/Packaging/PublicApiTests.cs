@@ -1,5 +1,5 @@
-// What a package shows is a promise to people whom nobody here knows. So it is kept as a text: a change of it is seen in review and never
-// happens by the way.
+// The public API of a package is a promise to external users. It is checked in as text, so that every change is visible in review and none
+// happens by accident.
 
 using System.Reflection;
 using PublicApiGenerator;
@@ -7,16 +7,14 @@ using Xunit;
 
 namespace SimGraph.Tests.Packaging;
 
-/// <summary>
-/// The public API of each package is that of its PublicApi.txt. With UPDATE_GOLDEN=1 in the environment the files are written anew.
-/// </summary>
+/// <summary>Compares the public API of each package with its PublicApi.txt. Set UPDATE_GOLDEN=1 to regenerate the files.</summary>
 public sealed class PublicApiTests
 {
     [Theory]
     [InlineData("SimGraph.Runtime", "system/Runtime")]
     [InlineData("SimGraph.Simulation", "simulation/Core")]
     [InlineData("SimGraph.Hosting", "simulation/Hosting")]
-    public void The_public_api_is_the_one_that_was_accepted(string package, string folder)
+    public void The_public_api_matches_the_accepted_one(string package, string folder)
     {
         string actual = Assembly.Load(package).GeneratePublicApi(new ApiGeneratorOptions { IncludeAssemblyAttributes = false })
             .ReplaceLineEndings("\n").Trim() + "\n";
@@ -31,14 +29,14 @@ public sealed class PublicApiTests
     }
 
     [Fact]
-    public void A_difference_is_told_with_the_type_that_it_is_in()
+    public void A_difference_is_reported_with_its_declaring_type()
     {
         const string Accepted =
             "namespace N\n{\n    public class A\n    {\n        public int Old { get; }\n    }\n    public class B\n    {\n    }\n}\n";
-        string told = Explain("P", "F", Accepted, Accepted.Replace("int Old", "long Old", StringComparison.Ordinal));
+        string message = Explain("P", "F", Accepted, Accepted.Replace("int Old", "long Old", StringComparison.Ordinal));
         Assert.Contains(
-            "- public class A: public int Old { get; }\n+ public class A: public long Old { get; }\n", told, StringComparison.Ordinal);
-        Assert.DoesNotContain("class B", told, StringComparison.Ordinal);
+            "- public class A: public int Old { get; }\n+ public class A: public long Old { get; }\n", message, StringComparison.Ordinal);
+        Assert.DoesNotContain("class B", message, StringComparison.Ordinal);
     }
 
     private static string Explain(string package, string file, string accepted, string actual)
@@ -47,12 +45,12 @@ public sealed class PublicApiTests
         List<string> after = Members(actual);
         IEnumerable<string> removed = before.Except(after).Select(member => $"- {member}\n");
         IEnumerable<string> added = after.Except(before).Select(member => $"+ {member}\n");
-        return $"The public API of {package} is not that of {file}:\n{string.Concat(removed.Concat(added))}"
-            + "Is it meant? What is gone or changed breaks programs that use the package. To accept it, run this test with "
+        return $"The public API of {package} differs from {file}:\n{string.Concat(removed.Concat(added))}"
+            + "Removed or changed members break programs that use the package. To accept the change, run this test with "
             + "UPDATE_GOLDEN=1 and commit the file.";
     }
 
-    /// <summary>Each line with the type before it.</summary>
+    /// <summary>Returns the lines of the API, with each member prefixed by its declaring type.</summary>
     private static List<string> Members(string api)
     {
         const string TypeIndent = "    ";

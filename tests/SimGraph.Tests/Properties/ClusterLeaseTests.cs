@@ -7,15 +7,15 @@ using Xunit;
 namespace SimGraph.Tests.Properties;
 
 /// <summary>
-/// Reads by lease against clocks that keep to the bound and count suspensions, and against some that do not: the second shows that the
-/// first could fail.
+/// Tests lease reads with clocks that stay within the drift bound and keep running during suspensions, and with clocks that do not. The
+/// latter prove that the tests can detect a stale read.
 /// </summary>
 public sealed class ClusterLeaseTests
 {
     private const int Seeds = 12;
 
     [Fact]
-    public void A_leader_that_is_cut_off_reads_nothing_stale_while_its_clock_keeps_to_the_bound()
+    public void A_partitioned_leader_serves_no_stale_reads_while_its_clock_stays_within_the_bound()
     {
         for (ulong seed = 1; seed <= Seeds; seed++)
         {
@@ -73,8 +73,8 @@ public sealed class ClusterLeaseTests
     });
 
     /// <summary>
-    /// A read is stale if it reaches the former leader after another client has written to the next one, and is answered before that one
-    /// is heard of: so there are many clients, and they are impatient.
+    /// A read is stale if it reaches the old leader after another client has written to the new leader, and is answered before the old
+    /// leader learns of its successor. Many clients with short timeouts make this likely.
     /// </summary>
     private static RunResult RunSuspended(ulong seed, bool clocksStop) => Run(seed, new ClusterPlan
     {

@@ -8,9 +8,11 @@ namespace SimGraph.Tests.Properties;
 
 public sealed class HungDiskTests
 {
-    /// <summary>The second loss of power lets a node go that stops on a hung disk; a second fault of that kind then meets it.</summary>
+    /// <summary>
+    /// The second power loss releases a node that is stopping on a hung disk. A second hung-disk fault then hits that node.
+    /// </summary>
     [Fact]
-    public void A_stop_that_was_given_time_for_a_hung_disk_is_not_late_because_another_fault_hangs_it_again()
+    public void A_stop_on_a_hung_disk_is_not_made_late_by_a_second_hang()
     {
         var plan = new ClusterPlan
         {

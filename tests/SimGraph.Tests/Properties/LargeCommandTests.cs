@@ -7,15 +7,15 @@ using Xunit;
 namespace SimGraph.Tests.Properties;
 
 /// <summary>
-/// Many large commands, and nodes that hold one of them in their log: the run checks all the time what they hold, and at the end that
-/// nothing acknowledged is lost and that everything goes on.
+/// Runs many large commands on nodes whose log has room for only one. The run checks the log size continuously, and checks at the end that
+/// no acknowledged write is lost and that the cluster makes progress.
 /// </summary>
 public sealed class LargeCommandTests
 {
     [Theory]
     [InlineData(0)]
     [InlineData(12)]
-    public void Nodes_keep_to_the_bytes_of_their_log_also_while_a_follower_is_dead(double secondsDead)
+    public void Nodes_respect_the_log_size_limit_even_while_a_follower_is_down(double secondsDead)
     {
         var plan = new ClusterPlan
         {
@@ -31,7 +31,7 @@ public sealed class LargeCommandTests
         Assert.True(result.Probes["raft.proposal-refused-log-full"].Hits > 0);
         Assert.True(result.Probes["raft.append-cut-log-full"].Hits > 0);
 
-        // The log of the others does not wait for one that is dead.
+        // The other nodes truncate their logs without waiting for the dead follower.
         Assert.True(secondsDead == 0 || result.Probes["repl.snapshot-installed"].Hits > 0);
     }
 }

@@ -15,56 +15,56 @@ public sealed class ChangeFeedTests
     private static readonly GraphOutcome Done = GraphOutcome.Applied([]);
 
     [Fact]
-    public void A_subscriber_is_told_of_everything_behind_its_beginning_in_order() => QueryLab.Run(async (platform, scope) =>
+    public void A_subscriber_receives_all_later_changes_in_order() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
         Publish(feed, 4, 5);
-        var told = new List<string>();
-        Subscription subscription = feed.Subscribe("s", Tell(told));
+        var received = new List<string>();
+        Subscription subscription = feed.Subscribe("s", RecordInto(received));
         Assert.Equal(5ul, subscription.After);
         Publish(feed, 6, 9);
         feed.Applied(12, Command, GraphOutcome.Failed(GraphError.NoSuchNode, 0));
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["6", "9"], told);
+        Assert.Equal(["6", "9"], received);
         await subscription.DisposeAsync();
     });
 
     [Fact]
-    public void Who_is_too_slow_is_told_what_it_has_missed_and_where() => QueryLab.Run(async (platform, scope) =>
+    public void A_slow_subscriber_is_notified_of_the_range_it_missed() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 2);
-        var told = new List<string>();
+        var received = new List<string>();
         var gate = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Subscription subscription = feed.Subscribe("s", async (notice, _) =>
         {
-            Write(told, notice);
+            Write(received, notice);
             await gate.Task;
         });
         Publish(feed, 1);
         await platform.Clock.DelayAsync(Moment, None);
 
-        // One is handled, two wait, and what comes is missed.
+        // One change is being handled, two are queued, and the rest are missed.
         Publish(feed, 2, 3, 5, 8, 9);
         gate.SetResult();
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["1", "2", "3", "missed 5 to 9"], told);
+        Assert.Equal(["1", "2", "3", "missed 5 to 9"], received);
         Publish(feed, 10);
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal("10", told[^1]);
+        Assert.Equal("10", received[^1]);
         await subscription.DisposeAsync();
     });
 
     [Fact]
-    public void What_is_missed_is_told_ahead_of_what_comes_behind_it() => QueryLab.Run(async (platform, scope) =>
+    public void A_gap_is_reported_before_later_changes() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 2);
-        var told = new List<string>();
+        var received = new List<string>();
         var turns = new Queue<TaskCompletionSource>(
             Enumerable.Range(0, 10).Select(_ => new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)));
         TaskCompletionSource[] all = [.. turns];
         await using Subscription subscription = feed.Subscribe("s", async (notice, _) =>
         {
-            Write(told, notice);
+            Write(received, notice);
             await turns.Dequeue().Task;
         });
         Publish(feed, 1);
@@ -73,7 +73,7 @@ public sealed class ChangeFeedTests
         all[0].SetResult();
         await platform.Clock.DelayAsync(Moment, None);
 
-        // There is room for one: it is the word of the gap, and the change behind it opens another.
+        // The queue has room for one entry. The gap notice takes it, so the next change opens another gap.
         Publish(feed, 5, 6);
         foreach (TaskCompletionSource turn in all[1..])
         {
@@ -81,11 +81,11 @@ public sealed class ChangeFeedTests
         }
 
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["1", "2", "3", "missed 4 to 4", "missed 5 to 6"], told);
+        Assert.Equal(["1", "2", "3", "missed 4 to 4", "missed 5 to 6"], received);
     });
 
     [Fact]
-    public void Nothing_begins_and_nothing_runs_when_an_unsubscription_has_returned() => QueryLab.Run(async (platform, scope) =>
+    public void No_handler_starts_or_runs_after_unsubscribing_returns() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
         int begun = 0;
@@ -111,17 +111,17 @@ public sealed class ChangeFeedTests
     public void A_handler_can_end_its_own_subscription() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
-        var told = new List<string>();
+        var received = new List<string>();
         Subscription? subscription = null;
         subscription = feed.Subscribe("s", (notice, _) =>
         {
-            Write(told, notice);
+            Write(received, notice);
             subscription!.Close();
             return Task.CompletedTask;
         });
         Publish(feed, 1, 2, 3);
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["1"], told);
+        Assert.Equal(["1"], received);
         await subscription.DisposeAsync();
     });
 
@@ -129,29 +129,29 @@ public sealed class ChangeFeedTests
     public void A_handler_that_fails_ends_its_own_subscription_only() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
-        var told = new List<string>();
+        var received = new List<string>();
         Subscription failing = feed.Subscribe("failing", static (_, _) => throw new NotSupportedException());
-        Subscription other = feed.Subscribe("other", Tell(told));
+        Subscription other = feed.Subscribe("other", RecordInto(received));
         Publish(feed, 1, 2);
         await platform.Clock.DelayAsync(Moment, None);
         Assert.IsType<NotSupportedException>(failing.Failure);
-        Assert.Equal(["1", "2"], told);
+        Assert.Equal(["1", "2"], received);
         await failing.DisposeAsync();
         await other.DisposeAsync();
         Assert.Null(other.Failure);
     });
 
     [Fact]
-    public void A_replaced_graph_is_told_as_missed_changes() => QueryLab.Run(async (platform, scope) =>
+    public void A_replaced_graph_is_reported_as_missed_changes() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
-        var told = new List<string>();
-        await using Subscription subscription = feed.Subscribe("s", Tell(told));
+        var received = new List<string>();
+        await using Subscription subscription = feed.Subscribe("s", RecordInto(received));
         Publish(feed, 2);
         feed.Replaced(50);
         Publish(feed, 51);
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["2", "missed 3 to 50", "51"], told);
+        Assert.Equal(["2", "missed 3 to 50", "51"], received);
     });
 
     [Fact]
@@ -169,13 +169,13 @@ public sealed class ChangeFeedTests
         await feed.StopAsync();
         Assert.True(ended);
         Assert.Empty(scope.SnapshotAlive());
-        Assert.Throws<ObjectDisposedException>(() => feed.Subscribe("late", Tell([])));
+        Assert.Throws<ObjectDisposedException>(() => feed.Subscribe("late", RecordInto([])));
         Publish(feed, 3);
         await feed.StopAsync();
     });
 
     [Fact]
-    public void A_change_that_comes_twice_is_refused() => QueryLab.Run((platform, scope) =>
+    public void A_duplicate_change_is_refused() => QueryLab.Run((platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
         Publish(feed, 7);
@@ -194,11 +194,11 @@ public sealed class ChangeFeedTests
         }
     }
 
-    private static Func<ChangeNotice, CancellationToken, Task> Tell(List<string> told) => (notice, _) =>
+    private static Func<ChangeNotice, CancellationToken, Task> RecordInto(List<string> received) => (notice, _) =>
     {
-        Write(told, notice);
+        Write(received, notice);
         return Task.CompletedTask;
     };
 
-    private static void Write(List<string> told, ChangeNotice notice) => told.Add(notice.IsMissed ? notice.ToString() : $"{notice.First}");
+    private static void Write(List<string> received, ChangeNotice notice) => received.Add(notice.IsMissed ? notice.ToString() : $"{notice.First}");
 }

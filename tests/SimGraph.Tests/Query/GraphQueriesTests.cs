@@ -9,7 +9,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Query;
 
-/// <summary>On pool threads and small tables: sequential and parallel answers are those of the model, from one state.</summary>
+/// <summary>These tests run on pool threads with small tables.</summary>
 public sealed class GraphQueriesTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -19,7 +19,7 @@ public sealed class GraphQueriesTests
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
-    public async Task Sequential_and_parallel_answers_are_the_models_and_of_one_state(int seed)
+    public async Task Sequential_and_parallel_results_match_the_model_and_come_from_one_snapshot(int seed)
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await using var scope = new TaskScope(store.Platform.Tasks, "queries");
@@ -33,7 +33,7 @@ public sealed class GraphQueriesTests
         IReadOnlyList<GraphNode> nodes = model.ListNodes();
         var picture = new GraphPicture(nodes, model.ListEdges());
 
-        // Whatever is written now is not in the view.
+        // Later writes are not visible in the view.
         await WriteAsync(store, model, random, index, 60);
         await store.Tree.FlushAsync(None);
 
@@ -58,7 +58,7 @@ public sealed class GraphQueriesTests
     }
 
     [Fact]
-    public async Task A_traversal_from_nowhere_and_one_too_large_say_so()
+    public async Task A_missing_start_node_and_exceeded_limits_throw()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await using var scope = new TaskScope(store.Platform.Tasks, "queries");
@@ -88,7 +88,7 @@ public sealed class GraphQueriesTests
     [InlineData(5, 4)]
     [InlineData(1_000_000, 7)]
     [InlineData(ElementId.LogIndexMax, 3)]
-    public void Ranges_have_every_id_once(ulong index, int count)
+    public void Ranges_cover_every_id_exactly_once(ulong index, int count)
     {
         (ElementId First, ElementId Last)[] ranges = GraphQueries.Split(index, count);
         Assert.Equal(count, ranges.Length);

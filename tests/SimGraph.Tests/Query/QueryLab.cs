@@ -7,7 +7,7 @@ using Xunit;
 namespace SimGraph.Tests.Query;
 
 /// <summary>
-/// Runs a test on a simulated machine: what hangs is a violation, and so is whatever is alive when the test's scope has stopped.
+/// Runs a test on a simulated machine. A hang is a violation, as is anything still alive after the test's scope has stopped.
 /// </summary>
 internal static class QueryLab
 {

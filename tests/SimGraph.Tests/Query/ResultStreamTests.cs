@@ -12,7 +12,7 @@ public sealed class ResultStreamTests
     private static readonly StreamOptions Small = new() { Capacity = 3 };
 
     [Fact]
-    public void Results_come_in_order_and_then_the_end() => QueryLab.Run(async (_, scope) =>
+    public void Results_arrive_in_order_and_then_the_stream_ends() => QueryLab.Run(async (_, scope) =>
     {
         await using ResultStream<int> stream = Numbers(scope, 10);
         Assert.Equal(Enumerable.Range(1, 10), await ReadAsync(stream));
@@ -20,7 +20,7 @@ public sealed class ResultStreamTests
     });
 
     [Fact]
-    public void A_slow_reader_slows_the_producer_down_and_a_disposal_ends_it() => QueryLab.Run(async (platform, scope) =>
+    public void A_slow_reader_applies_backpressure_and_disposal_ends_the_producer() => QueryLab.Run(async (platform, scope) =>
     {
         int written = 0;
         bool ended = false;
@@ -54,7 +54,7 @@ public sealed class ResultStreamTests
     });
 
     [Fact]
-    public void A_failure_comes_behind_the_results_before_it() => QueryLab.Run(async (platform, scope) =>
+    public void A_failure_arrives_after_the_earlier_results() => QueryLab.Run(async (platform, scope) =>
     {
         await using ResultStream<int> stream = ResultStream.Start<int>(
             scope,
@@ -76,7 +76,7 @@ public sealed class ResultStreamTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void The_owners_stop_never_looks_like_an_end(bool obedient) => QueryLab.Run(async (platform, scope) =>
+    public void Stopping_the_owner_never_looks_like_the_end_of_the_stream(bool throwsOnCancel) => QueryLab.Run(async (platform, scope) =>
     {
         TaskScope owner = scope.CreateChild("owner");
         await using ResultStream<int> stream = ResultStream.Start<int>(
@@ -87,7 +87,7 @@ public sealed class ResultStreamTests
                 Task cancelled = cancellation.WhenCancelledAsync(out CancellationTokenRegistration registration);
                 await cancelled;
                 await registration.DisposeAsync();
-                if (obedient)
+                if (throwsOnCancel)
                 {
                     cancellation.ThrowIfCancellationRequested();
                 }
@@ -101,7 +101,7 @@ public sealed class ResultStreamTests
     });
 
     [Fact]
-    public void A_reader_that_is_waiting_when_the_stream_is_disposed_hears_of_it() => QueryLab.Run(async (platform, scope) =>
+    public void Disposal_cancels_a_waiting_reader() => QueryLab.Run(async (platform, scope) =>
     {
         ResultStream<int> stream = ResultStream.Start<int>(
             scope, "waiting", async (_, cancellation) => await platform.Clock.DelayAsync(TimeSpan.FromHours(1), cancellation), Small);
@@ -111,7 +111,7 @@ public sealed class ResultStreamTests
     });
 
     [Fact]
-    public void A_reader_that_gave_up_reads_on() => QueryLab.Run(async (platform, scope) =>
+    public void A_reader_can_continue_after_a_cancelled_wait() => QueryLab.Run(async (platform, scope) =>
     {
         await using ResultStream<int> stream = ResultStream.Start<int>(
             scope,

@@ -12,7 +12,7 @@ public sealed class StagesTests
     private static readonly WorkerPoolOptions ThreeWorkers = new() { Workers = 3, QueueMax = 2 };
 
     [Fact]
-    public void Stages_do_what_they_say() => QueryLab.Run(async (_, scope) =>
+    public void Stages_filter_map_batch_and_count() => QueryLab.Run(async (_, scope) =>
     {
         IReadOnlyList<string> batches = await ResultStreamTests.Numbers(scope, 20)
             .Filter(number => number % 3 != 0).Map(number => number * 10).Batch(4).Map(batch => string.Join(' ', batch))
@@ -40,7 +40,7 @@ public sealed class StagesTests
     });
 
     [Fact]
-    public void A_disposal_ends_every_stage_the_first_one_first() => QueryLab.Run(async (platform, scope) =>
+    public void Disposal_ends_every_stage_starting_with_the_first() => QueryLab.Run(async (platform, scope) =>
     {
         var ended = new List<string>();
         ResultStream<int> stream = Link(
@@ -52,7 +52,7 @@ public sealed class StagesTests
     });
 
     [Fact]
-    public void Whoever_is_cancelled_while_collecting_has_ended_every_stage() => QueryLab.Run(async (platform, scope) =>
+    public void Cancelling_a_collect_ends_every_stage() => QueryLab.Run(async (platform, scope) =>
     {
         var ended = new List<string>();
         using var deadline = Deadline.After(platform.Clock, Moment, None);
@@ -64,7 +64,7 @@ public sealed class StagesTests
     });
 
     [Fact]
-    public void A_failing_function_fails_the_stream_and_ends_what_is_before_it() => QueryLab.Run(async (platform, scope) =>
+    public void A_failing_function_fails_the_stream_and_ends_the_upstream_stages() => QueryLab.Run(async (platform, scope) =>
     {
         var ended = new List<string>();
         await Assert.ThrowsAsync<NotSupportedException>(() => Endless(platform.Clock, scope, ended)
@@ -74,7 +74,7 @@ public sealed class StagesTests
     });
 
     [Fact]
-    public void A_failure_of_parallel_work_comes_in_its_place_and_ends_the_rest() => QueryLab.Run(async (platform, scope) =>
+    public void A_failure_of_parallel_work_arrives_in_order_and_cancels_the_rest() => QueryLab.Run(async (platform, scope) =>
     {
         var pool = new WorkerPool(platform, scope, ThreeWorkers);
         TaskScope queries = scope.CreateChild("queries");
@@ -84,7 +84,7 @@ public sealed class StagesTests
             running++;
             try
             {
-                // The one that fails is done first of all.
+                // The failing item finishes first.
                 await platform.Clock.DelayAsync(number == 3 ? TimeSpan.Zero : TimeSpan.FromMilliseconds(5), token);
                 return number == 3 ? throw new NotSupportedException() : number;
             }
@@ -109,7 +109,7 @@ public sealed class StagesTests
     });
 
     [Fact]
-    public void A_failure_before_a_parallel_stage_comes_behind_the_results_before_it() => QueryLab.Run(async (platform, scope) =>
+    public void A_failure_upstream_of_a_parallel_stage_arrives_after_the_earlier_results() => QueryLab.Run(async (platform, scope) =>
     {
         var pool = new WorkerPool(platform, scope, ThreeWorkers);
         await using ResultStream<int> stream = ResultStreamTests.Numbers(scope, 30)
@@ -131,7 +131,7 @@ public sealed class StagesTests
     });
 
     [Fact]
-    public void A_pool_that_stops_fails_the_stage_and_never_ends_it() => QueryLab.Run(async (platform, scope) =>
+    public void Stopping_the_pool_fails_the_stage_instead_of_completing_it() => QueryLab.Run(async (platform, scope) =>
     {
         var pool = new WorkerPool(platform, scope, ThreeWorkers);
         Task<long> counting = ResultStreamTests.Numbers(scope, 30).MapParallel(pool, 4, async (number, token) =>
@@ -147,7 +147,7 @@ public sealed class StagesTests
     });
 
     [Fact]
-    public void More_than_may_be_collected_is_refused() => QueryLab.Run(async (_, scope) =>
+    public void Collecting_more_than_the_limit_is_refused() => QueryLab.Run(async (_, scope) =>
     {
         await Assert.ThrowsAsync<QueryLimitException>(() => ResultStreamTests.Numbers(scope, 6).CollectAsync(5, None));
         Assert.Equal(5, (await ResultStreamTests.Numbers(scope, 5).CollectAsync(5, None)).Count);

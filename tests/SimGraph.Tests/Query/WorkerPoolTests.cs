@@ -12,7 +12,7 @@ public sealed class WorkerPoolTests
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(1);
 
     [Fact]
-    public void Work_is_run_and_its_failure_reaches_who_waits() => QueryLab.Run(async (platform, scope) =>
+    public void Work_runs_and_its_failure_reaches_the_caller() => QueryLab.Run(async (platform, scope) =>
     {
         WorkerPool pool = Pool(platform, scope, workers: 2, queue: 1);
         int ran = 0;
@@ -22,7 +22,7 @@ public sealed class WorkerPoolTests
     });
 
     [Fact]
-    public void As_many_run_at_a_time_as_there_are_workers() => QueryLab.Run(async (platform, scope) =>
+    public void Concurrency_equals_the_number_of_workers() => QueryLab.Run(async (platform, scope) =>
     {
         WorkerPool pool = Pool(platform, scope, workers: 3, queue: 2);
         int running = 0;
@@ -90,7 +90,7 @@ public sealed class WorkerPoolTests
     });
 
     [Fact]
-    public void A_stop_cancels_what_waits_and_what_runs_and_refuses_the_rest() => QueryLab.Run(async (platform, scope) =>
+    public void A_stop_cancels_queued_and_running_work_and_refuses_new_work() => QueryLab.Run(async (platform, scope) =>
     {
         WorkerPool pool = Pool(platform, scope, workers: 1, queue: 1);
         bool ended = false;
@@ -103,7 +103,7 @@ public sealed class WorkerPoolTests
                 }
                 finally
                 {
-                    // A body that submits while the pool stops is refused, and not left waiting.
+                    // Work that submits while the pool stops is refused instead of being left waiting.
                     await Assert.ThrowsAsync<PoolClosedException>(() => worker.SubmitAsync((_, _) => Task.CompletedTask, None));
                     ended = true;
                 }
@@ -125,7 +125,7 @@ public sealed class WorkerPoolTests
     });
 
     [Fact]
-    public void The_owners_stop_is_the_pools() => QueryLab.Run(async (platform, scope) =>
+    public void Stopping_the_owner_stops_the_pool() => QueryLab.Run(async (platform, scope) =>
     {
         TaskScope owner = scope.CreateChild("owner");
         WorkerPool pool = Pool(platform, owner, workers: 2, queue: 1);
@@ -153,7 +153,7 @@ public sealed class WorkerPoolTests
     });
 
     [Fact]
-    public void Who_waits_for_room_can_give_up() => QueryLab.Run(async (platform, scope) =>
+    public void A_submission_that_waits_for_room_can_be_cancelled() => QueryLab.Run(async (platform, scope) =>
     {
         WorkerPool pool = Pool(platform, scope, workers: 1, queue: 1);
         var release = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -167,7 +167,7 @@ public sealed class WorkerPoolTests
     });
 
     [Fact]
-    public void A_stop_says_when_work_does_not_listen_and_can_be_repeated() => QueryLab.Run(async (platform, scope) =>
+    public void A_stop_reports_work_that_ignores_cancellation_and_can_be_retried() => QueryLab.Run(async (platform, scope) =>
     {
         WorkerPool pool = Pool(platform, scope, workers: 1, queue: 1);
         await pool.SubmitAsync((_, _) => platform.Clock.DelayAsync(TimeSpan.FromSeconds(3), None), None);

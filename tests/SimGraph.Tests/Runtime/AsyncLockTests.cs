@@ -8,7 +8,7 @@ public sealed class AsyncLockTests
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public async Task Waiters_enter_one_at_a_time_in_the_order_they_came()
+    public async Task Waiters_enter_one_at_a_time_in_arrival_order()
     {
         var gate = new AsyncLock();
         AsyncLock.Holder first = await gate.EnterAsync(None);
@@ -38,7 +38,7 @@ public sealed class AsyncLockTests
     }
 
     [Fact]
-    public async Task A_cancelled_waiter_is_passed_over()
+    public async Task A_cancelled_waiter_is_skipped()
     {
         var gate = new AsyncLock();
         using var source = new CancellationTokenSource();
@@ -76,7 +76,7 @@ public sealed class AsyncLockTests
     }
 
     [Fact]
-    public async Task Many_tasks_some_cancelled_never_overlap_and_never_lose_the_lock()
+    public async Task Contention_with_cancellations_keeps_mutual_exclusion_and_never_loses_the_lock()
     {
         var gate = new AsyncLock();
         int inside = 0;

@@ -19,7 +19,7 @@ public sealed class AsyncSignalTests
     }
 
     [Fact]
-    public async Task A_set_that_finds_nobody_is_remembered_once()
+    public async Task Sets_without_a_waiter_are_remembered_once()
     {
         var signal = new AsyncSignal();
         signal.Set();
@@ -55,7 +55,7 @@ public sealed class AsyncSignalTests
     }
 
     [Fact]
-    public async Task Work_announced_by_many_setters_is_never_left_lying()
+    public async Task No_wakeup_is_lost_with_many_setters()
     {
         const int Setters = 4;
         const int SetsEach = 5000;
@@ -74,7 +74,7 @@ public sealed class AsyncSignalTests
             }, None);
         }
 
-        // A lost set leaves this loop waiting for ever.
+        // A lost set would leave this loop waiting forever.
         int taken = 0;
         while (taken < Setters * SetsEach)
         {

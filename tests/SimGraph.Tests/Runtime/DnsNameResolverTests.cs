@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Runtime;
 public sealed class DnsNameResolverTests
 {
     [Fact]
-    public async Task Callers_of_one_name_share_a_lookup_and_give_up_one_by_one()
+    public async Task Callers_share_the_lookup_of_a_name_and_cancel_independently()
     {
         var lookups = new List<TaskCompletionSource<IPAddress[]>>();
         var names = new DnsNameResolver(_ =>

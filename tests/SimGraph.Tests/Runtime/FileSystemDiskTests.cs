@@ -12,7 +12,7 @@ public sealed class FileSystemDiskTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task The_root_folder_is_created_with_those_above_it()
+    public async Task The_root_folder_is_created_with_its_parents()
     {
         string root = Path.Combine(_folder, "a", "b");
         var disk = new FileSystemDisk(root + Path.DirectorySeparatorChar);
@@ -41,7 +41,7 @@ public sealed class FileSystemDiskTests : IDisposable
     }
 
     [Fact]
-    public async Task A_flush_that_the_kernel_refuses_fails_and_tells_the_errno()
+    public async Task A_flush_that_the_kernel_refuses_fails_with_the_errno()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "needs a device that cannot be flushed");
         var disk = new FileSystemDisk(_folder);
@@ -59,7 +59,7 @@ public sealed class FileSystemDiskTests : IDisposable
     [InlineData("loop/file")]
     [InlineData("long")]
     [InlineData("long/file")]
-    public async Task What_cannot_be_looked_at_does_not_count_as_missing(string path)
+    public async Task An_inaccessible_path_does_not_count_as_missing(string path)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "links need a privilege on Windows");
         var disk = new FileSystemDisk(_folder);
@@ -72,7 +72,7 @@ public sealed class FileSystemDiskTests : IDisposable
     }
 
     [Fact]
-    public async Task A_link_counts_as_what_it_leads_to()
+    public async Task A_symbolic_link_exists_only_if_its_target_does()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "links need a privilege on Windows");
         var disk = new FileSystemDisk(_folder);

@@ -21,7 +21,7 @@ public sealed class MailboxTests
     }
 
     [Fact]
-    public void A_full_mailbox_refuses()
+    public void A_full_mailbox_refuses_items()
     {
         var mailbox = new Mailbox<int>(1);
         Assert.True(mailbox.TryPost(1));
@@ -75,7 +75,7 @@ public sealed class MailboxTests
     }
 
     [Fact]
-    public async Task A_heavy_writer_that_gives_up_lets_in_those_after_it()
+    public async Task Cancelling_a_heavy_writer_admits_the_writers_after_it()
     {
         var mailbox = new Mailbox<int>(10, weightMax: 10, static item => item);
         using var impatience = new CancellationTokenSource();
@@ -138,7 +138,7 @@ public sealed class MailboxTests
     }
 
     [Fact]
-    public async Task A_cancelled_writer_gives_its_item_back()
+    public async Task The_item_of_a_cancelled_writer_is_not_posted()
     {
         var mailbox = new Mailbox<int>(1);
         using var source = new CancellationTokenSource();
@@ -170,7 +170,7 @@ public sealed class MailboxTests
     }
 
     [Fact]
-    public async Task A_cancelled_reader_loses_no_item_and_may_come_back()
+    public async Task A_cancelled_reader_loses_no_item_and_can_wait_again()
     {
         var mailbox = new Mailbox<int>(1);
         using var source = new CancellationTokenSource();
@@ -184,7 +184,7 @@ public sealed class MailboxTests
     }
 
     [Fact]
-    public async Task Many_writers_and_one_reader_lose_and_repeat_nothing()
+    public async Task Many_writers_and_one_reader_lose_and_duplicate_nothing()
     {
         const int Writers = 4;
         const int ItemsEach = 5000;
@@ -220,7 +220,7 @@ public sealed class MailboxTests
     }
 
     [Fact]
-    public async Task Writers_that_are_cancelled_at_random_post_exactly_what_they_were_told()
+    public async Task With_racing_cancellations_exactly_the_accepted_items_are_received()
     {
         var mailbox = new Mailbox<int>(1);
         int accepted = 0;
@@ -252,7 +252,7 @@ public sealed class MailboxTests
                     }
                     catch (OperationCanceledException)
                     {
-                        // Not taken: it must not be received either.
+                        // The item was not accepted, so it must not be received.
                     }
                 }
             }, None);

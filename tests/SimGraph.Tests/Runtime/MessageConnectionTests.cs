@@ -7,13 +7,12 @@ using Xunit;
 
 namespace SimGraph.Tests.Runtime;
 
-/// <summary>Messages over connections that deliver bytes in parts, and what ends them.</summary>
 public sealed class MessageConnectionTests
 {
     private const int LengthMax = 1000;
     private static readonly NetworkAddress Server = new("server", 1);
 
-    private static readonly SimulationTestOptions InParts = new()
+    private static readonly SimulationTestOptions Fragmented = new()
     {
         Network =
             new NetworkOptions { Faults = NetworkFaultOptions.None with { PartialReadPartsPerMillion = 500_000,
@@ -21,7 +20,7 @@ public sealed class MessageConnectionTests
     };
 
     [Fact]
-    public void The_end_between_two_messages_is_no_failure() => Between(
+    public void End_of_stream_between_messages_is_not_a_failure() => RunConnected(
         async (peer, stop) =>
         {
             await using var messages = new MessageConnection(peer, LengthMax);
@@ -35,7 +34,7 @@ public sealed class MessageConnectionTests
         });
 
     [Fact]
-    public void A_message_arrives_whole() => Between(
+    public void A_message_arrives_intact() => RunConnected(
         async (peer, stop) =>
         {
             await using var messages = new MessageConnection(peer, LengthMax);
@@ -62,7 +61,7 @@ public sealed class MessageConnectionTests
     [InlineData(new byte[] { 5, 0, 0, 0, 1 }, "before its message was complete")]
     [InlineData(new byte[] { 5, 0, 0, 0 }, "before its message was complete")]
     [InlineData(new byte[] { 5, 0 }, "before its message was complete")]
-    public void A_broken_message_ends_the_connection(byte[] bytes, string problem) => Between(
+    public void A_broken_message_ends_the_connection(byte[] bytes, string problem) => RunConnected(
         async (peer, stop) =>
         {
             await using IConnection owned = peer;
@@ -78,7 +77,7 @@ public sealed class MessageConnectionTests
         });
 
     [Fact]
-    public void A_connection_is_read_as_a_stream() => Between(
+    public void A_connection_is_read_as_a_stream() => RunConnected(
         async (peer, stop) =>
         {
             await using IConnection owned = peer;
@@ -95,7 +94,7 @@ public sealed class MessageConnectionTests
             Assert.Equal("two", await reader.ReadLineAsync(stop));
         });
 
-    private static void Between(Func<IConnection, CancellationToken, Task> server, Func<IConnection, CancellationToken, Task> client) =>
+    private static void RunConnected(Func<IConnection, CancellationToken, Task> server, Func<IConnection, CancellationToken, Task> client) =>
         SimulationTest.Run(
             async (world, _) =>
             {
@@ -109,5 +108,5 @@ public sealed class MessageConnectionTests
                 await world.Machines[0].StopAsync(TimeSpan.FromSeconds(1));
             },
             TimeSpan.FromMilliseconds(300),
-            InParts);
+            Fragmented);
 }

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Runtime;
 
-/// <summary>The first byte of a request says what its answer does.</summary>
+/// <summary>The first byte of a request selects what the handler does.</summary>
 public sealed class MessageServerTests
 {
     private const byte Echo = 0;
@@ -19,26 +19,26 @@ public sealed class MessageServerTests
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     [Fact]
-    public void A_failure_of_input_or_output_ends_only_its_connection() => Assert.Null(Run(async (first, second, _) =>
+    public void An_IO_failure_ends_only_its_connection() => Assert.Null(Run(async (first, second, _) =>
     {
-        await Assert.ThrowsAsync<NetworkException>(() => AskAsync(first, FailingDisk));
-        await AskAsync(second, Echo);
+        await Assert.ThrowsAsync<NetworkException>(() => RoundTripAsync(first, FailingDisk));
+        await RoundTripAsync(second, Echo);
     }));
 
     [Fact]
     public void Any_other_exception_is_a_failure_of_the_task() => Assert.Equal(
         "unhandled.InvalidOperationException",
-        Run((first, _, _) => Assert.ThrowsAsync<NetworkException>(() => AskAsync(first, Defect)))?.Name);
+        Run((first, _, _) => Assert.ThrowsAsync<NetworkException>(() => RoundTripAsync(first, Defect)))?.Name);
 
     [Fact]
-    public void A_stop_ends_idle_connections_and_requests_under_way() => Assert.Null(Run(async (first, second, harness) =>
+    public void A_stop_ends_idle_connections_and_requests_in_progress() => Assert.Null(Run(async (first, second, harness) =>
     {
-        await AskAsync(first, Echo);
+        await RoundTripAsync(first, Echo);
         await second.SendAsync(new[] { Endless }, CancellationToken.None);
         await harness.Clock.DelayAsync(Moment, CancellationToken.None);
     }));
 
-    private static async Task AskAsync(MessageConnection connection, byte request) =>
+    private static async Task RoundTripAsync(MessageConnection connection, byte request) =>
         Assert.Equal([request], (await connection.RequestAsync(new[] { request }, CancellationToken.None)).ToArray());
 
     private static Violation? Run(Func<MessageConnection, MessageConnection, IPlatform, Task> use) =>

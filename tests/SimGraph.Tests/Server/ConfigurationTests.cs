@@ -90,7 +90,7 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("OTEL_EXPORTER_OTLP_ENDPOINT=collector:4317")]
     [InlineData("OTEL_EXPORTER_OTLP_HEADERS=key", "OTEL_EXPORTER_OTLP_ENDPOINT=http://a")]
     [InlineData("OTEL_EXPORTER_OTLP_METRICS_PROTOCOL=http/json", "OTEL_EXPORTER_OTLP_ENDPOINT=http://a")]
-    public void An_invalid_variable_of_OpenTelemetry_is_named(params string[] variables) => Assert.StartsWith(
+    public void An_invalid_OpenTelemetry_variable_is_reported_by_name(params string[] variables) => Assert.StartsWith(
         variables[0].Split('=')[0], Assert.Throws<FormatException>(() => OtlpSignal.Read(Variables(variables), "METRICS")).Message,
         StringComparison.Ordinal);
 
@@ -98,7 +98,7 @@ public sealed class ConfigurationTests : IDisposable
 
     private ParseResult Parse(ServerConfiguration configuration, string json, params string[] arguments)
     {
-        // With a byte order mark, as editors on Windows save it.
+        // Writes a byte order mark, as Windows editors do.
         File.WriteAllText(_file, json, Encoding.UTF8);
         return configuration.Parse(new ServerCommand(configuration).Root, [.. arguments, "--config", _file]);
     }

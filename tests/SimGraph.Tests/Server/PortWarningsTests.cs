@@ -11,7 +11,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Server;
 
-/// <summary>Which ports a node warns about. No port is opened, and names resolve from a table.</summary>
+/// <summary>These tests open no ports, and resolve names from a table.</summary>
 public sealed class PortWarningsTests
 {
     [Theory]
@@ -22,7 +22,7 @@ public sealed class PortWarningsTests
     [InlineData("tokens keys", "node discovery")]
     [InlineData("keys writes", "node discovery")]
     [InlineData("tls tokens keys writes", "")]
-    public async Task Each_port_without_protection_of_its_own_is_named(string settings, string ports) =>
+    public async Task Each_unprotected_port_gets_a_warning(string settings, string ports) =>
         Assert.Equal(ports, await WarnedPortsAsync("0.0.0.0", settings.Split(' ')));
 
     [Theory]
@@ -36,7 +36,7 @@ public sealed class PortWarningsTests
     [InlineData("192.0.2.1", true)]
     [InlineData("mixed", true)]
     [InlineData("unknown", true)]
-    public async Task Only_ports_that_other_machines_can_reach_are_named(string host, bool isReachable) =>
+    public async Task Only_ports_that_other_machines_can_reach_get_a_warning(string host, bool isReachable) =>
         Assert.Equal(isReachable ? "publish catch-up" : string.Empty, await WarnedPortsAsync(host, ["tls"]));
 
     private static async Task<string> WarnedPortsAsync(string host, string[] settings)

@@ -5,7 +5,9 @@ namespace SimGraph.Tests.Server;
 
 public sealed class TaskGrowthTests
 {
-    /// <summary>Each number is the minimum of a window that also has a burst; <c>!</c> marks those that end with the alert.</summary>
+    /// <summary>
+    /// Each number is the minimum of a window that also contains a burst. <c>!</c> marks the windows that end with the alert raised.
+    /// </summary>
     [Theory]
     [InlineData("...!!", 10, 20, 30, 40, 50)]
     [InlineData(".....!", 10, 20, 15, 30, 30, 40)]

@@ -20,7 +20,7 @@ public sealed class TokenPathTests
         await File.WriteAllTextAsync(path, new string('#', length), TestContext.Current.CancellationToken);
         var platform = new ProductionPlatform("test", new SocketNetwork(), new FileSystemDisk(folder.Path), NullLoggerFactory.Instance);
 
-        // A file without a token is refused in any case.
+        // Both files are refused because they contain no token. Only the reason differs.
         Exception refusal = await Assert.ThrowsAnyAsync<Exception>(() => TokenPath.OpenAsync(platform, path));
         Assert.Equal(isTooLong, refusal.Message.Contains("more than a token file may have", StringComparison.Ordinal));
     }

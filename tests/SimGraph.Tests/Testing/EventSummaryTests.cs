@@ -9,7 +9,7 @@ public sealed class EventSummaryTests
     private long _number;
 
     [Fact]
-    public void A_power_loss_that_cost_a_write_stays_whatever_happens_after_it()
+    public void A_power_loss_that_lost_a_write_stays_in_the_summary_despite_later_events()
     {
         Add("server", TraceKind.PowerLoss, 1);
         Add("server", TraceKind.DiskLoss, 2, 1, "power loss");
@@ -40,7 +40,7 @@ public sealed class EventSummaryTests
     }
 
     [Fact]
-    public void What_repeats_is_one_line_and_what_follows_the_violation_is_none()
+    public void Repeated_events_collapse_into_one_line_and_events_after_the_violation_are_omitted()
     {
         Add("client", TraceKind.Client, text: "put 1");
         Add("client", TraceKind.Client, text: "put 2");

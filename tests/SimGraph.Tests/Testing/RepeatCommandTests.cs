@@ -3,7 +3,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Testing;
 
-/// <summary>The command lines are those that the runners were seen to have.</summary>
+/// <summary>The command lines in the test data were captured from real test runners.</summary>
 public sealed class RepeatCommandTests
 {
     [Theory]
@@ -13,6 +13,6 @@ public sealed class RepeatCommandTests
     [InlineData("Tests", "/bin/Tests.dll --server dotnettestcli", false, "dotnet test -- --filter \"FullyQualifiedName~A_test\"")]
     [InlineData("Tests", "/bin/Tests.dll -class Some.Tests", true, "dotnet /bin/Tests.dll -method \"*.A_test\"")]
     [InlineData("Program", "/bin/Program.dll --fixed", false, "dotnet /bin/Program.dll --fixed")]
-    public void A_command_is_in_the_words_of_the_runner(string entry, string arguments, bool isXunit, string expected) =>
+    public void The_command_uses_the_syntax_of_the_runner(string entry, string arguments, bool isXunit, string expected) =>
         Assert.Equal(expected, RepeatCommand.Of("A_test", entry, "/usr/bin/dotnet", arguments.Split(' '), isXunit));
 }

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Testing;
 
-/// <summary>The message of a failed test, and of one that proves nothing.</summary>
+/// <summary>Tests the messages of simulation tests that fail or that never hit a required probe.</summary>
 public sealed class SimulationTestTests
 {
     private static readonly TimeSpan Time = RealTime.NoLimit;
@@ -30,7 +30,7 @@ public sealed class SimulationTestTests
     }
 
     [Fact]
-    public void A_broken_invariant_of_the_simulator_is_no_failure_of_the_scenario()
+    public void A_broken_simulator_invariant_is_not_a_scenario_failure()
     {
         SimulationFailedException failure = Fail(() => SimulationTest.Run((world, harness) =>
         {
@@ -85,7 +85,7 @@ public sealed class SimulationTestTests
     }
 
     [Fact]
-    public void A_seed_runs_alone_and_leaves_all_of_its_events_in_a_file()
+    public void A_single_seed_runs_and_writes_all_its_events_to_a_file()
     {
         var scenario = new LockScenario(fencing: false);
         ulong seed = Fail(() => SimulationTest.Run(scenario, Time)).Seed!.Value;
@@ -99,7 +99,7 @@ public sealed class SimulationTestTests
     }
 
     [Fact]
-    public void The_cause_of_a_seed_is_searched_if_that_is_asked_for()
+    public void The_cause_of_a_failure_is_searched_on_request()
     {
         var alone = new SeedTest(new ErrandScenario(), new SimulationTestOptions(), "Any_test") { CauseTime = Time };
         string message = Fail(() => alone.Run(ErrandScenario.FailingSeed, breakAtStep: null)).Message;
@@ -109,7 +109,7 @@ public sealed class SimulationTestTests
     }
 
     [Fact]
-    public void A_step_to_break_at_needs_a_debugger()
+    public void Breaking_at_a_step_needs_a_debugger()
     {
         var alone = new SeedTest(new LockScenario(fencing: true), new SimulationTestOptions(), "Any_test");
         string message = Assert.Throws<InvalidOperationException>(() => alone.Run(seed: 1, breakAtStep: 5)).Message;
@@ -117,7 +117,7 @@ public sealed class SimulationTestTests
     }
 
     [Fact]
-    public void A_test_that_never_hits_what_it_requires_fails()
+    public void A_test_that_never_hits_a_required_probe_fails()
     {
         SimulationFailedException failure = Fail(() => SimulationTest.Run(new UnprovenScenario(), TimeSpan.FromSeconds(1)));
         Assert.Null(failure.Seed);

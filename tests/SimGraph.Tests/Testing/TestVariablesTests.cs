@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Testing;
 public sealed class TestVariablesTests
 {
     [Fact]
-    public void Variables_that_are_not_set_ask_for_nothing() =>
+    public void Unset_variables_are_null() =>
         Assert.Equal(new TestVariables(null, null, null, null), TestVariables.Read(_ => null));
 
     [Fact]
@@ -23,7 +23,7 @@ public sealed class TestVariablesTests
     [InlineData("SIMGRAPH_TIME", "9999999999999h")]
     [InlineData("SIMGRAPH_BREAK_AT", "5")]
     [InlineData("SIMGRAPH_CAUSE", "5s")]
-    public void A_mistake_is_named(string name, string value) =>
+    public void An_invalid_variable_is_reported_by_name(string name, string value) =>
         Assert.StartsWith(name, Assert.Throws<ArgumentException>(() => Read((name, value))).Message, StringComparison.Ordinal);
 
     private static TestVariables Read(params (string Name, string Value)[] variables) =>

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Tests.Testing;
 
-/// <summary>Requires what never happens.</summary>
+/// <summary>Requires a probe that is never hit.</summary>
 internal sealed class UnprovenScenario : IScenario
 {
     public string Name => "unproven";

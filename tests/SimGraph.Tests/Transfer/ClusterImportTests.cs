@@ -6,7 +6,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Transfer;
 
-/// <summary>An import goes on when the leader of the cluster fails.</summary>
 public sealed class ClusterImportTests
 {
     private const int Nodes = 60;
@@ -29,7 +28,7 @@ public sealed class ClusterImportTests
             Assert.True(crash.HasHappened);
             Assert.Equal((Nodes, 0), (summary.Nodes, summary.Edges));
 
-            // With the record of the import.
+            // The extra node is the import record.
             Assert.Equal(new CountAnswer(Nodes + 1), await client.ReadAsync(new CountNodes(), CancellationToken.None));
         });
     });

@@ -132,7 +132,7 @@ public sealed class CsvDialectTests
     [InlineData("a.csv")]
     [InlineData("a.jsonl")]
     [InlineData("a.graphml")]
-    public async Task Gzip_that_is_not_declared_is_named(string name)
+    public async Task Undeclared_gzip_is_reported(string name)
     {
         using MemoryStream packed = new();
         await using (GZipStream gzip = new(packed, CompressionLevel.Fastest))
@@ -150,7 +150,7 @@ public sealed class CsvDialectTests
         StringComparison.Ordinal);
 
     [Fact]
-    public async Task The_limit_of_columns_is_exact()
+    public async Task The_column_limit_is_exact()
     {
         string widest = new(',', CsvHeader.ColumnsMax - 1);
 

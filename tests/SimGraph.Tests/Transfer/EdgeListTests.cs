@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Transfer;
 
-/// <summary>Vertex and edge lists as LDBC Graphalytics has them.</summary>
+/// <summary>Tests vertex and edge lists in the LDBC Graphalytics format.</summary>
 public sealed class EdgeListTests
 {
     [Fact]

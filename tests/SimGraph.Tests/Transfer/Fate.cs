@@ -1,14 +1,14 @@
 namespace SimGraph.Tests.Transfer;
 
-/// <summary>What becomes of a command when the connection is lost.</summary>
+/// <summary>What happens to a command when the connection is lost.</summary>
 internal enum Fate
 {
-    /// <summary>It never arrives.</summary>
+    /// <summary>The command never arrives.</summary>
     Lost,
 
-    /// <summary>It is applied, and the answer is lost.</summary>
+    /// <summary>The command is applied, but the response is lost.</summary>
     Applied,
 
-    /// <summary>It arrives when the next import is under way.</summary>
+    /// <summary>The command arrives during the next import.</summary>
     Late,
 }

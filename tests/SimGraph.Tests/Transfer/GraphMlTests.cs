@@ -125,7 +125,7 @@ public sealed class GraphMlTests
     [InlineData("utf-16", 65001, "Zoé \uD83D\uDE00")]
     public async Task The_declared_encoding_is_used(string declared, int codePage, string word)
     {
-        // Characters of several bytes cross the boundaries of buffers.
+        // Multi-byte characters cross buffer boundaries.
         string text = string.Concat(Enumerable.Repeat(word, 3001));
         Encoding encoding = CodePagesEncodingProvider.Instance.GetEncoding(codePage) ?? Encoding.GetEncoding(codePage);
         string document = $"<?xml version='1.0' encoding='{declared}'?>{Document("", $"<node id='a'><desc>{text}</desc></node>")}";
@@ -160,7 +160,7 @@ public sealed class GraphMlTests
     [InlineData("<node id='", "0123456789", 500_000, "a tag, comment or CDATA section")]
     public async Task A_file_is_refused_where_it_exceeds_a_limit(string start, string repeated, int times, string cause)
     {
-        // The document is incomplete, so a reader that continues to its end reports something else.
+        // The document is incomplete, so a reader that continued to the end would report a different error.
         string document = $"<graph>{start}{Repeat(repeated, times)}>";
 
         ImportException refusal = await Assert.ThrowsAsync<ImportException>(() => ImportAsync(document));
@@ -222,7 +222,7 @@ public sealed class GraphMlTests
         $"<graphml xmlns='http://graphml.graphdrawing.org/xmlns' xmlns:y='http://www.yworks.com/xml/graphml'>{keys}"
             + $"<graph edgedefault='directed'>{graph}</graph></graphml>";
 
-    /// <summary>Repeats a text, with the running number in place of #.</summary>
+    /// <summary>Repeats the text, replacing # with a sequence number.</summary>
     private static string Repeat(string text, int times) =>
         string.Concat(Enumerable.Range(0, times).Select(number => text.Replace("#", $"{number}", StringComparison.Ordinal)));
 
@@ -246,7 +246,7 @@ public sealed class GraphMlTests
         return ([.. lines.Skip(1).Select(Describe)], [.. summary.Ignored.Select(static part => $"{part.Count} {part.What}")]);
     }
 
-    /// <summary>The labels in brackets or the type, and then the properties. Texts are shown without their kind.</summary>
+    /// <summary>Formats the labels in brackets (or the edge type), then the properties. Text values are shown without their kind.</summary>
     private static string Describe(string line)
     {
         JsonElement element = JsonElement.Parse(line);

@@ -5,7 +5,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Transfer;
 
-/// <summary>Files as other programs write them, and wrong ones.</summary>
 public sealed class ImportedFileTests
 {
     private const string TypedLines = """
@@ -59,7 +58,7 @@ public sealed class ImportedFileTests
     }
 
     [Fact]
-    public async Task Typed_headers_are_those_of_neo4j()
+    public async Task Typed_headers_follow_the_neo4j_format()
     {
         const string People =
             """

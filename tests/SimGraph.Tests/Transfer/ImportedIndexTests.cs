@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Transfer;
 
-/// <summary>An import defines an index on a graph that is too large to build it in one command.</summary>
+/// <summary>Tests imports that define an index on a graph too large to index in one command.</summary>
 public sealed class ImportedIndexTests
 {
     private static readonly ImportFile Definition = TransferFiles.Of(

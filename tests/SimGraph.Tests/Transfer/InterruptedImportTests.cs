@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Transfer;
 
-/// <summary>However often an import is interrupted, it applies everything once.</summary>
+/// <summary>An import applies everything exactly once, no matter how often it is interrupted.</summary>
 public sealed class InterruptedImportTests
 {
     private const int Nodes = 50;
@@ -40,7 +40,7 @@ public sealed class InterruptedImportTests
                 }
                 catch (IOException)
                 {
-                    // Interrupted, as it should be.
+                    // The expected interruption.
                 }
             }
             while (choices.AreLeft);
@@ -54,7 +54,7 @@ public sealed class InterruptedImportTests
     [InlineData("Lost")]
     [InlineData("Applied")]
     [InlineData("Late")]
-    public async Task An_interrupted_import_continues_where_it_was(string fate)
+    public async Task An_interrupted_import_resumes_where_it_stopped(string fate)
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
         StoreConnection connection = new(store) { BreaksAt = 12, Fate = Enum.Parse<Fate>(fate) };
@@ -70,7 +70,7 @@ public sealed class InterruptedImportTests
     }
 
     [Fact]
-    public async Task An_import_that_continues_reports_every_read_that_fails()
+    public async Task A_resumed_import_reports_every_failed_read()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
         StoreConnection connection = new(store) { BreaksAt = 12 };

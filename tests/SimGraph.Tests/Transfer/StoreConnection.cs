@@ -5,7 +5,7 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Tests.Transfer;
 
-/// <summary>A cluster of one store, which can lose a request, or its answer, or bring it late.</summary>
+/// <summary>A connection to a single store that can lose a request, lose its response, or deliver the request late.</summary>
 internal sealed class StoreConnection(StoreUnderTest store) : IGraphConnection
 {
     private readonly AsyncLock _turn = new();
@@ -13,22 +13,23 @@ internal sealed class StoreConnection(StoreUnderTest store) : IGraphConnection
     private int _lateAfter;
     private ulong _index = store.Tree.LastSequence;
 
-    /// <summary>Commands that were sent.</summary>
     public int Sent { get; private set; }
 
-    /// <summary>At which command the importer loses its connection for good; 0 for never.</summary>
+    /// <summary>
+    /// The 1-based number of the command at which the connection breaks until <see cref="Reconnect"/>, or 0 if it never breaks.
+    /// </summary>
     public int BreaksAt { get; set; }
 
-    /// <summary>What becomes of that command.</summary>
+    /// <summary>What happens to the command at which the connection breaks.</summary>
     public Fate Fate { get; set; }
 
     /// <summary>Whether a late command has arrived.</summary>
     public bool WasLate { get; private set; }
 
-    /// <summary>Reads until one fails; negative for never.</summary>
+    /// <summary>The number of reads that succeed before one fails, or negative if no read fails.</summary>
     public int ReadsUntilFailure { get; set; } = -1;
 
-    /// <summary>The next importer connects; a late command arrives behind so many of its commands.</summary>
+    /// <summary>Connects the next importer. A late command arrives after <paramref name="lateAfter"/> of its commands.</summary>
     public void Reconnect(int lateAfter)
     {
         (Sent, BreaksAt, _lateAfter) = (0, 0, lateAfter);

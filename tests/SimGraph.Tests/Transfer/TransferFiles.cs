@@ -7,7 +7,7 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Tests.Transfer;
 
-/// <summary>Files in memory, for imports and exports of a store.</summary>
+/// <summary>In-memory files for importing into and exporting from a store.</summary>
 internal static class TransferFiles
 {
     public static ImportFile Of(string name, string text, string? tag = null) => Of(name, Encoding.UTF8.GetBytes(text), tag);
@@ -18,7 +18,6 @@ internal static class TransferFiles
     public static async Task<ImportSummary> ImportAsync(StoreUnderTest store, params ImportFile[] files) =>
         await new GraphImporter([new StoreConnection(store)]).ImportAsync(files, name: null, CancellationToken.None);
 
-    /// <summary>Writes a store as an export does.</summary>
     public static async Task<ImportFile[]> ExportAsync(StoreUnderTest store, FileFormat format)
     {
         string[] names = format switch
@@ -33,7 +32,7 @@ internal static class TransferFiles
         return [.. names.Zip(files, static (name, file) => Of(name, file.ToArray()))];
     }
 
-    /// <summary>What an export as JSON lines says, with ids replaced by the order of the elements.</summary>
+    /// <summary>Returns the lines of a JSON lines export, with ids replaced by element positions.</summary>
     public static async Task<string[]> ContentAsync(StoreUnderTest store)
     {
         ImportFile[] exported = await ExportAsync(store, FileFormat.JsonLines);

@@ -8,7 +8,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Transfer;
 
-/// <summary>Whatever a graph holds is the same after an export and an import.</summary>
 public sealed class TransferRoundTripTests
 {
     private static readonly string[] Texts =
@@ -23,7 +22,7 @@ public sealed class TransferRoundTripTests
     [InlineData("JsonLines")]
     [InlineData("Csv")]
     [InlineData("GraphMl")]
-    public void An_import_of_an_export_is_the_same_graph(string format) => GraphChoices.CheckAsync(tests: 150, sizeMax: 60, async choices =>
+    public void Export_and_import_preserve_the_graph(string format) => GraphChoices.CheckAsync(tests: 150, sizeMax: 60, async choices =>
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
         await store.ApplyAsync(Graph(choices), 1);
@@ -77,7 +76,7 @@ public sealed class TransferRoundTripTests
     }
 
     [Fact]
-    public async Task An_export_of_the_first_version_keeps_the_apostrophes_that_only_the_second_adds()
+    public async Task Importing_a_version_1_export_keeps_apostrophes_that_are_escapes_only_in_version_2()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
 
@@ -119,7 +118,7 @@ public sealed class TransferRoundTripTests
 
         for (int i = choices.Next(4); i > 0; i--)
         {
-            // GraphML has types in attributes, which cannot hold these characters.
+            // GraphML stores edge types in attributes, which cannot hold these characters.
             string type = Text(choices).Replace('\u0001', '1').Replace('\uFFFF', 'F');
             operations.Add(new CreateEdge(
                 ElementReference.CreatedBy(choices.Next(nodes)), ElementReference.CreatedBy(choices.Next(nodes)), type,

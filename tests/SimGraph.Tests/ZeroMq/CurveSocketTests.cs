@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.ZeroMq;
 
-/// <summary>Which peers a socket with CURVE keys accepts, and what its loopback connections carry.</summary>
+/// <summary>Tests which peers a socket with CURVE keys accepts, and what its loopback connections expose on the wire.</summary>
 public sealed class CurveSocketTests
 {
     private const int GreetingBytes = 64;
@@ -52,10 +52,10 @@ public sealed class CurveSocketTests
     [InlineData("a key that is not allowed")]
     [InlineData("a wrong server key")]
     [InlineData("no key")]
-    public async Task A_client_is_refused_after_the_greeting_if_it_has(string mistake)
+    public async Task A_client_is_refused_after_the_greeting_if_it_has(string problem)
     {
         await using NetMqSockets server = Sockets(_server.Trusting(_client));
-        await using NetMqSockets refused = Sockets(mistake switch
+        await using NetMqSockets refused = Sockets(problem switch
         {
             "a key that is not allowed" => new TestKey().Trusting(_server),
             "a wrong server key" => _client.Trusting(new TestKey()),
@@ -71,7 +71,7 @@ public sealed class CurveSocketTests
         await AssertAllowedClientIsFirstAsync(pull, address);
     }
 
-    /// <summary>NetMQ alone would serve these peers in clear text, whatever its CURVE options are.</summary>
+    /// <summary>NetMQ alone would serve these peers in plaintext, regardless of its CURVE options.</summary>
     [Theory]
     [InlineData(new byte[] { 1, 0, 10, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 })]
     [InlineData(new byte[] { 0xFF, 0, 0, 0, 0, 0, 0, 0, 1, 0x7F, 1, 8, 0, 0, 0, 1, 42 })]
@@ -175,7 +175,9 @@ public sealed class CurveSocketTests
         }
     }
 
-    /// <summary>Connects the socket through a proxy, and returns the bytes of its first connection when that has ended.</summary>
+    /// <summary>
+    /// Connects the socket through a proxy, and returns the traffic of its first connection once that connection has ended.
+    /// </summary>
     private async Task<(byte[] Sent, byte[] Received)> RecordAsync(IMessageSocket socket, NetworkAddress server)
     {
         await using IListener proxy = await _network.ListenAsync(AnyPort, Cancellation);

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.ZeroMq;
 
-/// <summary>Names at sockets of NetMQ, which would look them up on the thread that all sockets share.</summary>
+/// <summary>Tests host name resolution, which NetMQ itself would do on the thread that all sockets share.</summary>
 public sealed class NetMqNamesTests
 {
     private static readonly MessageSocketOptions Options = new();
@@ -15,7 +15,7 @@ public sealed class NetMqNamesTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_lookup_that_is_not_answered_holds_up_no_other_socket_and_no_disposal()
+    public async Task A_hung_lookup_blocks_neither_other_sockets_nor_disposal()
     {
         await using var sockets = new NetMqSockets(
             "zeromq", new DnsNameResolver(static _ => new TaskCompletionSource<IPAddress[]>().Task));
@@ -28,7 +28,7 @@ public sealed class NetMqNamesTests
     }
 
     [Fact]
-    public async Task Of_the_hosts_of_a_name_one_is_taken_that_answers()
+    public async Task A_name_with_several_addresses_connects_to_one_that_responds()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "127.0.0.2 and 127.0.0.3 are addresses of this machine on Linux");
         IPAddress[] hosts = [IPAddress.Parse("127.0.0.2"), IPAddress.Parse("127.0.0.3")];

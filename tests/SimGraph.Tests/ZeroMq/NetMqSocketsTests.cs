@@ -15,7 +15,7 @@ public sealed class NetMqSocketsTests
         IMessageSocket pull = sockets.Open(MessageSocketKind.Pull, new MessageSocketOptions());
         await pull.BindAsync(new NetworkAddress("127.0.0.1", 0), TestContext.Current.CancellationToken);
         ValueTask<Message> receiving = pull.ReceiveAsync(TestContext.Current.CancellationToken);
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "threads are counted by way of /proc");
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "threads are counted through /proc");
         Assert.Equal(1, ThreadsNamed(name));
 
         await sockets.DisposeAsync();
@@ -27,7 +27,7 @@ public sealed class NetMqSocketsTests
     }
 
     [Fact]
-    public async Task A_socket_with_room_for_one_message_goes_on_reading_when_that_is_taken()
+    public async Task A_socket_with_room_for_one_message_resumes_reading_after_each_receive()
     {
         const int Messages = 200;
         CancellationToken cancellation = TestContext.Current.CancellationToken;
@@ -50,7 +50,7 @@ public sealed class NetMqSocketsTests
     [Fact]
     public async Task The_owner_thread_starts_with_the_first_socket()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "threads are counted by way of /proc");
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "threads are counted through /proc");
         string name = UniqueThreadName();
         var unused = new NetMqSockets(name);
         Assert.Equal(0, ThreadsNamed(name));
@@ -63,7 +63,7 @@ public sealed class NetMqSocketsTests
         Assert.Equal(1, ThreadsNamed(name));
     }
 
-    // Linux cuts thread names to 15 characters.
+    // Linux truncates thread names to 15 characters.
     private static string UniqueThreadName() => $"zmq-{Guid.NewGuid():N}"[..15];
 
     private static int ThreadsNamed(string name) =>
@@ -77,7 +77,7 @@ public sealed class NetMqSocketsTests
         }
         catch (IOException)
         {
-            // It ended meanwhile.
+            // The thread has exited in the meantime.
             return string.Empty;
         }
     }

@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.ZeroMq;
 
-/// <summary>Connections to a socket of NetMQ that never complete the handshake: NetMQ itself would keep them for ever.</summary>
+/// <summary>Tests connections that never complete the handshake, which NetMQ itself would keep open forever.</summary>
 public sealed class PeerLimitTests
 {
     private const int PeersMax = 8;
@@ -15,7 +15,7 @@ public sealed class PeerLimitTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Mute_peers_are_closed_when_there_are_too_many_and_the_others_come_back()
+    public async Task Silent_peers_are_closed_when_there_are_too_many_and_the_others_reconnect()
     {
         await using var sockets = new NetMqSockets("zeromq", new DnsNameResolver(), PeersMax, handshakeLimit: RealTime.NoLimit);
         await using IMessageSocket pull = sockets.Open(MessageSocketKind.Pull, Options);
@@ -24,13 +24,13 @@ public sealed class PeerLimitTests
         await push.ConnectAsync(address, Cancellation);
         await AssertArrivesAsync(push, pull, 1);
 
-        var mute = new List<IConnection>();
+        var silent = new List<IConnection>();
         for (int i = 0; i < PeersMax; i++)
         {
-            mute.Add(await new SocketNetwork().ConnectAsync(address, Cancellation));
+            silent.Add(await new SocketNetwork().ConnectAsync(address, Cancellation));
         }
 
-        foreach (IConnection connection in mute)
+        foreach (IConnection connection in silent)
         {
             await AssertEndsAsync(connection);
         }
@@ -43,7 +43,7 @@ public sealed class PeerLimitTests
     [InlineData(64)]
     public async Task A_peer_that_does_not_complete_its_handshake_in_time_is_disconnected_and_the_others_stay(int bytes)
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux counts the bytes of a connection for us.");
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux reports the byte counts of a connection.");
         await using var sockets = new NetMqSockets("zeromq", new DnsNameResolver(), handshakeLimit: TimeSpan.FromMilliseconds(100));
         await using IMessageSocket router = sockets.Open(MessageSocketKind.Router, Options);
         NetworkAddress address = await router.BindAsync(new NetworkAddress("127.0.0.1", 0), Cancellation);
@@ -52,14 +52,14 @@ public sealed class PeerLimitTests
         await dealer.SendAsync(new Message(new byte[1]), Cancellation);
         Message received = await router.ReceiveAsync(Cancellation);
 
-        IConnection mute = await new SocketNetwork().ConnectAsync(address, Cancellation);
+        IConnection silent = await new SocketNetwork().ConnectAsync(address, Cancellation);
         byte[] greeting = new byte[64];
         (greeting[0], greeting[9], greeting[10]) = (0xFF, 0x7F, 3);
         "NULL"u8.CopyTo(greeting.AsSpan(12));
-        await mute.WriteAsync(greeting.AsMemory(0, bytes), Cancellation);
-        await AssertEndsAsync(mute);
+        await silent.WriteAsync(greeting.AsMemory(0, bytes), Cancellation);
+        await AssertEndsAsync(silent);
 
-        // A peer that had to connect again would have another identity: the message would find nobody.
+        // A peer that had to reconnect would have a new identity, and the message could not be routed.
         Assert.Equal(SendOutcome.Queued, await router.SendAsync(new Message([received[0], new byte[2]]), Cancellation));
         Assert.Equal(2, (await dealer.ReceiveAsync(Cancellation)).Length);
     }
@@ -70,7 +70,7 @@ public sealed class PeerLimitTests
         Assert.Equal(length, (await pull.ReceiveAsync(Cancellation)).Length);
     }
 
-    /// <summary>What NetMQ greets with comes first.</summary>
+    /// <summary>Reads past NetMQ's greeting until the connection ends.</summary>
     private static async Task AssertEndsAsync(IConnection connection)
     {
         await using (connection)

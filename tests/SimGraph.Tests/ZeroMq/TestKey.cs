@@ -4,7 +4,6 @@ using SimGraph.ZeroMq;
 
 namespace SimGraph.Tests.ZeroMq;
 
-/// <summary>A new CURVE key pair.</summary>
 internal sealed class TestKey
 {
     public byte[] Secret { get; } = RandomNumberGenerator.GetBytes(CurveKeys.KeyBytes);

@@ -1,5 +1,3 @@
-// What each request needs, and what the answer says when the token does not allow it.
-
 using SimGraph.Http.Access;
 using Xunit;
 
@@ -32,14 +30,14 @@ public sealed class AccessTests
     [InlineData("GET", "/debug/tasks", "operate")]
     [InlineData("GET", "/audit", "operate")]
     [InlineData("GET", "/audit/verification", "operate")]
-    public void Each_request_needs_a_role_and_each_role_includes_those_before_it(string method, string target, string needed) =>
+    public void Each_request_needs_a_role_and_higher_roles_include_lower_ones(string method, string target, string needed) =>
         HttpLab.Run(
             1,
             async lab =>
             {
                 foreach (string role in Roles)
                 {
-                    int status = (await AskAsync(lab, method, target, role == "none" ? null : $"Bearer {role}-token")).Status;
+                    int status = (await SendAsync(lab, method, target, role == "none" ? null : $"Bearer {role}-token")).Status;
                     bool isAllowed = Array.IndexOf(Roles, role) >= Array.IndexOf(Roles, needed);
                     Assert.Equal((role, isAllowed ? 0 : role == "none" ? 401 : 403), (role, status is 401 or 403 ? status : 0));
                 }
@@ -52,26 +50,26 @@ public sealed class AccessTests
     [InlineData("Bearer", "token-missing", "Bearer realm=\"simgraph\"")]
     [InlineData("Bearer read-token2", "token-unknown", "Bearer realm=\"simgraph\", error=\"invalid_token\"")]
     [InlineData("Bearer read-token,write-token", "token-unknown", "Bearer realm=\"simgraph\", error=\"invalid_token\"")]
-    public void Without_a_valid_token_the_answer_says_how_to_send_one(string? authorization, string code, string challenge) => HttpLab.Run(
+    public void A_missing_or_invalid_token_gets_a_bearer_challenge(string? authorization, string code, string challenge) => HttpLab.Run(
         1,
         async lab =>
         {
-            MemoryExchange answer = await AskAsync(lab, "GET", "/count", authorization);
+            MemoryExchange answer = await SendAsync(lab, "GET", "/count", authorization);
             Assert.Equal((401, code), (answer.Status, answer.Code));
             Assert.Equal([new("WWW-Authenticate", challenge)], answer.Head!.Headers);
         },
         tokens: Tokens);
 
     [Fact]
-    public void The_scheme_may_be_in_any_case() => HttpLab.Run(
-        1, async lab => Assert.Equal(200, (await AskAsync(lab, "GET", "/count", "bearer  read-token")).Status), tokens: Tokens);
+    public void The_scheme_is_case_insensitive() => HttpLab.Run(
+        1, async lab => Assert.Equal(200, (await SendAsync(lab, "GET", "/count", "bearer  read-token")).Status), tokens: Tokens);
 
     [Fact]
-    public void A_role_that_is_too_small_is_named_with_the_one_that_is_needed_and_nothing_is_changed() => HttpLab.Run(
+    public void An_insufficient_role_is_reported_with_the_required_role_and_changes_nothing() => HttpLab.Run(
         1,
         async lab =>
         {
-            MemoryExchange answer = await AskAsync(lab, "POST", "/nodes", "Bearer read-token");
+            MemoryExchange answer = await SendAsync(lab, "POST", "/nodes", "Bearer read-token");
             Assert.Equal("role-missing", answer.Code);
             Assert.Equal(
                 [new("WWW-Authenticate", "Bearer realm=\"simgraph\", error=\"insufficient_scope\", scope=\"write\"")],
@@ -79,7 +77,7 @@ public sealed class AccessTests
             Assert.Equal(
                 "POST /nodes needs a token with the role 'write'; the token of 'owner-of-read' has 'read'",
                 answer.Json.GetProperty("detail").GetString());
-            Assert.Equal("{\"nodes\":0}\n", (await AskAsync(lab, "GET", "/count", "Bearer read-token")).Text);
+            Assert.Equal("{\"nodes\":0}\n", (await SendAsync(lab, "GET", "/count", "Bearer read-token")).Text);
         },
         tokens: Tokens);
 
@@ -88,10 +86,10 @@ public sealed class AccessTests
         1,
         async lab =>
         {
-            await AskAsync(lab, "POST", "/nodes", "Bearer write-token");
-            await AskAsync(lab, "POST", "/nodes", "Bearer read-token");
-            await AskAsync(lab, "POST", "/nodes", null);
-            MemoryExchange log = await AskAsync(lab, "GET", "/audit", "Bearer operate-token");
+            await SendAsync(lab, "POST", "/nodes", "Bearer write-token");
+            await SendAsync(lab, "POST", "/nodes", "Bearer read-token");
+            await SendAsync(lab, "POST", "/nodes", null);
+            MemoryExchange log = await SendAsync(lab, "GET", "/audit", "Bearer operate-token");
             Assert.Equal(
                 [("owner-of-write", "success"), ("owner-of-read", "denied"), ("tester", "denied")],
                 log.Lines.Select(static line => System.Text.Json.JsonDocument.Parse(line).RootElement)
@@ -117,7 +115,7 @@ public sealed class AccessTests
             },
             tokens: Tokens);
 
-    private static async Task<MemoryExchange> AskAsync(HttpLab lab, string method, string target, string? authorization)
+    private static async Task<MemoryExchange> SendAsync(HttpLab lab, string method, string target, string? authorization)
     {
         var exchange = new MemoryExchange(method, target, "{}");
         if (authorization is not null)

@@ -3,13 +3,12 @@ using Xunit;
 
 namespace SimGraph.Tests.Http.Access;
 
-/// <summary>What a token file may say, and what its messages say of it.</summary>
 public sealed class AccessTokensTests
 {
     private const string Hash = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08";
 
     [Fact]
-    public void Each_line_is_a_token_and_comments_and_empty_lines_are_none()
+    public void Each_line_is_a_token_except_comments_and_empty_lines()
     {
         string text = string.Join(
             "\r\n", "# tokens of the shop", string.Empty, TokenLine.Of("ada", "read", "first") + " # until May",
@@ -34,12 +33,12 @@ public sealed class AccessTokensTests
     [InlineData($"ada read {Hash}\n\nbob write {Hash}", "tokens:3: this token is on line 1 too")]
     [InlineData($"a\u0007da read {Hash}", "tokens:1: the owner's name")]
     [InlineData("# nobody", "tokens: there is no token")]
-    public void A_wrong_line_is_named_and_no_secret_repeated(string text, string message)
+    public void An_invalid_line_is_reported_without_revealing_secrets(string text, string message)
     {
-        string said = Assert.Throws<FormatException>(() => AccessTokens.Parse(text, "tokens")).Message;
-        Assert.StartsWith(message, said, StringComparison.Ordinal);
-        Assert.DoesNotContain("secret-itself", said, StringComparison.Ordinal);
-        Assert.DoesNotContain(Hash, said, StringComparison.Ordinal);
+        string actual = Assert.Throws<FormatException>(() => AccessTokens.Parse(text, "tokens")).Message;
+        Assert.StartsWith(message, actual, StringComparison.Ordinal);
+        Assert.DoesNotContain("secret-itself", actual, StringComparison.Ordinal);
+        Assert.DoesNotContain(Hash, actual, StringComparison.Ordinal);
     }
 
     private static (string Owner, AccessRole Role)? Describe(AccessToken? token) => token is null ? null : (token.Owner, token.Role);

@@ -14,7 +14,7 @@ public sealed class PortExposureTests
     [InlineData("0.0.0.0", true)]
     [InlineData("::", true)]
     [InlineData("192.0.2.1", true)]
-    public void A_port_is_open_to_all_if_others_reach_it_and_need_nothing(string address, bool isReachable)
+    public void A_port_is_open_to_all_if_it_is_reachable_and_needs_no_credentials(string address, bool isReachable)
     {
         IPAddress local = IPAddress.Parse(address);
         Assert.Equal(isReachable, PortExposure.IsOpenToAll(local, needsCertificate: false, needsToken: false));

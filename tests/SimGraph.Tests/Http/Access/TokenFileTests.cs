@@ -1,4 +1,4 @@
-// A node follows its token file. The file is a text here, and time is virtual.
+// A node reloads its token file when it changes. These tests use an in-memory file and virtual time.
 
 using SimGraph.Http.Access;
 using SimGraph.Runtime;
@@ -11,31 +11,31 @@ namespace SimGraph.Tests.Http.Access;
 
 public sealed class TokenFileTests
 {
-    private static readonly TimeSpan Reloaded = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ReloadTime = TimeSpan.FromSeconds(3);
     private static readonly string Old = TokenLine.Of("ada", "read", "old");
     private static readonly string New = TokenLine.Of("ada", "read", "new");
 
     [Fact]
-    public void Changed_tokens_are_in_force_within_seconds() => Run(Old, async (file, tokens, wait) =>
+    public void Changed_tokens_take_effect_within_seconds() => Run(Old, async (file, tokens, wait) =>
     {
         Assert.NotNull(tokens.Current.Find("old"));
         file.Text = New;
-        await wait(Reloaded);
+        await wait(ReloadTime);
         Assert.Null(tokens.Current.Find("old"));
         Assert.NotNull(tokens.Current.Find("new"));
     });
 
     [Fact]
-    public void Wrong_tokens_change_nothing_and_are_logged_once()
+    public void Invalid_tokens_change_nothing_and_are_logged_once()
     {
         List<string> log = Run(Old, async (file, tokens, wait) =>
         {
             file.Text = $"{New}\nada owner x";
-            await wait(10 * Reloaded);
+            await wait(10 * ReloadTime);
             Assert.NotNull(tokens.Current.Find("old"));
             Assert.Null(tokens.Current.Find("new"));
             file.Text = New;
-            await wait(Reloaded);
+            await wait(ReloadTime);
             Assert.NotNull(tokens.Current.Find("new"));
         });
         Assert.Single(log, static line => line.Contains("tokens:2: there is no role 'owner'", StringComparison.Ordinal));
@@ -48,29 +48,29 @@ public sealed class TokenFileTests
         List<string> log = Run(Old, async (file, tokens, wait) =>
         {
             file.Text = null;
-            await wait(10 * Reloaded);
+            await wait(10 * ReloadTime);
             Assert.NotNull(tokens.Current.Find("old"));
             file.Text = New;
-            await wait(Reloaded);
+            await wait(ReloadTime);
             Assert.NotNull(tokens.Current.Find("new"));
         });
         Assert.Single(log, static line => line.Contains("stay in force: the file is gone", StringComparison.Ordinal));
     }
 
     [Fact]
-    public void A_file_that_is_still_being_written_is_not_taken_in_part() => Run(Old, async (file, tokens, wait) =>
+    public void A_partially_written_file_is_not_loaded() => Run(Old, async (file, tokens, wait) =>
     {
-        // Each read finds another line.
+        // Each read finds one more line.
         file.Grows = true;
-        await wait(Reloaded);
+        await wait(ReloadTime);
         Assert.Equal(1, tokens.Current.Count);
         file.Grows = false;
-        await wait(Reloaded);
+        await wait(ReloadTime);
         Assert.Equal(1 + file.Reads, tokens.Current.Count);
     });
 
     [Fact]
-    public void A_start_with_wrong_tokens_fails()
+    public void Startup_fails_with_invalid_tokens()
     {
         RunResult result = Worlds.Run(1, async (world, _) =>
         {
@@ -83,8 +83,8 @@ public sealed class TokenFileTests
         Assert.Null(result.Violation);
     }
 
-    /// <summary>Returns what was logged. Nothing may be left when the file is no longer followed.</summary>
-    private static List<string> Run(string text, Func<EditedFile, TokenFile, Func<TimeSpan, Task>, Task> story)
+    /// <summary>Returns the log. The run fails if anything leaks after the token file is stopped.</summary>
+    private static List<string> Run(string text, Func<EditedFile, TokenFile, Func<TimeSpan, Task>, Task> test)
     {
         var log = new List<string>();
         RunResult result = Worlds.Run(
@@ -94,7 +94,7 @@ public sealed class TokenFileTests
                 (Machine machine, IPlatform platform) = await Worlds.BootIdleAsync(world, "n1");
                 var file = new EditedFile { Text = text };
                 TokenFile tokens = await TokenFile.OpenAsync(platform, "tokens", file.ReadAsync, CancellationToken.None);
-                await story(file, tokens, time => harness.Clock.DelayAsync(time, CancellationToken.None));
+                await test(file, tokens, time => harness.Clock.DelayAsync(time, CancellationToken.None));
                 await tokens.StopAsync();
                 await machine.StopAsync(Worlds.StopLimit);
             },
@@ -105,12 +105,12 @@ public sealed class TokenFileTests
 
     private sealed class EditedFile
     {
-        /// <summary>Null: there is none.</summary>
+        /// <summary>Null if the file does not exist.</summary>
         public string? Text { get; set; }
 
         public bool Grows { get; set; }
 
-        /// <summary>Reads of the growing file.</summary>
+        /// <summary>The number of reads while the file was growing.</summary>
         public int Reads { get; private set; }
 
         public Task<string> ReadAsync(CancellationToken cancellation)

@@ -3,11 +3,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Http.Search;
 
-/// <summary>The requests of docs/queries.md have the answers that it shows; … stands for any text.</summary>
+/// <summary>
+/// Runs the example requests of docs/queries.md and compares the responses with the documented ones, where … matches any text.
+/// </summary>
 public sealed partial class QueryPageTests
 {
     [Fact]
-    public void The_examples_of_the_page_are_answered_as_it_says()
+    public void The_documented_examples_return_the_documented_responses()
     {
         string page = File.ReadAllText(RepositoryFiles.Find("docs", "queries.md")).ReplaceLineEndings("\n");
         Match[] examples = Example().Matches(page).ToArray();

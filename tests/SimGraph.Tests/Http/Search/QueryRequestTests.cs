@@ -1,5 +1,3 @@
-// What POST /query refuses, and what it promises beside the answers: one state, limits that show, and no change.
-
 using System.Text.Json;
 using Xunit;
 
@@ -9,7 +7,7 @@ public sealed class QueryRequestTests
 {
     private const string DefineIndex = """{"operations":[{"define-index":{"of":"nodes","key":"number"}}]}""";
 
-    private static readonly (string Query, string Reason)[] Mistakes =
+    private static readonly (string Query, string Reason)[] InvalidQueries =
     [
         ("{}", "lacks 'nodes'"),
         ("[]", "a query is an object"),
@@ -60,9 +58,9 @@ public sealed class QueryRequestTests
     ];
 
     [Fact]
-    public void A_mistake_is_refused_by_the_name_of_the_member() => HttpLab.Run(1, async lab =>
+    public void An_invalid_query_is_refused_with_the_name_of_the_offending_member() => HttpLab.Run(1, async lab =>
     {
-        foreach ((string query, string reason) in Mistakes)
+        foreach ((string query, string reason) in InvalidQueries)
         {
             MemoryExchange answer = await lab.AskAsync(1, "POST", "/query", query);
             Assert.Equal((query, 400, "bad-request"), (query, answer.Status, answer.Code));
@@ -107,7 +105,7 @@ public sealed class QueryRequestTests
     [Theory]
     [InlineData("""{"nodes":{},"sort":"number"}""")]
     [InlineData("""{"nodes":{},"by":"number"}""")]
-    public void A_query_that_remembers_too_much_is_refused_unless_it_has_a_limit(string query) => HttpLab.Run(
+    public void A_query_that_needs_too_much_memory_is_refused_unless_it_has_a_limit(string query) => HttpLab.Run(
         1,
         async lab =>
         {
@@ -119,7 +117,7 @@ public sealed class QueryRequestTests
         options => options with { Queries = options.Queries with { MemoryMax = 600 } });
 
     [Fact]
-    public void An_answer_that_ends_early_says_so_in_its_last_line() => HttpLab.Run(
+    public void A_truncated_response_reports_the_error_in_its_last_line() => HttpLab.Run(
         1,
         async lab =>
         {
@@ -132,7 +130,7 @@ public sealed class QueryRequestTests
         });
 
     [Fact]
-    public void A_query_waits_for_the_state_it_is_told_and_is_no_change() => HttpLab.Run(2, async lab =>
+    public void A_query_waits_for_the_requested_index_and_is_not_audited() => HttpLab.Run(2, async lab =>
     {
         string[] nodes = await lab.CreateAsync(1, 3, "a");
         ulong index = ulong.Parse(nodes[0], System.Globalization.CultureInfo.InvariantCulture) / 4096;

@@ -5,13 +5,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Properties.Plans;
 
-/// <summary>Guided exploration and shrinking join scripts of faults with clusters that they were not drawn for.</summary>
+/// <summary>Guided exploration and shrinking combine fault scripts with clusters other than the ones they were generated for.</summary>
 public sealed class CrossedPlanTests
 {
     [Theory]
     [InlineData(MachineFaultKind.Pause)]
     [InlineData(MachineFaultKind.CutOff)]
-    public void A_fault_of_a_node_that_a_smaller_cluster_lacks_happens_to_another_one(MachineFaultKind kind)
+    public void A_fault_for_a_node_that_a_smaller_cluster_lacks_hits_another_node(MachineFaultKind kind)
     {
         var plan = new DiscoveryPlan
         {

@@ -8,11 +8,10 @@ using Xunit;
 
 namespace SimGraph.Tests.Properties.Plans;
 
-/// <summary>A property of plans that does not hold ends with a small plan.</summary>
 public sealed class PlannedRunsTests
 {
     [Fact]
-    public void A_plan_that_fails_is_made_smaller()
+    public void A_failing_plan_is_shrunk()
     {
         var scenario = new ErrandScenario();
         FailingCase? last = null;

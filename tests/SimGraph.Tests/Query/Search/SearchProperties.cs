@@ -17,7 +17,7 @@ public sealed class SearchProperties
     private static readonly QueryOptions Small = new() { PageSize = 3, Stream = new StreamOptions { Capacity = 4 } };
 
     [Fact]
-    public void A_search_finds_what_a_look_at_every_element_finds() =>
+    public void A_search_matches_a_full_scan_of_the_model() =>
         GraphChoices.CheckAsync(tests: 100, sizeMax: 400, async choices =>
         {
             await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
@@ -34,7 +34,7 @@ public sealed class SearchProperties
                     [.. (await queries.Search(view, search).CollectAsync(100_000, None)).Select(SearchModel.Describe)];
                 Assert.True(
                     expected.SequenceEqual(found),
-                    $"{search}\nfinds\n{string.Join('\n', found)}\nand not\n{string.Join('\n', expected)}");
+                    $"{search}\nfinds\n{string.Join('\n', found)}\ninstead of\n{string.Join('\n', expected)}");
             }
             while (choices.AreLeft);
         });

@@ -16,7 +16,7 @@ public sealed class HnswGraphTests
     [InlineData(VectorDistance.Cosine)]
     [InlineData(VectorDistance.Euclidean)]
     [InlineData(VectorDistance.DotProduct)]
-    public void Nearly_all_of_the_nearest_are_found_also_when_many_were_replaced_and_removed(VectorDistance distance)
+    public void Recall_stays_high_after_many_replacements_and_removals(VectorDistance distance)
     {
         var random = new Random(1);
         HnswGraph graph = Graph(new VectorIndexOptions { Dimensions = 16, Distance = distance });
@@ -44,7 +44,7 @@ public sealed class HnswGraphTests
         Assert.InRange(Recall(graph, model, distance, random), 0.97, 1);
     }
 
-    // Few candidates and links, so that what is found depends on every choice on the way. The number is what any machine gives.
+    // With few candidates and links, the results depend on every choice the algorithm makes. The hash must be equal on all machines.
     [Fact]
     public void The_same_calls_give_the_same_answers_on_every_machine()
     {
@@ -71,9 +71,10 @@ public sealed class HnswGraphTests
         Assert.Equal(5_862_588_819_415_507_622ul, hash.GetCurrentHashAsUInt64());
     }
 
-    // Two bytes a step: which node, and which of nine vectors it gets; 9 and more: none. Whole numbers: the distances are exact.
+    // Each step is two bytes: the node, and which of nine vectors it gets (9 or more removes it). Integer components keep the distances
+    // exact.
     [Property(MaxTest = 300)]
-    public void Whatever_was_set_and_removed_answers_are_sound(byte[] script)
+    public void Results_are_correct_after_any_sequence_of_sets_and_removals(byte[] script)
     {
         HnswGraph graph = Graph(
             new VectorIndexOptions { Dimensions = 2, Distance = VectorDistance.Euclidean, Links = 2, EfConstruction = 2 });
@@ -103,7 +104,7 @@ public sealed class HnswGraphTests
     }
 
     [Fact]
-    public void Nodes_with_equal_vectors_are_found_in_the_order_of_their_ids_and_hide_nobody()
+    public void Nodes_with_equal_vectors_are_found_in_id_order_and_do_not_hide_other_nodes()
     {
         HnswGraph graph = Graph(
             new VectorIndexOptions { Dimensions = 1, Distance = VectorDistance.Euclidean, Links = 2, EfConstruction = 4 });
@@ -117,7 +118,7 @@ public sealed class HnswGraphTests
     }
 
     [Fact]
-    public void A_graph_of_which_most_was_replaced_is_worn()
+    public void A_graph_is_worn_after_most_of_it_is_replaced()
     {
         HnswGraph graph = Graph(
             new VectorIndexOptions { Dimensions = 1, Distance = VectorDistance.Euclidean, Links = 2, EfConstruction = 2 });

@@ -2,7 +2,7 @@ using SimGraph.Query;
 
 namespace SimGraph.Tests.Query.Vectors;
 
-/// <summary>Distances by their formulas.</summary>
+/// <summary>Reference implementations of the distance formulas.</summary>
 internal static class PlainDistance
 {
     public static double Between(VectorDistance distance, float[] one, float[] other) => distance switch

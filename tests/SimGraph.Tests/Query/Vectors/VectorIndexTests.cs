@@ -19,7 +19,7 @@ public sealed class VectorIndexTests
     private static readonly LabelSet Label = LabelSet.Of("a");
 
     [Fact]
-    public async Task It_follows_every_way_in_which_a_command_changes_a_vector()
+    public async Task The_index_tracks_every_kind_of_vector_change()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await store.ApplyAsync(
@@ -52,7 +52,7 @@ public sealed class VectorIndexTests
             Assert.Equal([1, 6, 20, 21, 22, 23], Find(one, 2));
         }
 
-        // What is in it already changes nothing.
+        // Changes that the index already contains are ignored.
         Assert.True(
             built.TryApply(ChangeNotice.Of(1, new GraphCommand(new DeleteNode(Node(1))), GraphOutcome.Applied([OperationResult.None]))));
         Assert.True(built.TryApply(ChangeNotice.Missed(1, 2)));
@@ -61,7 +61,7 @@ public sealed class VectorIndexTests
     }
 
     [Fact]
-    public async Task What_does_not_fit_is_refused_and_the_index_stays_as_it_was()
+    public async Task A_change_beyond_the_node_limit_is_refused_and_leaves_the_index_unchanged()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await store.ApplyAsync(
@@ -71,7 +71,7 @@ public sealed class VectorIndexTests
         await Assert.ThrowsAsync<QueryLimitException>(() => BuildAsync(store, Options with { NodesMax = 1 }));
         VectorIndex index = await BuildAsync(store, Options with { NodesMax = 2 });
 
-        // One comes and one goes; then one comes.
+        // The first command adds one node and deletes one. The second adds a node, which exceeds the limit.
         var fits = new GraphCommand(new CreateNode(Label, PropertyMap.Of((Key, At(2)))), new DeleteNode(Node(1)));
         Assert.True(index.TryApply(ChangeNotice.Of(2, fits, await store.ApplyAsync(fits, 2))));
         var tooMany = new GraphCommand(new SetNodeProperty(Node(0), Key, At(5)), new CreateNode(Label, PropertyMap.Of((Key, At(3)))));
@@ -85,7 +85,7 @@ public sealed class VectorIndexTests
     [InlineData("component 1 is NaN", 1f, float.NaN)]
     [InlineData("component 0 is", float.NegativeInfinity, 1f)]
     [InlineData("it has no direction", 0f, -0f)]
-    public async Task A_vector_to_which_there_is_no_distance_is_refused_in_words(string why, params float[] vector)
+    public async Task A_vector_without_a_defined_distance_is_refused_with_the_reason(string why, params float[] vector)
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         VectorIndex index = await BuildAsync(store, Options with { Distance = VectorDistance.Cosine });
@@ -112,7 +112,7 @@ public sealed class VectorIndexTests
     }
 
     [Fact]
-    public async Task Who_cancels_gets_no_part_of_an_answer_and_no_part_of_an_index()
+    public async Task Cancellation_yields_no_partial_result_and_no_partial_index()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await store.ApplyAsync(
@@ -136,7 +136,7 @@ public sealed class VectorIndexTests
         return await VectorIndex.BuildAsync(view, Key, options ?? Options, None);
     }
 
-    /// <summary>The places of all nodes in the index.</summary>
+    /// <summary>Returns the positions of all nodes in the index.</summary>
     private static IEnumerable<double> Find(VectorIndex index, ulong state)
     {
         NearestAnswer answer = index.SearchExactly([-1, 0], 100, None);

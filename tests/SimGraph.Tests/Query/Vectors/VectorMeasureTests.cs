@@ -9,7 +9,7 @@ public sealed class VectorMeasureTests
     [InlineData(VectorDistance.Cosine)]
     [InlineData(VectorDistance.Euclidean)]
     [InlineData(VectorDistance.DotProduct)]
-    public void Distances_are_those_of_the_formulas_at_every_length(VectorDistance distance)
+    public void Distances_match_the_formulas_for_every_dimension_count(VectorDistance distance)
     {
         var random = new Random(3);
         for (int dimensions = 1; dimensions <= 17; dimensions++)

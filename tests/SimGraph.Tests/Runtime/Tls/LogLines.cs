@@ -3,7 +3,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Runtime.Tls;
 
-/// <summary>Remembers what is logged, and lets a test wait for it.</summary>
+/// <summary>Records log lines, and lets a test wait for a specific one.</summary>
 internal sealed class LogLines : ILoggerFactory, ILogger
 {
     private readonly object _gate = new();

@@ -1,5 +1,5 @@
-// What TLS adds to a network: who is let in, how those are told who are not, how long a handshake may take, and certificates that change.
-// That it stays a network says TlsNetworkConformance.
+// Tests what TLS adds to a network: which peers are accepted, how refusals are reported, handshake timeouts and certificate rotation.
+// TlsNetworkConformance covers the general network contract.
 
 using System.Net.Security;
 using System.Net.Sockets;
@@ -29,7 +29,7 @@ public sealed class TlsNetworkTests : IDisposable
     }
 
     [Fact]
-    public async Task A_client_with_a_certificate_of_another_authority_is_refused_and_both_sides_say_why()
+    public async Task A_client_certificate_from_another_authority_is_refused_and_both_sides_report_why()
     {
         TlsNetwork server = await OpenAsync(_authority.Issue("server"));
         TlsNetwork client = await OpenAsync(_stranger.Issue("client", trusted: _authority));
@@ -39,7 +39,7 @@ public sealed class TlsNetworkTests : IDisposable
         Assert.Equal(NetworkError.Untrusted, refused.Error);
         string line = await _log.WhenAsync("Refused");
         Assert.Contains("CN=client", line, StringComparison.Ordinal);
-        await AssertNobodyWaitsAsync(listener);
+        await AssertNoPendingConnectionAsync(listener);
     }
 
     [Fact]
@@ -58,18 +58,18 @@ public sealed class TlsNetworkTests : IDisposable
         });
         Assert.True(failure is null or IOException or System.Security.Authentication.AuthenticationException, $"{failure}");
         Assert.Contains("there is none", await _log.WhenAsync("Refused"), StringComparison.Ordinal);
-        await AssertNobodyWaitsAsync(listener);
+        await AssertNoPendingConnectionAsync(listener);
     }
 
     [Fact]
-    public async Task A_server_with_a_certificate_of_another_authority_is_not_spoken_to()
+    public async Task A_server_certificate_from_another_authority_is_refused()
     {
         TlsNetwork server = await OpenAsync(_stranger.Issue("server", trusted: _authority));
         await AssertRefusedAsync(server, _authority.Issue("client"), "CN=server");
     }
 
     [Fact]
-    public async Task A_server_whose_certificate_names_another_host_is_not_spoken_to()
+    public async Task A_server_certificate_for_another_host_is_refused()
     {
         TlsNetwork server = await OpenAsync(_authority.Issue("server", host: "elsewhere.example"));
         await AssertRefusedAsync(server, _authority.Issue("client"), "does not name the host");
@@ -83,14 +83,14 @@ public sealed class TlsNetworkTests : IDisposable
     }
 
     [Fact]
-    public async Task A_certificate_that_is_for_clients_only_is_no_servers()
+    public async Task A_client_only_certificate_is_refused_for_a_server()
     {
         TlsNetwork server = await OpenAsync(_authority.Issue("server", forServer: false));
         await AssertRefusedAsync(server, _authority.Issue("client"), "CN=server");
     }
 
     [Fact]
-    public async Task A_plain_client_is_refused_and_a_plain_server_as_well()
+    public async Task Plaintext_clients_and_servers_are_refused()
     {
         TlsNetwork tls = await OpenAsync(_authority.Issue("one"));
         var plain = new SocketNetwork();
@@ -121,7 +121,7 @@ public sealed class TlsNetworkTests : IDisposable
     }
 
     [Fact]
-    public async Task A_handshake_that_stalls_ends_at_its_limit()
+    public async Task A_stalled_handshake_times_out()
     {
         TlsNetwork server = await OpenAsync(_authority.Issue("server") with { HandshakeLimit = TimeSpan.FromMilliseconds(500) });
         await using IListener listener = await server.ListenAsync(Anywhere, Cancellation);
@@ -137,7 +137,7 @@ public sealed class TlsNetworkTests : IDisposable
     }
 
     [Fact]
-    public async Task Disposing_a_listener_ends_the_handshakes_that_are_under_way()
+    public async Task Disposing_a_listener_ends_handshakes_in_progress()
     {
         TlsNetwork server = await OpenAsync(_authority.Issue("server"));
         IListener listener = await server.ListenAsync(Anywhere, Cancellation);
@@ -148,7 +148,7 @@ public sealed class TlsNetworkTests : IDisposable
     }
 
     [Fact]
-    public async Task New_connections_use_new_certificates_and_old_ones_go_on()
+    public async Task New_connections_use_new_certificates_and_existing_connections_continue()
     {
         TlsOptions files = _authority.Issue("server");
         TlsNetwork server = await OpenAsync(files);
@@ -157,14 +157,14 @@ public sealed class TlsNetworkTests : IDisposable
         await using IConnection oldNear = await client.ConnectAsync(listener.LocalAddress, Cancellation);
         await using IConnection oldFar = await listener.AcceptAsync(Cancellation);
 
-        // Half of a replacement: the key of another certificate.
+        // A half-finished rotation: the key belongs to another certificate.
         TlsOptions other = _authority.Issue("other");
         File.Copy(other.KeyPath, files.KeyPath, overwrite: true);
         await using IConnection between = await client.ConnectAsync(listener.LocalAddress, Cancellation);
         await (await listener.AcceptAsync(Cancellation)).DisposeAsync();
         Assert.Contains("not reloaded", await _log.WhenAsync("not reloaded"), StringComparison.Ordinal);
 
-        // All of it, and with another authority: who has none of its certificates is refused from here on.
+        // A complete rotation to another authority. From now on, clients without a certificate from that authority are refused.
         TlsOptions replaced = _stranger.Issue("server");
         File.Copy(replaced.KeyPath, files.KeyPath, overwrite: true);
         File.Copy(replaced.CertificatePath, files.CertificatePath, overwrite: true);
@@ -185,7 +185,7 @@ public sealed class TlsNetworkTests : IDisposable
     }
 
     [Fact]
-    public async Task Files_are_not_looked_at_again_before_the_interval_has_passed()
+    public async Task Files_are_not_checked_again_before_the_reload_interval_has_passed()
     {
         var clock = new Storage.Audit.ManualClock();
         TlsOptions files = _authority.Issue("server") with { ReloadInterval = TimeSpan.FromSeconds(10) };
@@ -205,7 +205,7 @@ public sealed class TlsNetworkTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Files_that_do_not_fit_together_are_refused_at_the_start(bool isMissing)
+    public async Task A_missing_or_mismatched_key_is_refused_at_startup(bool isMissing)
     {
         TlsOptions options = _authority.Issue("server");
         if (isMissing)
@@ -221,11 +221,11 @@ public sealed class TlsNetworkTests : IDisposable
         }
     }
 
-    private static async Task AssertNobodyWaitsAsync(IListener listener)
+    private static async Task AssertNoPendingConnectionAsync(IListener listener)
     {
-        using var giveUp = new CancellationTokenSource();
-        ValueTask<IConnection> accepting = listener.AcceptAsync(giveUp.Token);
-        giveUp.Cancel();
+        using var source = new CancellationTokenSource();
+        ValueTask<IConnection> accepting = listener.AcceptAsync(source.Token);
+        source.Cancel();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(async () => await accepting);
     }
 
