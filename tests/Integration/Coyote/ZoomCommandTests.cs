@@ -37,7 +37,7 @@ public sealed class ZoomCommandTests
     [InlineData("1 --scenario storage-lsm --machine storage --component wal", "no component of this run records its calls")]
     [InlineData("missing.simgraph --machine storage --component wal", "missing.simgraph")]
     [InlineData("missing.zoom", "missing.zoom cannot be read")]
-    public void A_usage_error_is_reported_in_one_line(string arguments, string problem) => Zoom($"{arguments} --no-build").AssertIsMistake(problem);
+    public void Usage_errors_are_reported(string arguments, string problem) => Zoom($"{arguments} --no-build").AssertIsMistake(problem);
 
     [Fact]
     public void A_damaged_file_is_refused_with_its_line()
