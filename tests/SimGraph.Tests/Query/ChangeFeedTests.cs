@@ -19,13 +19,13 @@ public sealed class ChangeFeedTests
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
         Publish(feed, 4, 5);
-        var received = new List<string>();
-        Subscription subscription = feed.Subscribe("s", RecordInto(received));
+        var log = new List<string>();
+        Subscription subscription = feed.Subscribe("s", RecordInto(log));
         Assert.Equal(5ul, subscription.After);
         Publish(feed, 6, 9);
         feed.Applied(12, Command, GraphOutcome.Failed(GraphError.NoSuchNode, 0));
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["6", "9"], received);
+        Assert.Equal(["6", "9"], log);
         await subscription.DisposeAsync();
     });
 
@@ -33,11 +33,11 @@ public sealed class ChangeFeedTests
     public void A_slow_subscriber_is_notified_of_the_range_it_missed() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 2);
-        var received = new List<string>();
+        var log = new List<string>();
         var gate = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Subscription subscription = feed.Subscribe("s", async (notice, _) =>
         {
-            Write(received, notice);
+            Write(log, notice);
             await gate.Task;
         });
         Publish(feed, 1);
@@ -47,10 +47,10 @@ public sealed class ChangeFeedTests
         Publish(feed, 2, 3, 5, 8, 9);
         gate.SetResult();
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["1", "2", "3", "missed 5 to 9"], received);
+        Assert.Equal(["1", "2", "3", "missed 5 to 9"], log);
         Publish(feed, 10);
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal("10", received[^1]);
+        Assert.Equal("10", log[^1]);
         await subscription.DisposeAsync();
     });
 
@@ -58,13 +58,13 @@ public sealed class ChangeFeedTests
     public void A_gap_is_reported_before_later_changes() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 2);
-        var received = new List<string>();
+        var log = new List<string>();
         var turns = new Queue<TaskCompletionSource>(
             Enumerable.Range(0, 10).Select(_ => new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)));
         TaskCompletionSource[] all = [.. turns];
         await using Subscription subscription = feed.Subscribe("s", async (notice, _) =>
         {
-            Write(received, notice);
+            Write(log, notice);
             await turns.Dequeue().Task;
         });
         Publish(feed, 1);
@@ -81,7 +81,7 @@ public sealed class ChangeFeedTests
         }
 
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["1", "2", "3", "missed 4 to 4", "missed 5 to 6"], received);
+        Assert.Equal(["1", "2", "3", "missed 4 to 4", "missed 5 to 6"], log);
     });
 
     [Fact]
@@ -111,17 +111,17 @@ public sealed class ChangeFeedTests
     public void A_handler_can_end_its_own_subscription() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
-        var received = new List<string>();
+        var log = new List<string>();
         Subscription? subscription = null;
         subscription = feed.Subscribe("s", (notice, _) =>
         {
-            Write(received, notice);
+            Write(log, notice);
             subscription!.Close();
             return Task.CompletedTask;
         });
         Publish(feed, 1, 2, 3);
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["1"], received);
+        Assert.Equal(["1"], log);
         await subscription.DisposeAsync();
     });
 
@@ -129,13 +129,13 @@ public sealed class ChangeFeedTests
     public void A_handler_that_fails_ends_its_own_subscription_only() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
-        var received = new List<string>();
+        var log = new List<string>();
         Subscription failing = feed.Subscribe("failing", static (_, _) => throw new NotSupportedException());
-        Subscription other = feed.Subscribe("other", RecordInto(received));
+        Subscription other = feed.Subscribe("other", RecordInto(log));
         Publish(feed, 1, 2);
         await platform.Clock.DelayAsync(Moment, None);
         Assert.IsType<NotSupportedException>(failing.Failure);
-        Assert.Equal(["1", "2"], received);
+        Assert.Equal(["1", "2"], log);
         await failing.DisposeAsync();
         await other.DisposeAsync();
         Assert.Null(other.Failure);
@@ -145,13 +145,13 @@ public sealed class ChangeFeedTests
     public void A_replaced_graph_is_reported_as_missed_changes() => QueryLab.Run(async (platform, scope) =>
     {
         ChangeFeed feed = Feed(platform, scope, queue: 10);
-        var received = new List<string>();
-        await using Subscription subscription = feed.Subscribe("s", RecordInto(received));
+        var log = new List<string>();
+        await using Subscription subscription = feed.Subscribe("s", RecordInto(log));
         Publish(feed, 2);
         feed.Replaced(50);
         Publish(feed, 51);
         await platform.Clock.DelayAsync(Moment, None);
-        Assert.Equal(["2", "missed 3 to 50", "51"], received);
+        Assert.Equal(["2", "missed 3 to 50", "51"], log);
     });
 
     [Fact]
@@ -194,11 +194,11 @@ public sealed class ChangeFeedTests
         }
     }
 
-    private static Func<ChangeNotice, CancellationToken, Task> RecordInto(List<string> received) => (notice, _) =>
+    private static Func<ChangeNotice, CancellationToken, Task> RecordInto(List<string> log) => (notice, _) =>
     {
-        Write(received, notice);
+        Write(log, notice);
         return Task.CompletedTask;
     };
 
-    private static void Write(List<string> received, ChangeNotice notice) => received.Add(notice.IsMissed ? notice.ToString() : $"{notice.First}");
+    private static void Write(List<string> log, ChangeNotice notice) => log.Add(notice.IsMissed ? notice.ToString() : $"{notice.First}");
 }

@@ -20,7 +20,7 @@ public sealed class MessageConnectionTests
     };
 
     [Fact]
-    public void End_of_stream_between_messages_is_not_a_failure() => RunConnected(
+    public void End_of_stream_between_messages_is_not_a_failure() => RunPair(
         async (peer, stop) =>
         {
             await using var messages = new MessageConnection(peer, LengthMax);
@@ -34,7 +34,7 @@ public sealed class MessageConnectionTests
         });
 
     [Fact]
-    public void A_message_arrives_intact() => RunConnected(
+    public void A_message_arrives_intact() => RunPair(
         async (peer, stop) =>
         {
             await using var messages = new MessageConnection(peer, LengthMax);
@@ -61,7 +61,7 @@ public sealed class MessageConnectionTests
     [InlineData(new byte[] { 5, 0, 0, 0, 1 }, "before its message was complete")]
     [InlineData(new byte[] { 5, 0, 0, 0 }, "before its message was complete")]
     [InlineData(new byte[] { 5, 0 }, "before its message was complete")]
-    public void A_broken_message_ends_the_connection(byte[] bytes, string problem) => RunConnected(
+    public void A_broken_message_ends_the_connection(byte[] bytes, string problem) => RunPair(
         async (peer, stop) =>
         {
             await using IConnection owned = peer;
@@ -77,7 +77,7 @@ public sealed class MessageConnectionTests
         });
 
     [Fact]
-    public void A_connection_is_read_as_a_stream() => RunConnected(
+    public void A_connection_is_read_as_a_stream() => RunPair(
         async (peer, stop) =>
         {
             await using IConnection owned = peer;
@@ -94,7 +94,7 @@ public sealed class MessageConnectionTests
             Assert.Equal("two", await reader.ReadLineAsync(stop));
         });
 
-    private static void RunConnected(Func<IConnection, CancellationToken, Task> server, Func<IConnection, CancellationToken, Task> client) =>
+    private static void RunPair(Func<IConnection, CancellationToken, Task> server, Func<IConnection, CancellationToken, Task> client) =>
         SimulationTest.Run(
             async (world, _) =>
             {
