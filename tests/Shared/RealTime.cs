@@ -6,6 +6,6 @@ internal static class RealTime
     /// <summary><see cref="NoLimit"/> on a command line.</summary>
     public const string NoLimitArgument = "12h";
 
-    /// <summary>The value for a limit in real time that is not the subject of a test, and so must never expire.</summary>
+    /// <summary>A real-time limit that never expires, for timeouts that are not under test.</summary>
     public static readonly TimeSpan NoLimit = TimeSpan.FromHours(12);
 }

@@ -1,8 +1,8 @@
 namespace SimGraph.Tests;
 
 /// <summary>
-/// Files of the checkout that tests read: golden files, recorded histories, documents. They are found from the build folder upwards,
-/// because the paths that the compiler knows are mapped away in a continuous integration build.
+/// Locates the repository files that tests read: golden files, recorded histories and documents. The search walks up from the build folder,
+/// because CI builds remap the compiler's source paths.
 /// </summary>
 internal static class RepositoryFiles
 {

@@ -5,10 +5,10 @@ using SimGraph.Storage.Lsm.Tables;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>The search for a key in a data block of a table, which is in memory.</summary>
+/// <summary>Key lookup in an in-memory data block of a table.</summary>
 public class BlockBenchmarks
 {
-    // With these a block has the 4 KiB of the default options.
+    // This many keys fill a block of the default size, 4 KiB.
     private const int Keys = 32;
     private const ulong Sequence = 1;
     private readonly RandomPairs _pairs = new(Keys);
@@ -32,7 +32,6 @@ public class BlockBenchmarks
         _block = new TableBlock("benchmark", fileOffset: 0, payload, start: 0, payload.Length);
     }
 
-    /// <summary>Finds each key of the block.</summary>
     [Benchmark(OperationsPerInvoke = Keys)]
     public int Find()
     {

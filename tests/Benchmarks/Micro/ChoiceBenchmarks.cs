@@ -4,7 +4,7 @@ using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>A choice of the simulator: everything that could go either way in a run is one.</summary>
+/// <summary>A random choice of the simulator. Every nondeterministic decision in a run makes such a choice.</summary>
 public class ChoiceBenchmarks
 {
     private const int Choices = 16_384;

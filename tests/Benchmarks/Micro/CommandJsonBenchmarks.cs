@@ -5,7 +5,7 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>The command of an HTTP request, from the body's bytes to the operations of the graph.</summary>
+/// <summary>Parses the body of an HTTP request into graph operations.</summary>
 public class CommandJsonBenchmarks
 {
     private const int Operations = 4;

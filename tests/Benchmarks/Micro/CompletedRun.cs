@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Benchmarks;
 
 /// <summary>
-/// A measured run of the simulator. A world runs once, so each invocation has one of its own and makes thousands of operations in it.
+/// A measured run of the simulator. A world can run only once, so each invocation creates its own and performs thousands of operations.
 /// </summary>
 internal static class CompletedRun
 {

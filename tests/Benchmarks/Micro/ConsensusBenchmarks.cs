@@ -4,7 +4,6 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>The consensus core of three members.</summary>
 public class ConsensusBenchmarks
 {
     private const int Commits = 1024;
@@ -12,7 +11,7 @@ public class ConsensusBenchmarks
     private readonly byte[] _command = new byte[100];
 
     /// <summary>
-    /// From the proposal of an entry until each member has it as committed: all steps of all three, one entry at a time.
+    /// Measures all steps of three members, from proposing an entry until every member has committed it, one entry at a time.
     /// </summary>
     [Benchmark(OperationsPerInvoke = Commits)]
     public ulong Commit()
@@ -21,7 +20,7 @@ public class ConsensusBenchmarks
         {
             bool isProposed = _group.Leader.TryPropose(LogEntryKind.Command, _command, out LogPosition position);
             _group.Settle();
-            Invariant.Check(isProposed && _group.Leader.CommitIndex == position.Index, "what is proposed is committed");
+            Invariant.Check(isProposed && _group.Leader.CommitIndex == position.Index, "the proposed entry is committed");
         }
 
         _group.Compact();

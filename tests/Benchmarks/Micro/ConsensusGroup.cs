@@ -3,9 +3,7 @@ using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>
-/// Three members without disks and network: what one is to make durable is durable at once, and its messages arrive in order.
-/// </summary>
+/// <summary>Three members without disks or a network: writes are durable immediately, and messages arrive in order.</summary>
 internal sealed class ConsensusGroup
 {
     private readonly ConsensusCore[] _members;
@@ -30,14 +28,14 @@ internal sealed class ConsensusGroup
 
     public ConsensusCore Leader => _members[0];
 
-    /// <summary>Goes on until no member has anything to do.</summary>
+    /// <summary>Runs until no member has work left.</summary>
     public void Settle()
     {
         do
         {
             foreach (ConsensusCore member in _members)
             {
-                CarryOut(member);
+                ProcessReady(member);
             }
 
             while (_messages.TryDequeue(out ConsensusMessage? message))
@@ -48,7 +46,7 @@ internal sealed class ConsensusGroup
         while (Array.Exists(_members, static member => member.HasReady));
     }
 
-    /// <summary>Cuts all logs behind what every member has applied.</summary>
+    /// <summary>Compacts each member's log up to its last entry.</summary>
     public void Compact()
     {
         foreach (ConsensusCore member in _members)
@@ -57,7 +55,7 @@ internal sealed class ConsensusGroup
         }
     }
 
-    private void CarryOut(ConsensusCore member)
+    private void ProcessReady(ConsensusCore member)
     {
         if (!member.HasReady)
         {

@@ -4,7 +4,7 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>A write and a flush on the simulated disk, which keeps what a power loss would leave.</summary>
+/// <summary>A write and a flush on the simulated disk, which tracks the data that would survive a power loss.</summary>
 public class DiskBenchmarks
 {
     private const int Writes = 1024;
@@ -27,6 +27,6 @@ public class DiskBenchmarks
 
         byte[] last = new byte[PageBytes];
         int read = await file.ReadAsync((Writes - 1) % Pages * PageBytes, last, CancellationToken.None);
-        Invariant.Check(read == PageBytes && page.AsSpan().SequenceEqual(last), "the disk holds what was written last");
+        Invariant.Check(read == PageBytes && page.AsSpan().SequenceEqual(last), "the disk holds the last write");
     }
 }

@@ -4,10 +4,10 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>Frames of the wire format, each with a client's request of 100 bytes. Both ways include the checksum.</summary>
+/// <summary>Writes and reads wire frames that each hold a 100-byte client request. Both directions include the checksum.</summary>
 public class FrameBenchmarks
 {
-    // They fit into the buffer that a reader begins with.
+    // This many frames fit into the reader's initial buffer.
     private const int Frames = 32;
     private readonly byte[] _body = new byte[100];
     private readonly FrameWriter _writer = new();

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Linearizability.Models;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>The search for an order that explains a history: 1,000 operations of 8 clients on one register, which overlap.</summary>
+/// <summary>Searches for a linearization of 1,000 overlapping operations by 8 clients on one register.</summary>
 public class LinearizabilityBenchmarks
 {
     private const int Operations = 1000;
@@ -14,7 +14,7 @@ public class LinearizabilityBenchmarks
     private readonly List<Operation<RegisterAction>> _history = [];
 
     /// <summary>
-    /// Operations take effect one after the other; calls and answers are put around those moments, so that the history is linearizable.
+    /// Operations take effect sequentially. Each call and return is placed around its effect, so the history is linearizable.
     /// </summary>
     [GlobalSetup]
     public void Generate()
@@ -33,7 +33,7 @@ public class LinearizabilityBenchmarks
         }
     }
 
-    /// <summary>The history names no order of its own, so all of it is searched.</summary>
+    /// <summary>The history suggests no order, so the checker must search all of it.</summary>
     [Benchmark]
     public long Search()
     {

@@ -6,7 +6,7 @@ using SimGraph.Storage.Lsm.Memtables;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>The memtable: each of its operations searches a skip list.</summary>
+/// <summary>Each memtable operation searches a skip list.</summary>
 public class MemtableBenchmarks
 {
     private const int Keys = 16_384;
@@ -26,7 +26,7 @@ public class MemtableBenchmarks
         _filled = NewMemtable();
     }
 
-    /// <summary>Fills a memtable, one batch for each random key.</summary>
+    /// <summary>Fills a memtable with one batch per random key.</summary>
     [Benchmark(OperationsPerInvoke = Keys)]
     public long Insert()
     {
@@ -59,7 +59,6 @@ public class MemtableBenchmarks
         return memtable.Entries;
     }
 
-    /// <summary>Finds each key of a memtable.</summary>
     [Benchmark(OperationsPerInvoke = Keys)]
     public int Find()
     {

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>A message over the simulated network: written on one machine, read on another. Each one waits for the one before.</summary>
+/// <summary>Sends messages between two machines over the simulated network, one message at a time.</summary>
 public class NetworkBenchmarks
 {
     private const int Messages = 2048;
@@ -17,11 +17,11 @@ public class NetworkBenchmarks
     {
         Machine server = world.AddMachine("server", new MachineOptions());
         Task<ProcessExit> exited = server.Boot((machine, stop) => EchoAsync(machine.Network, stop)).Exited;
-        await AskAsync(platform.Network);
+        await SendAllAsync(platform.Network);
         await exited;
     }).Steps;
 
-    private static async Task AskAsync(INetwork network)
+    private static async Task SendAllAsync(INetwork network)
     {
         byte[] sent = new byte[MessageBytes];
         byte[] received = new byte[MessageBytes];
@@ -31,7 +31,7 @@ public class NetworkBenchmarks
             sent.AsSpan().Fill((byte)i);
             await connection.WriteAsync(sent, CancellationToken.None);
             Invariant.Check(await TryReadAsync(connection, received, CancellationToken.None), "each message is answered");
-            Invariant.Check(sent.AsSpan().SequenceEqual(received), "the answer to a message is the message");
+            Invariant.Check(sent.AsSpan().SequenceEqual(received), "the reply echoes the message");
         }
     }
 
@@ -46,7 +46,7 @@ public class NetworkBenchmarks
         }
     }
 
-    // False when the other side has ended its stream.
+    // Returns false if the peer has closed its stream.
     private static async Task<bool> TryReadAsync(IConnection connection, Memory<byte> message, CancellationToken stop)
     {
         while (!message.IsEmpty)

@@ -8,8 +8,8 @@ using BenchmarkDotNet.Reports;
 using BenchmarkDotNet.Running;
 using SimGraph.Benchmarks;
 
-// Without --inProcess, BenchmarkDotNet builds the projects again, for a process of its own. On two busy cores that takes longer than the
-// two minutes it allows, and twice as long with analyzers.
+// Without --inProcess, BenchmarkDotNet rebuilds the projects for a separate process. On two busy cores this exceeds its two-minute timeout,
+// and analyzers double the time.
 IConfig config = DefaultConfig.Instance
     .AddDiagnoser(MemoryDiagnoser.Default)
     .WithOptions(ConfigOptions.JoinSummary)

@@ -2,9 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>
-/// The pairs that the storage benchmarks work on, the same in each run: distinct keys of 16 bytes in no order, and one value of 100 bytes.
-/// </summary>
+/// <summary>Deterministic data for the storage benchmarks: distinct, unordered 16-byte keys that share one 100-byte value.</summary>
 internal sealed class RandomPairs
 {
     private const int KeyBytes = 16;
@@ -20,7 +18,6 @@ internal sealed class RandomPairs
 
     public byte[][] Keys { get; }
 
-    /// <summary>The value of every key.</summary>
     public byte[] Value { get; }
 
     private static byte[] Key(Random random, int number)

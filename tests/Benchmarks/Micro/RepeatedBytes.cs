@@ -2,7 +2,7 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>A connection that has received the same bytes again at each read, so that a reader is measured without a network.</summary>
+/// <summary>A connection that returns the same bytes from every read, so that a reader can be measured without a network.</summary>
 internal sealed class RepeatedBytes(ReadOnlyMemory<byte> bytes) : IConnection
 {
     public NetworkAddress LocalAddress { get; } = new("here", 1);
@@ -16,7 +16,7 @@ internal sealed class RepeatedBytes(ReadOnlyMemory<byte> bytes) : IConnection
     }
 
     public ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken) =>
-        throw new NotSupportedException("this connection is only read");
+        throw new NotSupportedException("this connection is read-only");
 
     public void CompleteWrites()
     {

@@ -11,7 +11,7 @@ public class SchedulerBenchmarks
 {
     private const int Steps = 16_384;
 
-    /// <summary>Live tasks, of which the scheduler chooses one for each step.</summary>
+    /// <summary>The number of live tasks from which the scheduler chooses at each step.</summary>
     [Params(1, 64)]
     public int Tasks { get; set; }
 

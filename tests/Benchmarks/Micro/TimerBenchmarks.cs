@@ -7,7 +7,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Benchmarks;
 
-/// <summary>A timer in virtual time: set, fired, its task resumed.</summary>
+/// <summary>Sets a timer in virtual time, fires it and resumes its task.</summary>
 public class TimerBenchmarks
 {
     private const int Timers = 4096;
@@ -26,7 +26,7 @@ public class TimerBenchmarks
         return result.EventsFired;
     }
 
-    // Periods differ, so that timers are set between others.
+    // Periods differ, so that new timers are inserted between pending ones.
     private static async Task SleepAsync(TimeProvider clock, int milliseconds)
     {
         for (int i = 0; i < Timers / Tasks; i++)

@@ -1,6 +1,6 @@
-// The storage and replication benchmarks with everybody in them. A project of its own, in no solution, because its packages (a native
-// RocksDB among them) are nobody else's business. Every contender gets the same bytes and, within a table, gives the same promise; what it
-// cannot promise stands in its name.
+// The storage and replication benchmarks, including third-party systems. This project is in no solution, so that no other project needs its
+// packages (such as native RocksDB). All contenders get the same bytes and, within a table, give the same guarantee. A contender's name
+// states any exception.
 
 using System.CommandLine;
 using SimGraph.Peers.Logs;

@@ -4,10 +4,11 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>Time and chance.</summary>
 internal static partial class Clocks
 {
-    /// <summary>Prints how many milliseconds each second of a minute has, by the monotonic and by the wall clock.</summary>
+    /// <summary>
+    /// For one minute, prints the length of each second in milliseconds, according to the monotonic clock and the wall clock.
+    /// </summary>
     public static int MeasureSeconds()
     {
         for (int i = 0; i < 60; i++)
@@ -21,7 +22,9 @@ internal static partial class Clocks
         return 0;
     }
 
-    /// <summary>Prints the length of a sleep of two seconds by four clocks of Linux: wall, monotonic, coarse wall and boot time.</summary>
+    /// <summary>
+    /// Prints the length of a two-second sleep according to four Linux clocks: wall, monotonic, coarse wall and boot time.
+    /// </summary>
     public static int MeasureSleep()
     {
         int[] clocks = [0, 1, 5, 7];

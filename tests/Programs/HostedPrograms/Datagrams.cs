@@ -3,7 +3,6 @@ using System.Net.Sockets;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>UDP.</summary>
 internal static class Datagrams
 {
     private const int Port = 26_001;

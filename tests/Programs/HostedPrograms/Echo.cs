@@ -3,7 +3,6 @@ using System.Net.Sockets;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>TCP.</summary>
 internal static class Echo
 {
     private const int Port = 7000;
@@ -24,7 +23,7 @@ internal static class Echo
         Console.WriteLine(string.Join(", ", answers));
         try
         {
-            using var nobody = new TcpClient(host, Port + 1);
+            using var refused = new TcpClient(host, Port + 1);
             return 1;
         }
         catch (SocketException exception)

@@ -1,6 +1,6 @@
 namespace SimGraph.HostedPrograms;
 
-/// <summary>Temporary files, copies, moves and times. It prints the same on a real system.</summary>
+/// <summary>Exercises temporary files, copies, moves and timestamps. The output is the same on a real system.</summary>
 internal static class FileOperations
 {
     public static int Run(string folder)

@@ -1,6 +1,5 @@
 namespace SimGraph.HostedPrograms;
 
-/// <summary>Ordinary use of files.</summary>
 internal static class Files
 {
     public static int List(string folder)

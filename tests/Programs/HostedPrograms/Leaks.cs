@@ -5,7 +5,7 @@ using System.Runtime.InteropServices;
 namespace SimGraph.HostedPrograms;
 
 /// <summary>
-/// A service that stops when it is asked to, and may leave something. It runs in the simulator only, so its waits take virtual time.
+/// A service that stops on SIGTERM and may leak a resource. It runs only in the simulator, so its waits take virtual time.
 /// </summary>
 internal static class Leaks
 {

@@ -5,7 +5,7 @@ namespace SimGraph.HostedPrograms;
 
 internal static class Loopback
 {
-    /// <summary>Sends a byte to itself and back, and finds it counted in TCP_INFO.</summary>
+    /// <summary>Sends a byte over loopback and back, and checks that TCP_INFO counts it.</summary>
     public static async Task<int> SendAsync()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 80);

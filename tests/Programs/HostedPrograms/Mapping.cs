@@ -2,7 +2,6 @@ using System.IO.MemoryMappedFiles;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>Memory-mapped files.</summary>
 internal static class Mapping
 {
     public static int Run(string folder)

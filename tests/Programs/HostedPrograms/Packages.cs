@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>An assembly that the program brings, and that another framework has too.</summary>
+/// <summary>Locates an assembly that ships both with the program and with another framework.</summary>
 internal static class Packages
 {
     public static int Locate()

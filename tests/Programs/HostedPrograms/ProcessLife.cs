@@ -6,7 +6,7 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>What a process knows of itself, and the ways in which it ends.</summary>
+/// <summary>Prints a process's view of itself, and ends the process in various ways.</summary>
 internal static class ProcessLife
 {
     /// <summary>Waits until the next machine has started too.</summary>

@@ -2,7 +2,7 @@ namespace SimGraph.HostedPrograms;
 
 internal static class Requests
 {
-    /// <summary>One after the other, on one connection.</summary>
+    /// <summary>Sends the requests sequentially on one connection.</summary>
     public static async Task<int> SendAsync(string url, int count)
     {
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });

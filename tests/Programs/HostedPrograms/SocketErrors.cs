@@ -2,7 +2,6 @@ using System.Net.Sockets;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>Shows how a socket call ends.</summary>
 internal static class SocketErrors
 {
     public static void Print(string what, Action call)

@@ -1,6 +1,6 @@
 namespace SimGraph.HostedPrograms;
 
-/// <summary>Programs that fail if they find anything of an earlier start.</summary>
+/// <summary>Programs that fail if they find state from an earlier start.</summary>
 internal static class Statics
 {
     private const string Name = "HOSTED_STARTED";
@@ -19,14 +19,14 @@ internal static class Statics
         return !isSet && Starts.Count == 1 && ++t_starts == 1 && --Stock<string>.Count == 2 && --Stock<int>.Count == 2 ? 0 : 1;
     }
 
-    /// <summary>The runtime's table of strings cannot be reset.</summary>
+    /// <summary>The runtime's intern pool cannot be reset.</summary>
     public static int Intern()
     {
         string text = new('x', 77);
         return ReferenceEquals(string.Intern(text), text) ? 0 : 1;
     }
 
-    /// <summary>The runtime draws the seeds of hash codes once, which must not shift the program's own random numbers.</summary>
+    /// <summary>The runtime generates its hash seeds once, which must not shift the program's own random sequence.</summary>
     public static int PrintHashCodes()
     {
         Console.WriteLine($"{Name.GetHashCode(StringComparison.Ordinal)} {HashCode.Combine(1)} {Random.Shared.Next()}");

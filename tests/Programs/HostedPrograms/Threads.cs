@@ -1,9 +1,8 @@
 namespace SimGraph.HostedPrograms;
 
-/// <summary>Threads that block.</summary>
 internal static class Threads
 {
-    /// <summary>Loses updates where another thread comes between the read and the write.</summary>
+    /// <summary>Loses an update if another thread runs between the read and the write.</summary>
     public static int Count()
     {
         int count = 0;
@@ -27,7 +26,7 @@ internal static class Threads
         return 0;
     }
 
-    /// <summary>Two threads add to a field, under a lock or not. They never wait in between.</summary>
+    /// <summary>Two threads increment a variable, with or without a lock. Neither blocks between the read and the write.</summary>
     public static int Race(bool isLocked)
     {
         var gate = new Lock();

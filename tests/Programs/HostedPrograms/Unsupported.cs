@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>What the simulator has no answer for.</summary>
+/// <summary>Calls that the simulator does not support.</summary>
 internal static partial class Unsupported
 {
     public static int AskForFreeSpace() => new DriveInfo("/").AvailableFreeSpace > 0 ? 0 : 1;

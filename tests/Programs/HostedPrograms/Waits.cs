@@ -10,7 +10,7 @@ internal static class Waits
     private const int Short = 2;
     private const int Long = 1_000;
 
-    /// <summary>Prints the result of each, and the milliseconds that it took.</summary>
+    /// <summary>Prints the result of each wait and its duration in milliseconds.</summary>
     public static int Run()
     {
         Print("any", WaitForAny);

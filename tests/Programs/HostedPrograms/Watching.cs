@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>FileSystemWatcher.</summary>
 internal static class Watching
 {
     public static int Run(string folder)

@@ -1,4 +1,4 @@
 namespace SimGraph.RealCluster;
 
-/// <summary>The cluster broke a promise.</summary>
+/// <summary>The cluster violated a guarantee.</summary>
 internal sealed class ClusterFailureException(string message) : Exception(message);

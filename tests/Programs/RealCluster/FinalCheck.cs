@@ -1,5 +1,5 @@
-// After the servers have stopped: opens the nodes' folders with replicas in this process, lets them agree, and compares what each of them
-// holds with what clients were told, element by element, and the digests with each other and with a scan of everything.
+// After the servers have stopped, opens their folders with in-process replicas and waits until these converge. Then compares each replica,
+// element by element, with the results that clients received, and compares the digests with each other and with a full scan.
 
 using System.Collections.Immutable;
 using System.Diagnostics;
@@ -17,12 +17,12 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.RealCluster;
 
-/// <summary>What must hold at the end of a run.</summary>
+/// <summary>Checks the invariants at the end of a run.</summary>
 internal sealed class FinalCheck(RealClusterOptions options, ServerCluster cluster)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Stops the servers; each must end in time, with exit code 0, and leave nothing but its files.</summary>
+    /// <summary>Stops the servers. Each must exit in time with code 0, release its port and leave no temporary files.</summary>
     public async Task StopServersAsync()
     {
         int?[] codes = await Task.WhenAll(cluster.Nodes.Select(node => node.TerminateAsync(options.StopLimit)));
@@ -50,7 +50,7 @@ internal sealed class FinalCheck(RealClusterOptions options, ServerCluster clust
     }
 
     /// <summary>
-    /// Compares all replicas with each other and with what the rounds expect. Returns how many elements were compared on each.
+    /// Compares the replicas with each other and with the results of the rounds. Returns the number of elements compared per replica.
     /// </summary>
     public async Task<long> CompareAsync(IReadOnlyList<Round> rounds, CancellationToken cancellationToken)
     {
@@ -102,7 +102,7 @@ internal sealed class FinalCheck(RealClusterOptions options, ServerCluster clust
         return replica;
     }
 
-    /// <summary>All have applied the log of one leader to its end.</summary>
+    /// <summary>Waits until all replicas have applied the leader's entire log.</summary>
     private async Task AgreeAsync(Replica[] replicas, CancellationToken cancellationToken)
     {
         long since = Stopwatch.GetTimestamp();
@@ -130,12 +130,12 @@ internal sealed class FinalCheck(RealClusterOptions options, ServerCluster clust
 
     private static async Task<long> CheckAsync(Replica replica, IReadOnlyList<Round> rounds, CancellationToken cancellationToken)
     {
-        string who = $"node {replica.Node.Status.Self.Value}";
+        string label = $"node {replica.Node.Status.Self.Value}";
         ReplicatedStateMachine state = replica.State!;
         GraphVerification verification = await state.VerifyAsync(cancellationToken);
         if (!verification.IsSound)
         {
-            throw new ClusterFailureException($"{who}: {string.Join("; ", verification.Problems)}");
+            throw new ClusterFailureException($"{label}: {string.Join("; ", verification.Problems)}");
         }
 
         long compared = 0;
@@ -147,7 +147,7 @@ internal sealed class FinalCheck(RealClusterOptions options, ServerCluster clust
                 if (answer is not NodeAnswer { Node: { } node } || !cell.Allows(RealClient.ValueIn(node, cell.Key)))
                 {
                     throw new ClusterFailureException(
-                        $"{who}, round {round.Number}: {cell.NodeName}.{cell.Key} was {cell.Final} when the round had ended, and is in "
+                        $"{label}, round {round.Number}: {cell.NodeName}.{cell.Key} was {cell.Final} at the end of the round, but is now "
                             + $"{answer}");
                 }
 
@@ -160,7 +160,7 @@ internal sealed class FinalCheck(RealClusterOptions options, ServerCluster clust
                 if (RealClient.NameIn(answer) != name)
                 {
                     throw new ClusterFailureException(
-                        $"{who}, round {round.Number}: item {name} was there when the round had ended, and is now {answer}");
+                        $"{label}, round {round.Number}: item {name} existed at the end of the round, but is now {answer}");
                 }
 
                 compared++;

@@ -1,5 +1,4 @@
-// The long test with real processes: servers, sockets, disks, signals. One line starts it; the exit code says whether every promise was
-// kept.
+// The long-running test with real server processes, sockets, disks and signals. The exit code reports whether all guarantees held.
 
 using System.CommandLine;
 using SimGraph.RealCluster;

@@ -1,44 +1,41 @@
 namespace SimGraph.RealCluster;
 
-/// <summary>What a run with real processes does. <see cref="Validate"/> says what is wrong with it.</summary>
 internal sealed record RealClusterOptions
 {
-    /// <summary>Nodes, 3 to 9.</summary>
     public int Nodes { get; init; } = 3;
 
-    /// <summary>How often the leader is killed.</summary>
     public int Kills { get; init; } = 200;
 
     /// <summary>
-    /// Whether a last round has faults that need an operator: a failing disk, second starts, a wiped disk, new addresses. Needs strace.
+    /// Whether a final round injects faults that need an operator: a failing disk, duplicate starts, a wiped disk and new addresses.
+    /// Requires strace.
     /// </summary>
     public bool Repairs { get; init; }
 
-    /// <summary>Kills in a round; after each round the history of its keys is judged.</summary>
+    /// <summary>The history is checked after each round of this many kills.</summary>
     public int KillsPerRound { get; init; } = 10;
 
-    /// <summary>After its faults, a round continues until it has so many acknowledged writes and so many answered reads.</summary>
+    /// <summary>After its faults, a round continues until it has this many acknowledged writes and this many answered reads.</summary>
     public int AnswersPerRoundMin { get; init; }
 
-    /// <summary>Clients that work at the same time.</summary>
     public int Clients { get; init; } = 6;
 
     /// <summary>
-    /// Draws the script of faults and what the clients do. Processes are scheduled by a real kernel, so the same seed gives the same
-    /// script and not the same run.
+    /// Determines the fault script and the clients' operations. A real kernel schedules the processes, so the same seed gives the same
+    /// script but not the same run.
     /// </summary>
     public int Seed { get; init; } = 1;
 
-    /// <summary>The servers' election time-out; a heartbeat is a fifth of it.</summary>
+    /// <summary>The servers' election timeout. The heartbeat interval is a fifth of it.</summary>
     public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromMilliseconds(1000);
 
     /// <summary>Longest pause of a client between two operations.</summary>
     public TimeSpan ThinkTimeMax { get; init; } = TimeSpan.FromMilliseconds(30);
 
-    /// <summary>Operations on one register or counter, so that a check ends.</summary>
+    /// <summary>Limits the operations on one register or counter, to keep the linearizability check tractable.</summary>
     public int OperationsPerKeyMax { get; init; } = 200;
 
-    /// <summary>How long the cluster may take to acknowledge a write again once all faults are over.</summary>
+    /// <summary>How long the cluster may take to acknowledge a write after all faults have ended.</summary>
     public TimeSpan RecoveryLimit { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>How long the check of one round may take.</summary>
@@ -47,10 +44,9 @@ internal sealed record RealClusterOptions
     /// <summary>How long a server may take to stop after SIGTERM.</summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(20);
 
-    /// <summary>Where the folder of the run is made.</summary>
+    /// <summary>The parent of the run's folder.</summary>
     public string Folder { get; init; } = Path.GetTempPath();
 
-    /// <exception cref="ArgumentException">What is wrong, and with which option.</exception>
     public void Validate()
     {
         Require(Nodes is >= 3 and <= 9, $"there are 3 to 9 nodes, not {Nodes}: fewer do not survive a kill");

@@ -4,20 +4,19 @@ using SimGraph.RealCluster.Work;
 
 namespace SimGraph.RealCluster;
 
-/// <summary>What a run has shown. A run that returns one has kept every promise; one that has not throws.</summary>
+/// <summary>The results of a successful run. A run that violates a guarantee throws instead.</summary>
 /// <param name="Kills">Every kill.</param>
-/// <param name="Counts">What clients were told.</param>
-/// <param name="Rounds">How many histories were judged linearizable.</param>
-/// <param name="Partitions">Parts of those histories.</param>
-/// <param name="CheckTime">How long the checker took for them.</param>
-/// <param name="Compared">Elements that were compared on each replica at the end.</param>
-/// <param name="Time">How long it all took.</param>
+/// <param name="Counts">The outcomes that the clients observed.</param>
+/// <param name="Rounds">The number of histories, all of them linearizable.</param>
+/// <param name="Partitions">The total number of partitions in those histories.</param>
+/// <param name="CheckTime">The total time spent in the checker.</param>
+/// <param name="Compared">The number of elements compared on each replica at the end.</param>
+/// <param name="Time">The duration of the run.</param>
 internal sealed record RealClusterReport(
     IReadOnlyList<KillRecord> Kills, Counts Counts, int Rounds, long Partitions, TimeSpan CheckTime, long Compared, TimeSpan Time)
 {
     private const int BarMax = 50;
 
-    /// <summary>For people.</summary>
     public IEnumerable<string> Lines(RealClusterOptions options)
     {
         yield return string.Create(
@@ -60,7 +59,6 @@ internal sealed record RealClusterReport(
         }
     }
 
-    /// <summary>The middle of some times.</summary>
     public static TimeSpan Median(IReadOnlyList<TimeSpan> times) =>
         times.Count == 0 ? TimeSpan.Zero : times.Order().ElementAt(times.Count / 2);
 

@@ -1,6 +1,6 @@
-// A cluster of real processes under kill -9 and worse, in rounds: clients work on fresh objects while leaders are killed; then they rest,
-// everything is read once more, and the checker judges the round's history. What was there at the end of a round must be there, on every
-// replica, at the end of the run.
+// Tests a cluster of real processes under kill -9 and other faults, in rounds. In each round, clients work on fresh objects while leaders
+// are killed. Then the clients stop, all objects are read once more, and the checker verifies the round's history. The data at the end of
+// each round must still exist on every replica at the end of the run.
 
 using System.Diagnostics;
 using System.Globalization;
@@ -16,8 +16,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.RealCluster;
 
-/// <summary>One run.</summary>
-internal sealed class RealClusterRun(RealClusterOptions options, Action<string> say)
+internal sealed class RealClusterRun(RealClusterOptions options, Action<string> log)
 {
     private const int SharedNodes = 4;
     private readonly Acknowledgements _acknowledgements = new();
@@ -27,8 +26,10 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
     private TimeSpan _checkTime;
     private long _partitions;
 
-    /// <summary>Runs it to its end. Leaves no process behind; leaves its folder behind only if it fails.</summary>
-    /// <exception cref="ClusterFailureException">The cluster broke a promise; the message says where logs and history are.</exception>
+    /// <summary>Always stops all processes. Keeps the run's folder only if the run fails.</summary>
+    /// <exception cref="ClusterFailureException">
+    /// The cluster violated a guarantee. The message gives the location of the logs and the history.
+    /// </exception>
     public async Task<RealClusterReport> RunAsync(CancellationToken cancellationToken)
     {
         options.Validate();
@@ -75,7 +76,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
 
             if (options.Repairs)
             {
-                var repairs = new Repairs(options, cluster, nemesis, say);
+                var repairs = new Repairs(options, cluster, nemesis, log);
                 Judge(await PlayAsync(nemesis, clients, repairs.Steps, cancellationToken), cluster.Folder);
             }
         }
@@ -90,7 +91,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
 
     private RealClient NewClient(int number, ServerCluster cluster)
     {
-        var reach = new ClientOptions
+        var clientOptions = new ClientOptions
         {
             Addresses = [.. cluster.ClientAddresses],
             ConnectLimit = options.ElectionTimeout,
@@ -99,7 +100,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
             RetryDelayMax = options.ElectionTimeout / 5,
             OperationLimit = options.RecoveryLimit,
         };
-        return new RealClient(number, options, reach, Path.Combine(cluster.Folder, "clients"), _acknowledgements, _counts);
+        return new RealClient(number, options, clientOptions, Path.Combine(cluster.Folder, "clients"), _acknowledgements, _counts);
     }
 
     /// <summary>The last client only prepares a round and finishes it.</summary>
@@ -115,7 +116,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
         Task[] working = [.. clients[..^1].Select(client => Task.Run(() => client.WorkAsync(round, stop.Token), CancellationToken.None))];
         try
         {
-            await nemesis.RecoveryAsync(began, "at the begin of a round", cancellationToken);
+            await nemesis.RecoveryAsync(began, "at the start of a round", cancellationToken);
             foreach (Func<CancellationToken, Task> step in steps)
             {
                 await step(cancellationToken);
@@ -146,7 +147,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
         KillRecord kill = await nemesis.KillAsync(cancellationToken);
         _kills.Add(kill);
         double silence = kill.Unavailability.TotalMilliseconds;
-        say(string.Create(
+        log(string.Create(
             CultureInfo.InvariantCulture,
             $"kill {_kills.Count} of {options.Kills}: node {kill.Node}, {kill.Disturbance}, no write acknowledged for {silence:0} ms"));
     }
@@ -162,7 +163,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
         _checkTime += took;
         _partitions += verdict.Partitions.Count;
         _rounds.Add(round);
-        say(string.Create(
+        log(string.Create(
             CultureInfo.InvariantCulture,
             $"round {round.Number}: {verdict.Operations:N0} operations in {verdict.Partitions.Count} parts are {verdict.Verdict}, judged "
                 + $"in {took.TotalSeconds:0.00} s"));

@@ -1,6 +1,5 @@
-// Reads assemblies before Coyote rewrites them and finds what would break. It reads what the compiler made, because what breaks is often
-// not a symbol that the source names: an overload that the compiler chose, the builder of an async method, a value that is passed on
-// without being stored.
+// Inspects assemblies before Coyote rewrites them, and finds code that would break. It reads IL because the cause is often invisible in the
+// source: an overload that the compiler chose, the builder of an async method, or a value that is passed on without being stored.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -9,13 +8,13 @@ namespace SimGraph.RewriteCheck;
 
 /// <summary>Finds refused forms.</summary>
 /// <param name="rewritten">Names of all assemblies that are rewritten.</param>
-/// <param name="except">Namespaces, with those below them, whose code no scenario runs.</param>
+/// <param name="except">Namespaces whose code no scenario runs. Nested namespaces are excluded too.</param>
 internal sealed class AssemblyReview(IEnumerable<string> rewritten, IReadOnlyList<string> except)
 {
     private readonly RefusedForm[] _forms =
         [.. RefusedForms.All, RefusedForms.UnstoredValueTask(rewritten.ToHashSet(StringComparer.Ordinal))];
 
-    /// <summary>What an assembly holds, each form once for a line.</summary>
+    /// <summary>Returns the findings in an assembly, without duplicates.</summary>
     internal IReadOnlyList<Finding> Review(string path)
     {
         using ModuleDefinition module = ModuleDefinition.ReadModule(
@@ -64,7 +63,7 @@ internal sealed class AssemblyReview(IEnumerable<string> rewritten, IReadOnlyLis
         return points.LastOrDefault(point => point.Offset <= offset) ?? points.FirstOrDefault();
     }
 
-    /// <summary>Where the lines of an async method or an iterator are: its own body only starts it.</summary>
+    /// <summary>Finds the MoveNext method that holds the source lines of an async method or iterator.</summary>
     private static MethodDefinition? BodyOf(MethodDefinition method) => method.CustomAttributes
         .Where(static attribute => attribute.AttributeType.Name.EndsWith("StateMachineAttribute", StringComparison.Ordinal))
         .Select(static attribute => (attribute.ConstructorArguments[0].Value as TypeReference)?.Resolve())
@@ -72,7 +71,7 @@ internal sealed class AssemblyReview(IEnumerable<string> rewritten, IReadOnlyLis
         .FirstOrDefault(static one => one.Name == "MoveNext");
 
     /// <summary>
-    /// As it was written: the compiler puts lambdas and bodies of async methods into types whose names hold that of the method.
+    /// Returns the method's name in the source. The compiler moves lambdas and async bodies into generated members whose names contain it.
     /// </summary>
     private static string NameOf(MethodDefinition method)
     {

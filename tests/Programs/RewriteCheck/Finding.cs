@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace SimGraph.RewriteCheck;
 
-/// <summary>A refused form at its place.</summary>
+/// <summary>A refused form and its source location.</summary>
 internal sealed record Finding(RefusedForm Form, string Method, string File, int Line, int Column)
 {
-    /// <summary>As compilers write errors, so that builds and editors show the place.</summary>
+    /// <summary>Uses the compiler's error format, so that builds and editors show the location.</summary>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"{File}({Line},{Column}): error FINE00{(int)Form.Harm}: {Method}: {Form.Name} is refused in code that Coyote rewrites: "

@@ -1,6 +1,6 @@
-// What Coyote 1.7.11 does not rewrite as .NET 10 means it. It replaces a call only when it knows a method with the same name, parameter
-// types and parameter names, and says nothing of the others: newer overloads, and types that it has never heard of, stay as they are
-// beside types that it has replaced. Each form was seen to do what is said of it. docs/coyote.md tells more.
+// Lists the .NET 10 code that Coyote 1.7.11 rewrites incorrectly. Coyote replaces a call only if it knows a method with the same name,
+// parameter types and parameter names. It silently skips other calls, so newer overloads and unknown types end up mixed with replaced
+// types. Each failure listed here has been observed. See docs/coyote.md.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -17,12 +17,12 @@ internal static class RefusedForms
     private const string Clock = "wait on the clock of the platform: clock.DelayAsync or Deadline.After";
     private const string Awaited = "make the method async and await the call";
     private const string Primitive = "use lock(object), AsyncLock, AsyncSignal or Mailbox";
-    private const string Forgotten = "Coyote does not see who waits and reports a deadlock that is none";
+    private const string FalseDeadlock = "Coyote does not see who waits and reports a deadlock that is none";
 
     /// <summary>The assemblies of Coyote itself, whose methods it does not intercept.</summary>
     private const string Coyote = "Microsoft.Coyote";
 
-    /// <summary>Refused wherever the method is named.</summary>
+    /// <summary>The forms that are refused wherever the method is referenced.</summary>
     internal static IReadOnlyList<RefusedForm> All { get; } =
     [
         .. Crashing(),
@@ -31,7 +31,7 @@ internal static class RefusedForms
         .. Unrepeatable(),
     ];
 
-    /// <summary>Refused by what is done with the result; needs to know which assemblies are rewritten.</summary>
+    /// <summary>This form depends on how the result is used, and on which assemblies are rewritten.</summary>
     internal static RefusedForm UnstoredValueTask(IReadOnlySet<string> rewritten) => new(
         "a ValueTask from elsewhere that is not stored at once",
         Harm.Crash,
@@ -60,7 +60,7 @@ internal static class RefusedForms
             "Coyote's own Exchange<T> and CompareExchange<T> want a class: VerificationException",
             "keep an int, or use a lock",
             static (_, method) => TypeOf(method) == Threading + "Interlocked" && method is GenericInstanceMethod generic
-                && generic.GenericArguments.Any(IsNoClass));
+                && generic.GenericArguments.Any(MayBeValueType));
     }
 
     private static IEnumerable<RefusedForm> Unseen()
@@ -74,16 +74,16 @@ internal static class RefusedForms
 
         foreach (string type in (string[])[Threading + "Timer", Threading + "PeriodicTimer", "System.Timers.Timer"])
         {
-            yield return OfType(type, Harm.Unseen, $"it counts real time, and {Forgotten}", Clock);
+            yield return OfType(type, Harm.Unseen, $"it counts real time, and {FalseDeadlock}", Clock);
         }
 
-        yield return OfType("System.Collections.Concurrent.BlockingCollection`1", Harm.Unseen, Forgotten, "use Mailbox");
+        yield return OfType("System.Collections.Concurrent.BlockingCollection`1", Harm.Unseen, FalseDeadlock, "use Mailbox");
         yield return OfMember(Threading + "Channels.Channel", "CreateBounded", Harm.Unseen, "its writers hang", "use Mailbox");
-        yield return OfMember(Threading + "Channels.ChannelReader", "ReadAllAsync", Harm.Unseen, Forgotten, "use Mailbox");
+        yield return OfMember(Threading + "Channels.ChannelReader", "ReadAllAsync", Harm.Unseen, FalseDeadlock, "use Mailbox");
         foreach (string member in (string[])["WaitAsync", "WhenEach", "ContinueWith", "RunSynchronously", "Start", ".ctor"])
         {
             yield return OfMember(
-                Tasks + "Task", member, Harm.Unseen, $"Coyote does not replace it, and {Forgotten}",
+                Tasks + "Task", member, Harm.Unseen, $"Coyote does not replace it, and {FalseDeadlock}",
                 "await the task, and start work with TaskScope.Run (in tests: Task.Run)");
         }
 
@@ -105,7 +105,7 @@ internal static class RefusedForms
                 Threading + "CancellationTokenSource",
                 member,
                 Harm.Unseen,
-                $"it counts real time, and {Forgotten}",
+                $"it counts real time, and {FalseDeadlock}",
                 Clock,
                 static method => method.Parameters.Count > 0 && !Takes(method, "System.TimeProvider"));
         }
@@ -168,10 +168,10 @@ internal static class RefusedForms
     private static bool Takes(MethodReference method, string type) =>
         method.Parameters.Any(parameter => parameter.ParameterType.GetElementType().FullName == type);
 
-    private static bool IsNoClass(TypeReference type) =>
+    private static bool MayBeValueType(TypeReference type) =>
         type is GenericParameter parameter ? !parameter.HasReferenceTypeConstraint : type.IsValueType;
 
-    // What Coyote has put in the place of these is not foreign to it.
+    // Coyote replaces ValueTask and its builder with its own types, so they do not count as foreign.
     private static bool IsForeign(MethodReference method, IReadOnlySet<string> rewritten)
     {
         string assembly = method.DeclaringType.Scope is ModuleDefinition module ? module.Assembly.Name.Name

@@ -1,11 +1,11 @@
 namespace SimGraph.RewriteCheck;
 
-/// <summary>The command line: the assemblies, and namespaces that are left out.</summary>
+/// <summary>The command line takes the assemblies to check and the namespaces to exclude.</summary>
 internal static class RewriteCheckProgram
 {
     private const string Except = "--except=";
 
-    /// <summary>Writes what is refused. 0: nothing; 1: something; 2: cannot say.</summary>
+    /// <summary>Prints the findings. Returns 0 if there are none, 1 if there are any, and 2 for a usage error.</summary>
     internal static int Run(IReadOnlyList<string> arguments, TextWriter output)
     {
         string[] assemblies = [.. arguments.Where(static argument => !argument.StartsWith(Except, StringComparison.Ordinal))];

@@ -8,8 +8,8 @@ using System.Text.Json;
 namespace SimGraph.ShippedClients;
 
 /// <summary>
-/// Clients of the graph database, over HTTPS. They set and read numbers of some nodes, and print what they asked and were told, as a
-/// history of the model 'graph'. Each asks one server after the other. After SIGTERM they check that the cluster recovers.
+/// HTTPS clients of the graph database. They write and read numeric properties of a few nodes, and print their requests and responses as a
+/// history for the 'graph' model. They rotate through the servers. After SIGTERM they check that the cluster recovers.
 /// </summary>
 internal sealed class GraphClients(HttpClient http, string[] servers)
 {
@@ -24,7 +24,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
     private int _value;
     private int _turn;
 
-    /// <param name="certificates">Their folder.</param>
+    /// <param name="certificates">The folder that holds the certificates.</param>
     /// <param name="servers">Host names.</param>
     /// <param name="members">The servers that are certain to be members at the end.</param>
     /// <param name="replica">A read replica, which must catch up.</param>
@@ -44,8 +44,8 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
         await Task.WhenAll(Enumerable.Range(0, Clients).Select(client => clients.WorkAsync(client, end.Task)));
         await clients.CheckRecoveryAsync(members, replica);
 
-        // An attempt to connect outlives the request that began it, and the disposal of the client too; nothing says when it ends. The
-        // program runs in the simulator, where this takes no real time.
+        // A connection attempt outlives its request and even the client's disposal, and its end cannot be observed. The program runs in the
+        // simulator, where this delay takes no real time.
         await Task.Delay(RequestLimit);
         return 0;
     }
@@ -87,7 +87,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
             _nodes[node] = created.GetProperty("node").GetString()!;
             return true;
         }
-        catch (Exception exception) when (IsOfNetwork(exception))
+        catch (Exception exception) when (IsNetworkError(exception))
         {
             // There is no leader yet.
             return false;
@@ -98,7 +98,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
     {
         while (!end.IsCompleted)
         {
-            // Stays with a server that answers, or most of the time would be spent waiting for one that does not.
+            // Stay with a responsive server. Otherwise most of the time would be spent waiting for unresponsive ones.
             string server = NextServer();
             bool isAnswered = true;
             for (int i = 0; i < RequestsPerTurn && isAnswered; i++)
@@ -136,9 +136,9 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
                 return true;
             }
         }
-        catch (Exception exception) when (IsOfNetwork(exception))
+        catch (Exception exception) when (IsNetworkError(exception))
         {
-            // It may have been done.
+            // The write may have been applied.
         }
 
         Console.WriteLine($"{client} unknown");
@@ -161,11 +161,11 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
             JsonElement properties = found.GetProperty("properties");
             return properties.TryGetProperty("k", out JsonElement number) ? number.GetProperty("int64").GetInt32() : 0;
         }
-        catch (Exception exception) when (IsOfNetwork(exception))
+        catch (Exception exception) when (IsNetworkError(exception))
         {
             return null;
         }
     }
 
-    private static bool IsOfNetwork(Exception exception) => exception is HttpRequestException or TaskCanceledException or IOException;
+    private static bool IsNetworkError(Exception exception) => exception is HttpRequestException or TaskCanceledException or IOException;
 }

@@ -12,7 +12,7 @@ internal sealed class GraphHttpChecks(string server)
     private const int HttpPort = 80;
     private const int SilenceSecondsMax = 90;
 
-    // Each is logged twice, and the queue of the console logger holds 2,500 messages.
+    // Each request is logged twice, and the console logger's queue holds 2,500 messages.
     private const int FloodRequests = 1_400;
 
     private static readonly TimeSpan IdleTime = TimeSpan.FromMinutes(6);
@@ -39,7 +39,7 @@ internal sealed class GraphHttpChecks(string server)
         return 0;
     }
 
-    /// <summary>All requests must be answered, although nobody reads the server's log.</summary>
+    /// <summary>All requests must be answered even though the server's log output is not being read.</summary>
     public int FillLogQueue()
     {
         string requests = string.Concat(Enumerable.Repeat($"GET /health/live HTTP/1.1\r\nHost: {server}\r\n\r\n", FloodRequests));

@@ -7,7 +7,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.ShippedClients;
 
-/// <summary>Sends more bytes than a server without TLS may keep of its log in memory, and watches its metric.</summary>
+/// <summary>Sends more bytes than a server may keep in its in-memory log, without TLS, and watches the log memory metric.</summary>
 internal static class LargeCommands
 {
     private const string Metric = "simgraph_log_memory_bytes";

@@ -5,16 +5,15 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.StorageWriter;
 
-/// <summary>Appends events to an audit log, a few at a time, with files that rotate, are compressed and removed.</summary>
+/// <summary>Appends events to an audit log, a few at a time, while its files are rotated, compressed and removed.</summary>
 public static class AuditWriting
 {
-    /// <summary>Small files, of which few are kept.</summary>
+    /// <summary>Small files and a short retention.</summary>
     public static AuditOptions Options { get; } = new()
     {
         FileBytesMax = 3 << 10, RetentionBytesMax = 12 << 10, MaintenanceInterval = TimeSpan.FromMilliseconds(50),
     };
 
-    /// <summary>The event of a number.</summary>
     public static AuditEvent Event(ulong number) => new()
     {
         Severity = (AuditSeverity)(number % 3),

@@ -13,10 +13,9 @@ namespace SimGraph.StorageWriter;
 /// </summary>
 public static class KeyValueWriting
 {
-    /// <summary>Keys that the batches go round, one after the other.</summary>
+    /// <summary>The number of keys that the batches cycle through.</summary>
     public const ulong Keys = 97;
 
-    /// <summary>A small tree and a small log.</summary>
     public static KeyValueOptions Options { get; } = new()
     {
         Tree = new LsmOptions
@@ -27,7 +26,7 @@ public static class KeyValueWriting
         Log = new WriteAheadLogOptions { Directory = "kv-wal", SegmentBytesMax = 8 << 10 },
     };
 
-    /// <summary>The key that says which batch was the last one; each batch sets it.</summary>
+    /// <summary>Every batch stores its number under this key.</summary>
     public static byte[] LastKey { get; } = "last"u8.ToArray();
 
     /// <summary>The key of a batch; every seventh batch deletes it instead of setting it.</summary>

@@ -1,5 +1,5 @@
-// A process that is killed. It opens the storage components on real files, writes to all of them for ever, and says on standard output
-// what was acknowledged: one line for each, `NAME NUMBER`. What it finds when it opens is believed; the test that kills it checks.
+// A process for kill tests. It opens the storage components on real files, writes to them forever, and prints a line `NAME NUMBER` for each
+// acknowledged write. It trusts the state that it recovers; the test that kills it verifies that state.
 
 using Microsoft.Extensions.Logging.Abstractions;
 using SimGraph.Runtime.Production;

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace SimGraph.StorageWriter;
 
-/// <summary>Standard output, line by line, each written by one call. Thread-safe.</summary>
+/// <summary>Writes each line to standard output with a single call. Thread-safe.</summary>
 internal sealed class Report(Stream output)
 {
     private readonly object _gate = new();

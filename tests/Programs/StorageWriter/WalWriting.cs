@@ -10,7 +10,6 @@ public static class WalWriting
     /// <summary>Small segments, so that they roll.</summary>
     public static WriteAheadLogOptions Options { get; } = new() { SegmentBytesMax = 4 << 10 };
 
-    /// <summary>The payload of the entry at an index.</summary>
     public static byte[] Payload(ulong index)
     {
         byte[] payload = new byte[index * 37 % 300];

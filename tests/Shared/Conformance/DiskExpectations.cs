@@ -4,8 +4,8 @@ using Xunit;
 namespace SimGraph.Tests.Conformance;
 
 /// <summary>
-/// What the disk tests say about outcomes. Awaits plainly: xunit's own asynchronous assertions may resume on the thread pool, which a
-/// simulated machine reports as an escape.
+/// Assertions and helpers for disk tests. They use plain awaits, because xunit's asynchronous assertions may resume on the thread pool,
+/// which a simulated machine reports as an escape.
 /// </summary>
 internal static class DiskExpectations
 {
@@ -21,7 +21,7 @@ internal static class DiskExpectations
             return failure;
         }
 
-        Assert.Fail($"expected {typeof(TException).Name}, and the call succeeded");
+        Assert.Fail($"expected {typeof(TException).Name}, but the call succeeded");
         throw new InvalidOperationException("not reached");
     }
 

@@ -11,7 +11,7 @@ using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Tests.Conformance;
 
-/// <summary>The real clock, pool and sockets; no disk.</summary>
+/// <summary>A platform with the real clock, thread pool and sockets, but no disk.</summary>
 internal sealed class LoopbackPlatform(string name, INetwork network, IMessageSockets? messaging = null) : IPlatform
 {
     public string MachineName => name;

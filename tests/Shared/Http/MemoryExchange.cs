@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>A request without a server: keeps the answer, reads it as fast as it is told to, and may hang up.</summary>
+/// <summary>An in-memory HTTP exchange. It stores the response, and can simulate a slow or disconnecting client.</summary>
 #pragma warning disable CA1001 // The source holds no timer and no handle.
 internal sealed class MemoryExchange(string method, string target, string? body = null) : IHttpExchange
 #pragma warning restore CA1001
@@ -25,19 +25,18 @@ internal sealed class MemoryExchange(string method, string target, string? body 
 
     public CancellationToken Aborted => _aborted.Token;
 
-    /// <summary>The headers of the request.</summary>
+    /// <summary>The request headers.</summary>
     public Dictionary<string, string> Headers { get; init; } = [];
 
-    /// <summary>What the client sends after the head.</summary>
     public ReadOnlyMemory<byte> Body { get; init; } = Encoding.UTF8.GetBytes(body ?? string.Empty);
 
-    /// <summary>How the body arrives, if not at once and whole.</summary>
+    /// <summary>If set, supplies the request body instead of <see cref="Body"/>, to simulate a slow or failing upload.</summary>
     public Func<CancellationToken, Task<byte[]>>? Upload { get; init; }
 
-    /// <summary>What came before the answer; null before it began.</summary>
+    /// <summary>The response's status and headers; null until the response begins.</summary>
     public HttpHead? Head { get; private set; }
 
-    /// <summary>True when the server broke the answer off.</summary>
+    /// <summary>True if the server aborted the response.</summary>
     public bool IsCut { get; private set; }
 
     public int Status => Head?.Status ?? 0;
@@ -48,10 +47,10 @@ internal sealed class MemoryExchange(string method, string target, string? body 
 
     public JsonElement Json => JsonDocument.Parse(Text).RootElement;
 
-    /// <summary>Of an answer that says what is wrong.</summary>
+    /// <summary>The error code of a problem response; null for other responses.</summary>
     public string? Code => Head?.ContentType == "application/problem+json" ? Json.GetProperty("code").GetString() : null;
 
-    /// <summary>The client takes its time for each piece of a stream.</summary>
+    /// <summary>Makes the client pause before each chunk of a streamed response.</summary>
     public MemoryExchange Slowly(IPlatform platform, TimeSpan pause)
     {
         _slow = platform;
@@ -59,7 +58,6 @@ internal sealed class MemoryExchange(string method, string target, string? body 
         return this;
     }
 
-    /// <summary>The client hangs up.</summary>
     public void HangUp() => _aborted.Cancel();
 
     public void Cut() => IsCut = true;
@@ -90,6 +88,6 @@ internal sealed class MemoryExchange(string method, string target, string? body 
         }
 
         _answer.Write(bytes.Span);
-        Assert.True(Head.Length is null || _answer.Length <= Head.Length, "the answer is longer than it said");
+        Assert.True(Head.Length is null || _answer.Length <= Head.Length, "the response exceeds its declared length");
     }
 }

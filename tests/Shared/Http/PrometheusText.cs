@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Http;
 
-/// <summary>Reads the text format of Prometheus, version 0.0.4, and accepts nothing that a scrape would refuse.</summary>
+/// <summary>Parses the Prometheus text format, version 0.0.4, and rejects any input that a scrape would reject.</summary>
 internal sealed partial class PrometheusText
 {
     private const string Label = "[a-zA-Z_]\\w*=\"(\\\\[\\\\n\"]|[^\\\\\"])*\"";
@@ -15,13 +15,11 @@ internal sealed partial class PrometheusText
     {
     }
 
-    /// <summary>Types by metric.</summary>
     public IReadOnlyDictionary<string, string> Types => _types;
 
     /// <summary>Values by series, such as <c>name{label="value"}</c>.</summary>
     public IReadOnlyDictionary<string, double> Samples => _samples;
 
-    /// <summary>Reads a page.</summary>
     public static PrometheusText Parse(string page)
     {
         var parsed = new PrometheusText();
@@ -36,7 +34,7 @@ internal sealed partial class PrometheusText
             else if (TypeLine().Match(line) is { Success: true } type)
             {
                 Assert.Equal(family, type.Groups["name"].Value);
-                Assert.True(parsed._types.TryAdd(family, type.Groups["type"].Value), $"{family} comes twice");
+                Assert.True(parsed._types.TryAdd(family, type.Groups["type"].Value), $"{family} is duplicated");
             }
             else
             {
@@ -56,7 +54,7 @@ internal sealed partial class PrometheusText
         Assert.Equal(family, _types[family] == "histogram" ? SuffixOfHistogram().Replace(name, string.Empty) : name);
         string value = sample.Groups["value"].Value;
         double number = value == "+Inf" ? double.PositiveInfinity : double.Parse(value, CultureInfo.InvariantCulture);
-        Assert.True(_samples.TryAdd(line[..line.LastIndexOf(' ')], number), $"the series comes twice: {line}");
+        Assert.True(_samples.TryAdd(line[..line.LastIndexOf(' ')], number), $"duplicate series: {line}");
     }
 
     private void CheckHistograms()

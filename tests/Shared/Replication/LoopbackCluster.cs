@@ -30,8 +30,8 @@ internal sealed class LoopbackCluster : IAsyncDisposable
     private readonly List<ClusterAdministrator> _administrators = [];
     private readonly int _founders;
 
-    /// <param name="size">Nodes with addresses.</param>
-    /// <param name="founders">How many of them the cluster begins with; the others wait to be added. Zero: all.</param>
+    /// <param name="size">The number of nodes that get an address.</param>
+    /// <param name="founders">The number of initial members; the other nodes wait to be added. Zero means all nodes.</param>
     public LoopbackCluster(int size, int founders = 0)
     {
         _founders = founders == 0 ? size : founders;
@@ -68,13 +68,13 @@ internal sealed class LoopbackCluster : IAsyncDisposable
         SnapshotChunkBytes = 100,
     };
 
-    /// <summary>What connects a node, or the clients for node 0; sockets unless it is given.</summary>
+    /// <summary>Creates the network of a node, or of the clients for node 0. The default is real sockets.</summary>
     public Func<int, INetwork> NetworkOf { get; init; } = static _ => new SocketNetwork();
 
     public IPlatform Platform(int node) => new ProductionPlatform(
         $"node-{node}", NetworkOf(node), new FileSystemDisk(Path.Combine(_directory, $"node-{node}")), NullLoggerFactory.Instance);
 
-    /// <summary>The platform of a node, with another disk around its own.</summary>
+    /// <summary>Creates a node's platform with a wrapper around its disk.</summary>
     public IPlatform Platform(int node, Func<IDisk, IDisk> around) => new ProductionPlatform(
         $"node-{node}", new SocketNetwork(), around(Platform(node).Disk), NullLoggerFactory.Instance);
 
@@ -120,7 +120,7 @@ internal sealed class LoopbackCluster : IAsyncDisposable
     };
 
     /// <summary>
-    /// The node that leads. On a busy machine leaders come and go, so it asks the cluster something until one is in office.
+    /// Returns the leader. Leadership can change often on a busy machine, so this queries the cluster until a leader exists.
     /// </summary>
     public async Task<int> LeaderAsync(GraphClient client)
     {
@@ -153,8 +153,8 @@ internal sealed class LoopbackCluster : IAsyncDisposable
     }
 
     /// <summary>
-    /// Ports that nobody listens at. Below the range from which the kernel serves outgoing connections, or one of those could take a port
-    /// before its node does. No two tests get the same port, however long a node takes to start.
+    /// Returns free ports below the kernel's ephemeral range, where an outgoing connection cannot take a port before its node binds it. No
+    /// two tests get the same port, however long a node takes to start.
     /// </summary>
     public static List<int> FreePorts(int count)
     {

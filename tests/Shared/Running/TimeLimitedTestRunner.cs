@@ -20,7 +20,7 @@ internal sealed class TimeLimitedTestRunner : XunitTestRunner
     private static readonly TimeSpan Grace = Limit / 60;
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    /// <summary>The part of a core that a thread gets, given the content of /proc/loadavg.</summary>
+    /// <summary>The fraction of a core that a thread gets, given the content of /proc/loadavg.</summary>
     public static double CoreShare(string loadAverages, int cores) =>
         cores / Math.Max(cores, double.Parse(loadAverages.Split(' ')[0], CultureInfo.InvariantCulture));
 

@@ -19,7 +19,7 @@ internal sealed class ExplorationScenario(string name, Func<World, IPlatform, Ta
         new World(request.ToWorldOptions() with { StepsMax = long.MaxValue }).Run(body),
         [new KeyValuePair<string, string>("profile", request.Profile)]);
 
-    /// <summary>Holds always; counts, injects and probes something that depends on the seed.</summary>
+    /// <summary>Always passes. Its counters, faults and probes depend on the seed.</summary>
     public static ExplorationScenario Sound() => new(
         "sound",
         async (world, platform) =>
@@ -45,7 +45,7 @@ internal sealed class ExplorationScenario(string name, Func<World, IPlatform, Ta
             world.Fail(violationClass, "test.failing", "fails always\nand says so in two lines");
         });
 
-    /// <summary>Two tasks add one each, with a step between reading and writing: 2 or, in a bad schedule, 1.</summary>
+    /// <summary>Two tasks increment a value and yield between the read and the write. Returns 2, or 1 if an update is lost.</summary>
     public static async Task<long> RaceAsync(World world, IPlatform platform)
     {
         long value = 0;

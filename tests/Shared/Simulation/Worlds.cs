@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Tests.Simulation;
 
-/// <summary>Short ways to run a scenario in a fresh world.</summary>
+/// <summary>Helpers that run a scenario in a fresh world.</summary>
 internal static class Worlds
 {
     public static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(10);
@@ -22,7 +22,7 @@ internal static class Worlds
         return stopped.Task;
     }
 
-    /// <summary>A machine that does nothing by itself, and its platform.</summary>
+    /// <summary>Boots an idle machine and returns it with its platform.</summary>
     public static async Task<(Machine Machine, IPlatform Platform)> BootIdleAsync(World world, string name)
     {
         Machine machine = world.AddMachine(name, new MachineOptions());

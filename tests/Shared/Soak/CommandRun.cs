@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak;
 
-/// <summary>What an invocation of the command line printed and returned.</summary>
+/// <summary>The exit code and output of a command-line invocation.</summary>
 internal sealed record CommandRun(int ExitCode, string Out, string Error)
 {
     public static CommandRun Of(IReadOnlyList<IScenario> scenarios, params string[] args) => Of(scenarios, CancellationToken.None, args);
@@ -18,14 +18,13 @@ internal sealed record CommandRun(int ExitCode, string Out, string Error)
         return new CommandRun(exitCode, output.ToString(), error.ToString());
     }
 
-    /// <summary>It was refused, and the line says this.</summary>
     public void AssertIsMistake(string problem)
     {
         AssertIsMistake();
         Assert.Contains(problem, Error, StringComparison.Ordinal);
     }
 
-    /// <summary>It was refused: one line says why.</summary>
+    /// <summary>Asserts that the command was rejected with a one-line error message.</summary>
     public void AssertIsMistake()
     {
         Assert.Equal(1, ExitCode);

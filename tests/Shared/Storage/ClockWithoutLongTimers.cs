@@ -1,8 +1,8 @@
 namespace SimGraph.Tests.Storage;
 
 /// <summary>
-/// The real clock, except that timers of several seconds never fire. These are the default limits for stops and stalls, which a slow
-/// machine could reach. A test of such a limit sets a short one.
+/// The real clock, except that timers longer than a second never fire. Such timers are the default stop and stall timeouts, which a slow
+/// machine could reach. A test of such a timeout sets a short one.
 /// </summary>
 internal sealed class ClockWithoutLongTimers : TimeProvider
 {

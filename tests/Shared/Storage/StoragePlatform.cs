@@ -12,7 +12,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage;
 
-/// <summary>A platform with a given disk, pool threads and probes that are counted and can be waited for; no network.</summary>
+/// <summary>A platform with a given disk, the thread pool and no network. Its probes are counted and can be awaited.</summary>
 internal sealed class StoragePlatform : IPlatform, IProbes
 {
     private readonly object _gate = new();
@@ -26,7 +26,7 @@ internal sealed class StoragePlatform : IPlatform, IProbes
         Tasks = new PoolTaskHost(Clock, NullLogger.Instance);
     }
 
-    /// <summary>Chance points that are always taken.</summary>
+    /// <summary>The buggify sites that always fire.</summary>
     public HashSet<string> Buggified { get; } = [];
 
     public string MachineName => "storage";
@@ -59,7 +59,7 @@ internal sealed class StoragePlatform : IPlatform, IProbes
         }
     }
 
-    /// <summary>Ends when the probe was reached so many times.</summary>
+    /// <summary>Completes when the probe has been reached this many times.</summary>
     public Task WhenReachedAsync(string name, int count)
     {
         lock (_gate)

@@ -4,12 +4,12 @@ using SimGraph.Soak.Tools.Bench.Storage;
 
 namespace SimGraph.Peers.Logs;
 
-/// <summary>DotNext's write-ahead log for Raft, which flushes before a commit is over.</summary>
+/// <summary>DotNext's write-ahead log for Raft, which flushes before a commit completes.</summary>
 internal sealed class DotNextLog : IMeasuredLog
 {
     private readonly WriteAheadLog _log;
 
-    // Its commit takes one caller at a time. Who comes in commits for all who have appended by then.
+    // CommitAsync allows one caller at a time. The caller that holds the semaphore commits all entries appended so far.
     private readonly SemaphoreSlim _committing = new(1);
 
     private DotNextLog(WriteAheadLog log) => _log = log;
@@ -57,12 +57,12 @@ internal sealed class DotNextLog : IMeasuredLog
             Location = folder,
             MemoryManagement = WriteAheadLog.MemoryManagementStrategy.PrivateMemory,
         };
-        var log = new WriteAheadLog(options, new Nothing());
+        var log = new WriteAheadLog(options, new NoState());
         await log.InitializeAsync();
         return new DotNextLog(log);
     }
 
-    private sealed class Nothing : IStateMachine
+    private sealed class NoState : IStateMachine
     {
         public ISnapshot? Snapshot => null;
 

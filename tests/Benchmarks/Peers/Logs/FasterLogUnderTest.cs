@@ -4,7 +4,7 @@ using SimGraph.Soak.Tools.Bench.Storage;
 namespace SimGraph.Peers.Logs;
 
 /// <summary>
-/// FasterLog. It commits when told to: after each record, after each batch, or, for many writers, again and again while they wait.
+/// FasterLog commits only on request: after each record, after each batch, or repeatedly while concurrent writers are waiting.
 /// </summary>
 internal sealed class FasterLogUnderTest : IMeasuredLog
 {

@@ -5,7 +5,8 @@ using SimGraph.Soak.Tools.Bench.Storage;
 namespace SimGraph.Peers.Logs;
 
 /// <summary>
-/// RocksDB's write-ahead log, through the only door it has: synchronous puts of ascending keys. Its writers form groups by themselves.
+/// RocksDB's write-ahead log, measured through synchronous puts of ascending keys because it has no direct API. RocksDB does its own group
+/// commit.
 /// </summary>
 internal sealed class RocksDbLog : IMeasuredLog
 {

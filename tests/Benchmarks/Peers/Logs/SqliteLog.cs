@@ -4,7 +4,8 @@ using SimGraph.Soak.Tools.Bench.Storage;
 namespace SimGraph.Peers.Logs;
 
 /// <summary>
-/// A table of SQLite in WAL mode that flushes at every commit. One writer: a second waits for the database's lock, not for a common flush.
+/// An SQLite table in WAL mode that flushes on every commit. It has one writer, because a second would wait for the database lock instead
+/// of sharing a flush.
 /// </summary>
 internal sealed class SqliteLog : IMeasuredLog
 {

@@ -8,7 +8,7 @@ using SimGraph.Soak.Tools.Bench.Replication;
 
 namespace SimGraph.Peers.Replication;
 
-/// <summary>DotNext's Raft over TCP with its write-ahead log; writes are made where the leader is.</summary>
+/// <summary>DotNext's Raft over TCP with its write-ahead log. Writes are submitted directly to the leader.</summary>
 internal sealed class DotNextCluster : IMeasuredCluster
 {
     private const int Nodes = 3;

@@ -7,7 +7,7 @@ using SimGraph.Soak.Tools.Bench.Replication;
 
 namespace SimGraph.Peers.Replication;
 
-/// <summary>Three etcd processes. Each write puts a new key, as each of ours creates a node.</summary>
+/// <summary>Three etcd processes. Each write puts a new key, just as each SimGraph write creates a node.</summary>
 internal sealed class EtcdCluster : IMeasuredCluster
 {
     private const int Nodes = 3;
@@ -20,7 +20,7 @@ internal sealed class EtcdCluster : IMeasuredCluster
 
     public TimeSpan CpuOfOtherProcesses => TimeSpan.FromTicks(_processes.Sum(static process => process.TotalProcessorTime.Ticks));
 
-    /// <summary>The contender; null if etcd is not on the PATH.</summary>
+    /// <summary>Returns null if etcd is not on the PATH.</summary>
     public static ClusterContender? Find() =>
         (Environment.GetEnvironmentVariable("PATH") ?? string.Empty).Split(Path.PathSeparator)
             .Select(static folder => Path.Join(folder, "etcd")).FirstOrDefault(File.Exists) is { } program
@@ -87,11 +87,11 @@ internal sealed class EtcdCluster : IMeasuredCluster
 
     private async Task FindLeaderAsync()
     {
-        CallOptions patiently = new CallOptions(deadline: DateTime.UtcNow + StartLimit).WithWaitForReady();
+        CallOptions waitForReady = new CallOptions(deadline: DateTime.UtcNow + StartLimit).WithWaitForReady();
         foreach (GrpcChannel channel in _channels)
         {
             // A member serves clients only after the first election.
-            StatusResponse status = await new Maintenance.MaintenanceClient(channel).StatusAsync(new StatusRequest(), patiently);
+            StatusResponse status = await new Maintenance.MaintenanceClient(channel).StatusAsync(new StatusRequest(), waitForReady);
             _leader = status.Leader == status.Header.MemberId ? new KV.KVClient(channel) : _leader;
         }
 

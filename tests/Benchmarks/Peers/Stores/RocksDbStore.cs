@@ -4,7 +4,8 @@ using SimGraph.Soak.Tools.Bench.Storage;
 namespace SimGraph.Peers.Stores;
 
 /// <summary>
-/// RocksDB through its wrapper, with what we have by default too: 32 MiB of block cache, ten bits of bloom filter a key, no compression.
+/// RocksDB through its .NET wrapper, configured like SimGraph's defaults: a 32 MiB block cache, ten Bloom filter bits per key and no
+/// compression.
 /// </summary>
 internal sealed class RocksDbStore : IMeasuredStore
 {

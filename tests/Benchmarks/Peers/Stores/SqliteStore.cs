@@ -3,7 +3,7 @@ using SimGraph.Soak.Tools.Bench.Storage;
 
 namespace SimGraph.Peers.Stores;
 
-/// <summary>A table of SQLite without row ids, 32 MiB of page cache. One connection: one writer.</summary>
+/// <summary>An SQLite table without row ids and with a 32 MiB page cache. It has one connection, and therefore one writer.</summary>
 internal sealed class SqliteStore : IMeasuredStore
 {
     private readonly SqliteConnection _connection;

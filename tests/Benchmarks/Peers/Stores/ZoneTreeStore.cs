@@ -7,7 +7,7 @@ using ZoneTree.Serializers;
 
 namespace SimGraph.Peers.Stores;
 
-/// <summary>ZoneTree over bytes, with its maintainer. Its options are its defaults but for the log.</summary>
+/// <summary>ZoneTree with byte keys and values and its maintainer. It uses default options, except for the log.</summary>
 internal sealed class ZoneTreeStore : IMeasuredStore
 {
     private readonly IZoneTree<byte[], byte[]> _tree;

@@ -4,12 +4,12 @@ using SimGraph.RealCluster.Proxy;
 
 namespace SimGraph.RealCluster.Faults;
 
-/// <summary>One fault besides the kill, begun and ended. One task at a time.</summary>
-/// <param name="cluster">Whom it happens to.</param>
-/// <param name="kind">What happens.</param>
-/// <param name="leader">Who leads as it begins.</param>
-/// <param name="other">Another node.</param>
-/// <param name="amount">How bad it is, from 0 to 1.</param>
+/// <summary>A fault that accompanies a kill. Not thread-safe.</summary>
+/// <param name="cluster">The affected cluster.</param>
+/// <param name="kind">The kind of fault.</param>
+/// <param name="leader">The leader when the fault begins.</param>
+/// <param name="other">A node other than the leader.</param>
+/// <param name="amount">The severity, from 0 to 1.</param>
 internal sealed class Disturbance(ServerCluster cluster, DisturbanceKind kind, ServerNode leader, ServerNode other, double amount)
 {
     private const int ClogBytesPerSecondMax = 20_000;
@@ -18,7 +18,6 @@ internal sealed class Disturbance(ServerCluster cluster, DisturbanceKind kind, S
 
     public DisturbanceKind Kind => kind;
 
-    /// <summary>Begins it.</summary>
     public async Task BeginAsync()
     {
         switch (kind)
@@ -63,7 +62,6 @@ internal sealed class Disturbance(ServerCluster cluster, DisturbanceKind kind, S
         }
     }
 
-    /// <summary>Ends it.</summary>
     public async Task EndAsync()
     {
         switch (kind)

@@ -1,38 +1,37 @@
 namespace SimGraph.RealCluster.Faults;
 
-/// <summary>What goes wrong around the kill of a leader.</summary>
+/// <summary>The additional fault that accompanies the kill of a leader.</summary>
 internal enum DisturbanceKind
 {
-    /// <summary>Nothing else.</summary>
     None,
 
-    /// <summary>SIGSTOP of another node, SIGCONT later.</summary>
+    /// <summary>Sends SIGSTOP to a follower, and SIGCONT later.</summary>
     PauseFollower,
 
-    /// <summary>SIGSTOP of the leader, SIGCONT later, when another may lead; then that one is killed.</summary>
+    /// <summary>Sends SIGSTOP to the leader, and SIGCONT later. If another node takes over meanwhile, the kill hits that node.</summary>
     PauseLeader,
 
-    /// <summary>kill -9 of another node, where a majority stays.</summary>
+    /// <summary>Kills a follower with kill -9, if a majority remains.</summary>
     KillFollower,
 
-    /// <summary>Nothing passes from one node to another, but everything the other way.</summary>
+    /// <summary>Blocks traffic between two nodes in one direction only.</summary>
     OneWayCut,
 
-    /// <summary>The leader hears nobody, or nobody hears it, while clients reach it.</summary>
+    /// <summary>Blocks all traffic from peers to the leader, or from the leader to peers. Clients still reach the leader.</summary>
     OneWayIsolation,
 
-    /// <summary>The leader and the other nodes do not hear each other, while clients reach all.</summary>
+    /// <summary>Partitions the leader from its peers. Clients still reach all nodes.</summary>
     Isolation,
 
-    /// <summary>Everything from and to a node comes late.</summary>
+    /// <summary>Delays all traffic between a node and its peers.</summary>
     Delays,
 
-    /// <summary>A node's links carry very little.</summary>
+    /// <summary>Throttles a node's links.</summary>
     Clog,
 
     /// <summary>All connections of a node are reset.</summary>
     Resets,
 
-    /// <summary>Answers of the leader to its clients are held back.</summary>
+    /// <summary>Holds back the leader's responses to clients.</summary>
     SilenceToClients,
 }

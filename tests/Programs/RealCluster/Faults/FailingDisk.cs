@@ -1,5 +1,5 @@
-// Makes a running process get an I/O error from every fsync. strace attaches to it and answers these system calls in the kernel's
-// place; reads, writes and the network go on.
+// Makes every fsync of a running process fail with an I/O error. strace attaches to the process and intercepts these system calls; reads,
+// writes and the network are unaffected.
 
 using System.ComponentModel;
 using System.Diagnostics;
@@ -8,14 +8,14 @@ using SimGraph.RealCluster.Processes;
 
 namespace SimGraph.RealCluster.Faults;
 
-/// <summary>A disk that accepts writes and fails to make them durable, until the server that uses it has ended.</summary>
+/// <summary>A disk that accepts writes but fails to make them durable, until its server exits.</summary>
 internal static class FailingDisk
 {
-    /// <summary>Returns the exit code with which the server has ended.</summary>
-    /// <param name="node">Whose disk fails.</param>
-    /// <param name="trace">File that gets the calls that failed.</param>
-    /// <param name="limit">How long the server may go on.</param>
-    /// <exception cref="ClusterFailureException">The server goes on, or strace cannot attach to it.</exception>
+    /// <summary>Returns the server's exit code.</summary>
+    /// <param name="node">The node whose disk fails.</param>
+    /// <param name="trace">The file that records the failed calls.</param>
+    /// <param name="limit">How long the server may keep running.</param>
+    /// <exception cref="ClusterFailureException">The server keeps running, or strace cannot attach to it.</exception>
     public static async Task<int> FailAsync(ServerNode node, string trace, TimeSpan limit)
     {
         const string Calls = "fsync,fdatasync";
@@ -33,7 +33,7 @@ internal static class FailingDisk
             return exitCode ?? throw new ClusterFailureException(
                 strace.HasExited
                     ? $"strace cannot attach to node {node.Number}: {await errors}"
-                    : $"node {node.Number} goes on although each fsync has failed for {limit}:\n{node.LastLines}");
+                    : $"node {node.Number} still runs although every fsync has failed for {limit}:\n{node.LastLines}");
         }
         finally
         {
@@ -54,7 +54,7 @@ internal static class FailingDisk
         }
         catch (Win32Exception exception)
         {
-            throw new ClusterFailureException($"this part needs strace, to let a disk fail: {exception.Message}");
+            throw new ClusterFailureException($"strace is required to inject disk failures: {exception.Message}");
         }
     }
 }

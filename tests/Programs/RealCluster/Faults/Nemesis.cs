@@ -1,6 +1,6 @@
-// Kills leaders, one after the other, each time in other circumstances. All that it decides is drawn from the seed; when it happens is up
-// to a real kernel, so a seed brings back the script and not the run. Between two kills every node is up, every fault is over, and clients
-// have got a write acknowledged.
+// Kills one leader after another, under varying conditions. All decisions derive from the seed, but a real kernel determines the timing, so
+// a seed reproduces the fault script and not the run. Between two kills, every node is up, all faults have ended, and a write has been
+// acknowledged.
 
 using System.Diagnostics;
 using SimGraph.RealCluster.Processes;
@@ -8,7 +8,7 @@ using SimGraph.RealCluster.Work;
 
 namespace SimGraph.RealCluster.Faults;
 
-/// <summary>The faults of a run.</summary>
+/// <summary>Injects the faults of a run.</summary>
 internal sealed class Nemesis(RealClusterOptions options, ServerCluster cluster, Acknowledgements acknowledgements)
 {
     private const int PlainPercent = 50;
@@ -17,11 +17,11 @@ internal sealed class Nemesis(RealClusterOptions options, ServerCluster cluster,
         [.. Enum.GetValues<DisturbanceKind>().Where(static kind => kind != DisturbanceKind.None)];
     private readonly Random _random = new(options.Seed);
 
-    /// <summary>Kills the leader once, and waits until all is well again.</summary>
-    /// <exception cref="ClusterFailureException">It did not get well in time.</exception>
+    /// <summary>Kills the leader once, and waits until the cluster has recovered.</summary>
+    /// <exception cref="ClusterFailureException">The cluster did not recover in time.</exception>
     public async Task<KillRecord> KillAsync(CancellationToken cancellationToken)
     {
-        // Drawn first and always, so that the script does not depend on what happens.
+        // Always draw all values first, so that the script does not depend on the execution.
         bool isPlain = _random.Next(100) < PlainPercent;
         DisturbanceKind kind = Kinds[_random.Next(Kinds.Length)];
         int ordinal = _random.Next(1, options.Nodes);
@@ -36,7 +36,7 @@ internal sealed class Nemesis(RealClusterOptions options, ServerCluster cluster,
         await Task.Delay(before, cancellationToken);
         leader = cluster.Leader ?? leader;
         ServerNode other = cluster.Nodes[(leader.Number - 1 + ordinal) % options.Nodes];
-        var disturbance = new Disturbance(cluster, isPlain || !IsBearable(kind) ? DisturbanceKind.None : kind, leader, other, amount);
+        var disturbance = new Disturbance(cluster, isPlain || !IsSurvivable(kind) ? DisturbanceKind.None : kind, leader, other, amount);
         await disturbance.BeginAsync();
         if (disturbance.Kind != DisturbanceKind.None)
         {
@@ -58,7 +58,7 @@ internal sealed class Nemesis(RealClusterOptions options, ServerCluster cluster,
         return new KillRecord(killed.Number, disturbance.Kind, acknowledgements.TakeSilence(moment));
     }
 
-    /// <summary>Waits until a write that began after a moment is acknowledged.</summary>
+    /// <summary>Waits until a write that began after the given timestamp is acknowledged.</summary>
     public async Task RecoveryAsync(long moment, string what, CancellationToken cancellationToken)
     {
         long since = Stopwatch.GetTimestamp();
@@ -73,8 +73,6 @@ internal sealed class Nemesis(RealClusterOptions options, ServerCluster cluster,
         }
     }
 
-    /// <summary>Waits for a node that leads.</summary>
-    /// <exception cref="ClusterFailureException">None does in time.</exception>
     public async Task<ServerNode> LeaderAsync(CancellationToken cancellationToken)
     {
         long since = Stopwatch.GetTimestamp();
@@ -94,6 +92,6 @@ internal sealed class Nemesis(RealClusterOptions options, ServerCluster cluster,
         }
     }
 
-    // With three nodes the majority must outlive the second kill.
-    private bool IsBearable(DisturbanceKind kind) => kind != DisturbanceKind.KillFollower || options.Nodes > 3;
+    // A three-node cluster would lose its majority through a second kill.
+    private bool IsSurvivable(DisturbanceKind kind) => kind != DisturbanceKind.KillFollower || options.Nodes > 3;
 }

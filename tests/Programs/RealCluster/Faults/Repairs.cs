@@ -1,5 +1,5 @@
-// What operators meet once in a while, in one round under load: a disk that fails, a server that is started twice, a disk that was
-// wiped, and new addresses for all.
+// Runs the occasional operator incidents in one round under load: a failing disk, a server that is started twice, a wiped disk, and new
+// addresses for all nodes.
 
 using System.Diagnostics;
 using System.Globalization;
@@ -8,12 +8,12 @@ using SimGraph.RealCluster.Proxy;
 
 namespace SimGraph.RealCluster.Faults;
 
-/// <summary>Faults that need an operator, and what the operator does. One task at a time.</summary>
-internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster, Nemesis nemesis, Action<string> say)
+/// <summary>Faults that need an operator, and their repairs. Not thread-safe.</summary>
+internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster, Nemesis nemesis, Action<string> log)
 {
     private const int Failed = 6;
 
-    /// <summary>In this order, each on a cluster that is well.</summary>
+    /// <summary>The steps run in this order, each on a healthy cluster.</summary>
     public IReadOnlyList<Func<CancellationToken, Task>> Steps => [FailDiskAsync, StartTwiceAsync, ReplaceAsync, MoveAsync];
 
     private async Task FailDiskAsync(CancellationToken cancellationToken)
@@ -29,7 +29,7 @@ internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster,
         await RecoverAsync("without the node whose disk failed", cancellationToken);
         await leader.StartAsync();
         await RecoverAsync("with the node whose disk had failed", cancellationToken);
-        say($"node {leader.Number} led, ended when its disk failed, and is back");
+        log($"node {leader.Number} led, ended when its disk failed, and is back");
     }
 
     private async Task StartTwiceAsync(CancellationToken cancellationToken)
@@ -45,7 +45,7 @@ internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster,
         }
 
         await RecoverAsync("after second starts", cancellationToken);
-        say("each node was started twice, and only the first process runs");
+        log("each node was started twice, and only the first process runs");
     }
 
     private async Task ReplaceAsync(CancellationToken cancellationToken)
@@ -59,13 +59,13 @@ internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster,
         await wiped.SaysAsync($"simgraph-server member replace --id {id}", options.RecoveryLimit, cancellationToken);
         await AdministerAsync($"node {id} is a voter", cancellationToken, "replace", "--id", id);
 
-        // With a third node down nothing is acknowledged unless the replaced one votes.
+        // With another node down, a write is acknowledged only if the replaced node votes.
         ServerNode third = cluster.Nodes[wiped.Number % cluster.Nodes.Count];
         await third.KillAsync();
         await RecoverAsync($"with node {id}, whose disk was wiped, and without node {third.Number}", cancellationToken);
         await third.StartAsync();
         await RecoverAsync("after a wiped disk", cancellationToken);
-        say($"node {id} lost its disk, was replaced, and votes");
+        log($"node {id} lost its disk, was replaced, and votes");
     }
 
     private async Task MoveAsync(CancellationToken cancellationToken)
@@ -80,15 +80,15 @@ internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster,
         }
 
         await RecoverAsync("after the stored addresses were corrected", cancellationToken);
-        say("all nodes have new addresses");
+        log("all nodes have new addresses");
     }
 
     private Task RecoverAsync(string what, CancellationToken cancellationToken) =>
         nemesis.RecoveryAsync(Stopwatch.GetTimestamp(), what, cancellationToken);
 
-    private Task AdministerAsync(string says, CancellationToken cancellationToken, params string[] command)
+    private Task AdministerAsync(string expected, CancellationToken cancellationToken, params string[] command)
     {
         IEnumerable<string> from = cluster.Nodes.SelectMany(node => new[] { "--from", $"{cluster.AddressOf(node.Number)}" });
-        return ServerProgram.RunAsync(["member", .. command, .. from], exitCode: 0, says, options.RecoveryLimit, cancellationToken);
+        return ServerProgram.RunAsync(["member", .. command, .. from], exitCode: 0, expected, options.RecoveryLimit, cancellationToken);
     }
 }

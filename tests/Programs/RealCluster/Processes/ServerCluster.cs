@@ -24,7 +24,7 @@ internal sealed class ServerCluster : IAsyncDisposable
         Folder = folder;
     }
 
-    /// <summary>Where the nodes listen: behind the proxy, until they move.</summary>
+    /// <summary>The nodes' listening ports. Until the nodes move, the proxy forwards to these ports.</summary>
     public IReadOnlyList<int> Ports { get; private set; }
 
     /// <summary>True once the nodes have new addresses, where members and clients reach them without the proxy.</summary>
@@ -34,16 +34,16 @@ internal sealed class ServerCluster : IAsyncDisposable
 
     public IReadOnlyList<ServerNode> Nodes { get; }
 
-    /// <summary>Holds a folder of each node, and its log.</summary>
+    /// <summary>Holds each node's data folder and log file.</summary>
     public string Folder { get; }
 
-    /// <summary>Where clients look for the nodes: at their addresses, and at those that they will have after a move.</summary>
+    /// <summary>The addresses that clients try: the nodes' current addresses, and their addresses after a move.</summary>
     public IEnumerable<NetworkAddress> ClientAddresses =>
         Nodes.Select(node => AddressOf(node.Number))
             .Concat(_options.Repairs ? _spare.Select(static port => new NetworkAddress(Host, port)) : [])
             .Distinct();
 
-    /// <summary>The node that said last to lead; null if that one is down.</summary>
+    /// <summary>The node that reported leadership in the highest term; null if that node is down.</summary>
     public ServerNode? Leader =>
         Nodes.Where(static node => node.LedTerm > 0).MaxBy(static node => node.LedTerm) is { IsUp: true } leader ? leader : null;
 
@@ -71,17 +71,17 @@ internal sealed class ServerCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Where members and clients reach a node.</summary>
+    /// <summary>The address at which members and clients reach a node.</summary>
     public NetworkAddress AddressOf(int node) => new(Host, HasMoved ? Ports[node - 1] : Proxy.PortOf(FaultProxy.Clients, node));
 
-    /// <summary>Stops all nodes and starts them at new addresses, which they are told on the command line.</summary>
+    /// <summary>Stops all nodes and restarts them with new addresses on their command lines.</summary>
     public async Task MoveAsync()
     {
         foreach (ServerNode node in Nodes)
         {
             if (await node.TerminateAsync(_options.StopLimit) is not 0)
             {
-                throw new ClusterFailureException($"node {node.Number} does not stop as it should:\n{node.LastLines}");
+                throw new ClusterFailureException($"node {node.Number} did not stop cleanly:\n{node.LastLines}");
             }
         }
 
@@ -99,7 +99,6 @@ internal sealed class ServerCluster : IAsyncDisposable
         await Task.WhenAll(Nodes.Select(static node => node.StartAsync()));
     }
 
-    /// <summary>The data of a node.</summary>
     public string FolderOf(int node) => FolderOf(Folder, node);
 
     public async ValueTask DisposeAsync()
@@ -115,8 +114,8 @@ internal sealed class ServerCluster : IAsyncDisposable
     private static string FolderOf(string folder, int node) =>
         Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"node-{node}"));
 
-    // Members are known at the clients' side of the proxy, since that is what clients are told; a node dials each other one through a
-    // listener of its own.
+    // Member addresses are the proxy's client ports, because nodes pass these addresses to clients. A node dials each peer through a
+    // dedicated proxy listener.
     private static List<string> Arguments(int node, RealClusterOptions options, IReadOnlyList<int> ports, FaultProxy proxy, string data)
     {
         List<string> arguments = [.. Common(node, options, data), "--listen", $"{Host}:{Text(ports[node - 1])}"];

@@ -1,12 +1,12 @@
-// A node as a user runs it: the server's executable in a process of its own, started again after each death on the same folder. What it
-// does is known from its log, as an operator would know it.
+// Runs a node as a user would: the server executable in its own process, restarted on the same folder after each crash. Like an operator,
+// the test learns the node's state only from its log.
 
 using System.Diagnostics;
 using System.Globalization;
 
 namespace SimGraph.RealCluster.Processes;
 
-/// <summary>A node of the cluster, over all its lives. Thread-safe.</summary>
+/// <summary>A node of the cluster, across all its restarts. Thread-safe.</summary>
 internal sealed class ServerNode : IDisposable
 {
     private const string LeadsText = " is Leader in term ";
@@ -21,9 +21,6 @@ internal sealed class ServerNode : IDisposable
     private ulong _ledTerm;
     private bool _isDisposed;
 
-    /// <param name="number">1, 2, ...</param>
-    /// <param name="arguments">Of the server.</param>
-    /// <param name="logFile">Gets what it writes.</param>
     public ServerNode(int number, IEnumerable<string> arguments, string logFile)
     {
         Number = number;
@@ -31,23 +28,22 @@ internal sealed class ServerNode : IDisposable
         _log = new StreamWriter(logFile) { AutoFlush = true };
     }
 
-    /// <summary>1, 2, ...</summary>
+    /// <summary>The node's number, starting at 1.</summary>
     public int Number { get; }
 
-    /// <summary>What the server is started with, from the next start on.</summary>
+    /// <summary>The server's arguments. A change takes effect at the next start.</summary>
     public IReadOnlyList<string> Arguments
     {
         get => _arguments;
         set => _arguments = [.. value];
     }
 
-    /// <summary>The operating system's number of the process.</summary>
     public int ProcessId => _process!.Id;
 
-    /// <summary>True while there is a process, which may be stopped by a signal.</summary>
+    /// <summary>True while the process exists, even if it is paused.</summary>
     public bool IsUp => _process is { HasExited: false };
 
-    /// <summary>The newest term that it said to lead; 0 for none.</summary>
+    /// <summary>The latest term in which the node reported leadership; 0 if it never did.</summary>
     public ulong LedTerm
     {
         get
@@ -59,7 +55,6 @@ internal sealed class ServerNode : IDisposable
         }
     }
 
-    /// <summary>The last lines that it wrote.</summary>
     public string LastLines
     {
         get
@@ -71,7 +66,7 @@ internal sealed class ServerNode : IDisposable
         }
     }
 
-    /// <summary>Starts a process; returns when it listens.</summary>
+    /// <summary>Starts the process and waits until it listens.</summary>
     public async Task StartAsync()
     {
         ProcessStartInfo start = ServerProgram.Describe(_arguments);
@@ -90,8 +85,6 @@ internal sealed class ServerNode : IDisposable
         await listens.Task;
     }
 
-    /// <summary>Waits until it has written a text among its last lines.</summary>
-    /// <exception cref="ClusterFailureException">It has not in time.</exception>
     public async Task SaysAsync(string text, TimeSpan limit, CancellationToken cancellationToken)
     {
         long since = Stopwatch.GetTimestamp();
@@ -99,24 +92,23 @@ internal sealed class ServerNode : IDisposable
         {
             if (Stopwatch.GetElapsedTime(since) > limit)
             {
-                throw new ClusterFailureException($"node {Number} does not say '{text}' within {limit}:\n{LastLines}");
+                throw new ClusterFailureException($"node {Number} did not print '{text}' within {limit}:\n{LastLines}");
             }
 
             await Task.Delay(PollInterval, cancellationToken);
         }
     }
 
-    /// <summary>kill -9; returns when the process is gone.</summary>
+    /// <summary>Sends SIGKILL and waits until the process has exited.</summary>
     public async Task KillAsync()
     {
         _process!.Kill();
         await _process.WaitForExitAsync();
     }
 
-    /// <summary>SIGSTOP.</summary>
     public void Pause() => Signal.Stop(_process!.Id);
 
-    /// <summary>SIGCONT; does nothing if the process was killed meanwhile.</summary>
+    /// <summary>Does nothing if the process was killed while paused.</summary>
     public void Resume()
     {
         if (IsUp)
@@ -125,7 +117,7 @@ internal sealed class ServerNode : IDisposable
         }
     }
 
-    /// <summary>SIGTERM; returns the exit code, or null if the process did not end in time.</summary>
+    /// <summary>Sends SIGTERM. Returns the exit code, or null if the process did not exit in time.</summary>
     public Task<int?> TerminateAsync(TimeSpan limit)
     {
         Signal.Terminate(_process!.Id);
@@ -133,8 +125,8 @@ internal sealed class ServerNode : IDisposable
     }
 
     /// <summary>
-    /// Waits until the process ends by itself; returns the exit code, or null if it did not end in time, or within a second after
-    /// something else has.
+    /// Waits until the process exits. Returns the exit code, or null if it does not exit in time or within a second after <paramref
+    /// name="other"/> completes.
     /// </summary>
     public async Task<int?> EndAsync(TimeSpan limit, Task? other = null)
     {

@@ -5,7 +5,6 @@ namespace SimGraph.RealCluster.Processes;
 /// <summary>The executable of <c>system/Server</c>, as a user starts it.</summary>
 internal static class ServerProgram
 {
-    /// <summary>A start of it whose output is read.</summary>
     public static ProcessStartInfo Describe(IEnumerable<string> arguments) =>
         new(
             Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet",
@@ -15,10 +14,10 @@ internal static class ServerProgram
             RedirectStandardError = true,
         };
 
-    /// <summary>Runs it until it ends by itself, and checks the exit code and a part of what it says.</summary>
-    /// <exception cref="ClusterFailureException">It does not end in time, or not in that way.</exception>
+    /// <summary>Runs the server until it exits, and checks its exit code and that its output contains the expected text.</summary>
+    /// <exception cref="ClusterFailureException">The server does not exit in time, or its exit code or output is wrong.</exception>
     public static async Task RunAsync(
-        IReadOnlyList<string> arguments, int exitCode, string says, TimeSpan limit, CancellationToken cancellationToken)
+        IReadOnlyList<string> arguments, int exitCode, string expected, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         late.CancelAfter(limit);
@@ -27,12 +26,12 @@ internal static class ServerProgram
         try
         {
             Task<string> errors = process.StandardError.ReadToEndAsync(late.Token);
-            string said = await process.StandardOutput.ReadToEndAsync(late.Token) + await errors;
+            string output = await process.StandardOutput.ReadToEndAsync(late.Token) + await errors;
             await process.WaitForExitAsync(late.Token);
-            if (process.ExitCode != exitCode || !said.Contains(says, StringComparison.Ordinal))
+            if (process.ExitCode != exitCode || !output.Contains(expected, StringComparison.Ordinal))
             {
                 throw new ClusterFailureException(
-                    $"'{command}' ended with exit code {process.ExitCode}, not {exitCode} and '{says}':\n{said}");
+                    $"'{command}' ended with exit code {process.ExitCode}, not {exitCode} and '{expected}':\n{output}");
             }
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

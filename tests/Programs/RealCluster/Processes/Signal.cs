@@ -6,13 +6,12 @@ namespace SimGraph.RealCluster.Processes;
 /// <summary>Signals that .NET cannot send.</summary>
 internal static class Signal
 {
-    /// <summary>SIGTERM.</summary>
     public static void Terminate(int process) => Send(process, 15);
 
-    /// <summary>SIGSTOP.</summary>
+    /// <summary>Sends SIGSTOP.</summary>
     public static void Stop(int process) => Send(process, OperatingSystem.IsMacOS() ? 17 : 19);
 
-    /// <summary>SIGCONT.</summary>
+    /// <summary>Sends SIGCONT.</summary>
     public static void Continue(int process) => Send(process, OperatingSystem.IsMacOS() ? 19 : 18);
 
     private static void Send(int process, int signal)

@@ -1,6 +1,6 @@
 namespace SimGraph.RealCluster.Proxy;
 
-/// <summary>What happens to bytes on the way from one place to another, on whichever connection. Thread-safe.</summary>
+/// <summary>The faults that affect traffic in one direction between two endpoints, on all connections. Thread-safe.</summary>
 internal sealed class Direction
 {
     private readonly object _gate = new();
@@ -8,7 +8,7 @@ internal sealed class Direction
     private TimeSpan _delay;
     private int _bytesPerSecond;
 
-    /// <summary>Holds everything back until healed: what a TCP user sees of a network that loses all packets.</summary>
+    /// <summary>Holds back all traffic until healed. To a TCP application, total packet loss looks the same.</summary>
     public void Cut()
     {
         lock (_gate)
@@ -17,7 +17,7 @@ internal sealed class Direction
         }
     }
 
-    /// <summary>Lets everything arrive late, in order.</summary>
+    /// <summary>Delays all traffic without reordering it.</summary>
     public void Delay(TimeSpan delay)
     {
         lock (_gate)
@@ -26,7 +26,6 @@ internal sealed class Direction
         }
     }
 
-    /// <summary>Lets only so much through.</summary>
     public void Clog(int bytesPerSecond)
     {
         lock (_gate)
@@ -35,7 +34,7 @@ internal sealed class Direction
         }
     }
 
-    /// <summary>Ends all faults; what was held back goes on its way.</summary>
+    /// <summary>Ends all faults and releases the traffic that was held back.</summary>
     public void Heal()
     {
         TaskCompletionSource? cut;
@@ -50,7 +49,7 @@ internal sealed class Direction
         cut?.TrySetResult();
     }
 
-    /// <summary>Waits as long as these bytes are on their way.</summary>
+    /// <summary>Waits for the transit time of this many bytes, and until any cut is healed.</summary>
     public async Task PassAsync(int bytes, CancellationToken cancellationToken)
     {
         TimeSpan delay;

@@ -1,23 +1,22 @@
-// The network between the processes of a real cluster, as far as faults go: one listener for each ordered pair of nodes, and one for the
-// clients of each node. A fault belongs to a direction between two places, and not to a connection: bytes from 1 to 2 travel on
-// connections that 1 dialled and, as answers, on those that 2 dialled.
+// The proxy has one listener for each ordered pair of nodes, and one for the clients of each node. A fault applies to a direction between
+// two endpoints, not to a connection: bytes from 1 to 2 travel on connections that 1 dialled and, as responses, on connections that 2
+// dialled.
 
 using System.Net;
 using System.Net.Sockets;
 
 namespace SimGraph.RealCluster.Proxy;
 
-/// <summary>A TCP proxy in this process that injects faults. Place 0 is all clients, 1 to N are the nodes.</summary>
+/// <summary>An in-process TCP proxy that injects faults. Endpoint 0 stands for all clients; 1 to N are the nodes.</summary>
 internal sealed class FaultProxy : IAsyncDisposable
 {
-    /// <summary>All clients.</summary>
     public const int Clients = 0;
 
     private readonly Direction[,] _directions;
     private readonly ProxyLink[,] _links;
     private readonly int _nodes;
 
-    /// <param name="nodePorts">Where node 1, 2, ... really listen.</param>
+    /// <param name="nodePorts">The ports at which the nodes really listen, in node order.</param>
     /// <param name="reserved">Ports that the proxy leaves free, because nodes will listen there later.</param>
     public FaultProxy(IReadOnlyList<int> nodePorts, params IReadOnlyList<int> reserved)
     {
@@ -39,20 +38,18 @@ internal sealed class FaultProxy : IAsyncDisposable
         }
     }
 
-    /// <summary>The port at which a place reaches a node.</summary>
+    /// <summary>The proxy port through which an endpoint reaches a node.</summary>
     public int PortOf(int from, int to) => _links[from, to].Port;
 
-    /// <summary>What happens to bytes from one place to another.</summary>
     public Direction Between(int from, int to) => _directions[from, to];
 
-    /// <summary>Breaks all connections between two places.</summary>
+    /// <summary>Resets all connections between two endpoints.</summary>
     public void Reset(int one, int other)
     {
         _links[one, other]?.ResetAll();
         _links[other, one]?.ResetAll();
     }
 
-    /// <summary>Ends all faults.</summary>
     public void HealAll()
     {
         foreach (Direction direction in _directions)
@@ -70,7 +67,7 @@ internal sealed class FaultProxy : IAsyncDisposable
         }
     }
 
-    // Nobody dials clients.
+    // Clients accept no connections.
     private IEnumerable<(int From, int To)> Pairs() =>
         from source in Enumerable.Range(0, _nodes + 1)
         from target in Enumerable.Range(1, _nodes)

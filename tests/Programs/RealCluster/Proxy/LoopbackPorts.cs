@@ -4,15 +4,14 @@ using System.Net.Sockets;
 namespace SimGraph.RealCluster.Proxy;
 
 /// <summary>
-/// Ports of this machine, below the range from which the kernel serves outgoing connections: one of those could take the port of a node
-/// while it is down.
+/// Finds ports below the kernel's ephemeral range. Within that range, an outgoing connection could take a node's port while the node is
+/// down.
 /// </summary>
 internal static class LoopbackPorts
 {
     private const int First = 12_000;
     private const int Last = 32_000;
 
-    /// <summary>Ports at which nobody listens.</summary>
     public static IReadOnlyList<int> Free(int count)
     {
         var sockets = new List<Socket>();
@@ -26,7 +25,7 @@ internal static class LoopbackPorts
         return ports;
     }
 
-    /// <summary>Listens at a port that nobody uses, and that is none of those.</summary>
+    /// <summary>Listens on a free port that is not in <paramref name="others"/>.</summary>
     public static Socket Listen(IReadOnlyList<int> others)
     {
         while (true)
@@ -39,7 +38,7 @@ internal static class LoopbackPorts
         }
     }
 
-    /// <summary>Null if somebody listens there.</summary>
+    /// <summary>Returns null if the port is in use.</summary>
     public static Socket? TryListen(int port)
     {
         var listener = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

@@ -1,17 +1,17 @@
-// One connection through the proxy: two pumps, each of which holds one buffer and waits with it as long as its direction says. So the
-// proxy's memory is bounded, and whoever writes faster than the link carries is slowed by TCP itself. An end that breaks is passed on
-// through the same direction as its bytes: behind a cut nobody hears of it.
+// Each proxied connection has two pumps. A pump holds one buffer and delays it as long as its direction requires. This bounds the proxy's
+// memory, and TCP backpressure slows a sender that exceeds the link's rate. A reset travels in the same direction as the data, so it does
+// not cross a cut.
 
 using System.Net.Sockets;
 
 namespace SimGraph.RealCluster.Proxy;
 
-/// <summary>A connection, from the accepted end to the dialled one.</summary>
+/// <summary>Forwards data between an accepted socket and a dialled socket.</summary>
 internal sealed class ProxyConnection(Socket accepted, Socket dialled, Direction there, Direction back)
 {
     private const int BufferBytes = 32 * 1024;
 
-    /// <summary>Carries bytes both ways until both ends are done or one is broken.</summary>
+    /// <summary>Forwards data in both directions until both sides have closed or either side fails.</summary>
     public async Task CarryAsync(CancellationToken cancellationToken) =>
         await Task.WhenAll(PumpAsync(accepted, dialled, there, cancellationToken), PumpAsync(dialled, accepted, back, cancellationToken));
 
@@ -24,7 +24,7 @@ internal sealed class ProxyConnection(Socket accepted, Socket dialled, Direction
         }
         catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
         {
-            // It is gone already.
+            // The socket is already closed.
         }
 
         socket.Dispose();
@@ -59,11 +59,11 @@ internal sealed class ProxyConnection(Socket accepted, Socket dialled, Direction
         }
         catch (Exception exception) when (exception is SocketException or ObjectDisposedException or OperationCanceledException)
         {
-            // The receiver is gone, which the other pump passes on; or all is over.
+            // Either the receiver is gone, which the other pump propagates, or the connection was cancelled.
         }
     }
 
-    /// <summary>-1: the connection broke.</summary>
+    /// <summary>Returns -1 if the connection broke.</summary>
     private static async Task<int> ReceiveAsync(Socket from, byte[] buffer, CancellationToken cancellationToken)
     {
         try

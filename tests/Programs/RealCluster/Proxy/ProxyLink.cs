@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace SimGraph.RealCluster.Proxy;
 
-/// <summary>The way on which one place dials another: a listener of its own, and the connections that came through it.</summary>
+/// <summary>The route by which one endpoint dials another: a dedicated listener and its accepted connections.</summary>
 internal sealed class ProxyLink : IAsyncDisposable
 {
     private readonly object _gate = new();
@@ -16,10 +16,10 @@ internal sealed class ProxyLink : IAsyncDisposable
     private readonly Task _accepting;
     private CancellationTokenSource _reset = new();
 
-    /// <param name="listener">Bound and listening; owned from now on.</param>
-    /// <param name="targetPort">Where the other place really is.</param>
-    /// <param name="there">From the one who dials to the other.</param>
-    /// <param name="back">The other way.</param>
+    /// <param name="listener">A listening socket. The link takes ownership of it.</param>
+    /// <param name="targetPort">The port at which the target really listens.</param>
+    /// <param name="there">The direction from the dialling endpoint to the target.</param>
+    /// <param name="back">The opposite direction.</param>
     public ProxyLink(Socket listener, int targetPort, Direction there, Direction back)
     {
         _listener = listener;
@@ -29,10 +29,8 @@ internal sealed class ProxyLink : IAsyncDisposable
         _accepting = Task.Run(AcceptAsync);
     }
 
-    /// <summary>Where to dial.</summary>
     public int Port => ((IPEndPoint)_listener.LocalEndPoint!).Port;
 
-    /// <summary>Breaks every connection, without a farewell.</summary>
     public void ResetAll()
     {
         CancellationTokenSource reset;
@@ -104,7 +102,7 @@ internal sealed class ProxyLink : IAsyncDisposable
         }
         catch (Exception exception) when (exception is SocketException or OperationCanceledException)
         {
-            // Nobody listens, or all is over.
+            // The target is not listening, or the connection was cancelled.
         }
 
         ProxyConnection.Reset(accepted);

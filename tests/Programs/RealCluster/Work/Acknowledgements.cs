@@ -2,13 +2,12 @@ using System.Diagnostics;
 
 namespace SimGraph.RealCluster.Work;
 
-/// <summary>When writes were called and acknowledged, on one monotonic clock: what unavailability is measured by. Thread-safe.</summary>
+/// <summary>Records on one monotonic clock when writes were called and acknowledged, to measure unavailability. Thread-safe.</summary>
 internal sealed class Acknowledgements
 {
     private readonly object _gate = new();
     private readonly List<(long CalledAt, long AcknowledgedAt)> _writes = [];
 
-    /// <summary>A write ended.</summary>
     public void Add(long calledAt, long acknowledgedAt)
     {
         lock (_gate)
@@ -17,7 +16,7 @@ internal sealed class Acknowledgements
         }
     }
 
-    /// <summary>Whether a write that began after a moment was acknowledged.</summary>
+    /// <summary>Whether a write that began after the given timestamp was acknowledged.</summary>
     public bool HasNewerThan(long moment)
     {
         lock (_gate)
@@ -27,8 +26,8 @@ internal sealed class Acknowledgements
     }
 
     /// <summary>
-    /// The longest silence between two acknowledgements, from the last one before a moment to the first one of a write that began after it
-    /// (answers that were on their way at the moment are no sign of life). Forgets all that.
+    /// Returns the longest gap between acknowledgements, from the last one before the timestamp to the first one for a write that began
+    /// after it. Responses already in flight at that time do not prove availability. Clears the recorded writes.
     /// </summary>
     public TimeSpan TakeSilence(long moment)
     {

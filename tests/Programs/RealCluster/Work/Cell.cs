@@ -2,11 +2,11 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.RealCluster.Work;
 
-/// <summary>One number property of a node: a register that is set, or a counter that is added to. Thread-safe.</summary>
-/// <param name="node">The node.</param>
-/// <param name="nodeName">What the history calls the node.</param>
-/// <param name="key">The property.</param>
-/// <param name="isCounter">Whether it is added to.</param>
+/// <summary>A numeric node property: a register that is set, or a counter that is incremented. Thread-safe.</summary>
+/// <param name="node">The graph node that has the property.</param>
+/// <param name="nodeName">The node's name in the history.</param>
+/// <param name="key">The property's key.</param>
+/// <param name="isCounter">True for a counter, false for a register.</param>
 internal sealed class Cell(ElementId node, string nodeName, string key, bool isCounter)
 {
     private readonly object _gate = new();
@@ -19,10 +19,10 @@ internal sealed class Cell(ElementId node, string nodeName, string key, bool isC
 
     public string Key => key;
 
-    /// <summary>What was read when the round had ended.</summary>
+    /// <summary>The value that was read at the end of the round.</summary>
     public long Final { get; set; }
 
-    /// <summary>A write of this value has an unknown outcome: it may still come.</summary>
+    /// <summary>Records a write with an unknown outcome, which may still take effect.</summary>
     public void MayBecome(long value)
     {
         lock (_gate)
@@ -32,7 +32,7 @@ internal sealed class Cell(ElementId node, string nodeName, string key, bool isC
         }
     }
 
-    /// <summary>Whether a value can be there after the round.</summary>
+    /// <summary>Whether the cell may hold this value after the round.</summary>
     public bool Allows(long value)
     {
         lock (_gate)

@@ -1,6 +1,6 @@
 namespace SimGraph.RealCluster.Work;
 
-/// <summary>What clients were told, in numbers. Thread-safe.</summary>
+/// <summary>Counts the outcomes that clients observed. Thread-safe.</summary>
 internal sealed class Counts
 {
     private long _operations;

@@ -1,5 +1,5 @@
-// One client: a GraphClient over real sockets that does one operation after the other and writes down what it was told. An unknown outcome
-// stays open in the history for ever, and the client goes on. Now and then it has little patience, so that outcomes do become unknown.
+// A GraphClient over real sockets that runs operations sequentially and records their results. An operation with an unknown outcome stays
+// open in the history forever, and the client continues. Some operations use a short timeout, to provoke unknown outcomes.
 
 using System.Diagnostics;
 using System.Globalization;
@@ -19,7 +19,7 @@ internal sealed class RealClient
     private const string NameKey = "name";
     private const int ItemsPerRoot = 25;
     private const int RootsReadAmong = 4;
-    private const int ImpatientPercent = 10;
+    private const int ShortTimeoutPercent = 10;
     private readonly int _number;
     private readonly RealClusterOptions _options;
     private readonly GraphClient _client;
@@ -31,7 +31,7 @@ internal sealed class RealClient
     private int _items;
 
     public RealClient(
-        int number, RealClusterOptions options, ClientOptions reach, string folder, Acknowledgements acknowledgements, Counts counts)
+        int number, RealClusterOptions options, ClientOptions clientOptions, string folder, Acknowledgements acknowledgements, Counts counts)
     {
         _number = number;
         _options = options;
@@ -41,13 +41,12 @@ internal sealed class RealClient
         var platform = new ProductionPlatform(
             string.Create(CultureInfo.InvariantCulture, $"client-{number}"), new SocketNetwork(), new FileSystemDisk(folder),
             NullLoggerFactory.Instance);
-        _client = new GraphClient(platform, reach);
+        _client = new GraphClient(platform, clientOptions);
     }
 
-    /// <summary>Ends the client.</summary>
     public Task StopAsync() => _client.StopAsync();
 
-    /// <summary>Works on the objects of a round until it is told to stop; ends the operation that it has begun.</summary>
+    /// <summary>Works on the objects of a round until stopped. An operation in progress runs to completion.</summary>
     public async Task WorkAsync(Round round, CancellationToken stop)
     {
         _root = null;
@@ -61,7 +60,7 @@ internal sealed class RealClient
         }
     }
 
-    /// <summary>Creates nodes, whatever it takes; nothing of it is in a history.</summary>
+    /// <summary>Creates nodes, and retries while the outcome is unknown. The history does not record this.</summary>
     public async Task<IReadOnlyList<ElementId>> CreateAsync(int count)
     {
         var operations = new GraphOperation[count];
@@ -75,26 +74,26 @@ internal sealed class RealClient
             }
             catch (OutcomeUnknownException)
             {
-                // Nodes that nobody knows of harm nobody.
+                // Any nodes that this attempt created are unreferenced and harmless.
             }
         }
     }
 
-    /// <summary>Reads everything of a round, as its last operations, and remembers it for the end of the run.</summary>
+    /// <summary>Reads all objects as the last operations of a round, and saves the results for the final check.</summary>
     public async Task FinishAsync(Round round)
     {
         foreach (Cell cell in round.Cells)
         {
             cell.Final = await ReadCellAsync(round, cell, CancellationToken.None)
                 ?? throw new ClusterFailureException(
-                    $"round {round.Number}: {cell.NodeName}.{cell.Key} cannot be read although no fault is left");
+                    $"round {round.Number}: {cell.NodeName}.{cell.Key} cannot be read after all faults have ended");
         }
 
         foreach ((ElementId node, string name) in round.Roots)
         {
             IReadOnlyList<ElementId> items = await ReadItemsAsync(round, node, name, CancellationToken.None)
                 ?? throw new ClusterFailureException(
-                    $"round {round.Number}: the items of {name} cannot be read although no fault is left");
+                    $"round {round.Number}: the items of {name} cannot be read after all faults have ended");
             foreach (ElementId item in items)
             {
                 string itemName = await NameOfAsync(item);
@@ -104,50 +103,49 @@ internal sealed class RealClient
         }
     }
 
-    /// <summary>The name property of an item as it is stored.</summary>
     public static string? NameIn(GraphAnswer answer) =>
         answer is NodeAnswer { Node: { } node } && node.Properties.TryGet(NameKey, out PropertyValue name) ? name.AsText() : null;
 
     private Task StepAsync(Round round)
     {
-        TimeSpan patience = _random.Next(100) < ImpatientPercent ? _options.ElectionTimeout * (0.05 + (0.5 * _random.NextDouble()))
+        TimeSpan timeout = _random.Next(100) < ShortTimeoutPercent ? _options.ElectionTimeout * (0.05 + (0.5 * _random.NextDouble()))
             : TimeSpan.FromMinutes(5);
         return _random.Next(100) switch
         {
-            < 25 => AddAsync(round, round.Use(isCounter: true, _random), patience),
-            < 40 => ReadCellAsync(round, round.Use(isCounter: true, _random), patience),
-            < 60 => SetAsync(round, round.Use(isCounter: false, _random), patience),
-            < 75 => ReadCellAsync(round, round.Use(isCounter: false, _random), patience),
-            < 90 => CreateItemAsync(round, patience),
-            _ => round.AnyRoot(_random, RootsReadAmong) is { } root ? ReadItemsAsync(round, root, patience)
-                : CreateItemAsync(round, patience),
+            < 25 => AddAsync(round, round.Use(isCounter: true, _random), timeout),
+            < 40 => ReadCellAsync(round, round.Use(isCounter: true, _random), timeout),
+            < 60 => SetAsync(round, round.Use(isCounter: false, _random), timeout),
+            < 75 => ReadCellAsync(round, round.Use(isCounter: false, _random), timeout),
+            < 90 => CreateItemAsync(round, timeout),
+            _ => round.AnyRoot(_random, RootsReadAmong) is { } root ? ReadItemsAsync(round, root, timeout)
+                : CreateItemAsync(round, timeout),
         };
     }
 
-    private async Task AddAsync(Round round, Cell cell, TimeSpan patience)
+    private async Task AddAsync(Round round, Cell cell, TimeSpan timeout)
     {
         long amount = _random.Next(1, 10);
         await WriteAsync(
             round,
             new GraphCommand(new IncrementNodeProperty(cell.Node, cell.Key, amount)),
             new GraphAction(GraphActionKind.Add, cell.NodeName, cell.Key) { Argument = amount },
-            patience,
+            timeout,
             () => cell.MayBecome(amount));
     }
 
-    private async Task SetAsync(Round round, Cell cell, TimeSpan patience)
+    private async Task SetAsync(Round round, Cell cell, TimeSpan timeout)
     {
-        // A value is written once, so that a read tells whose it saw.
+        // Each value is unique, so that a read identifies the write that it observed.
         long value = (++_values * 100) + _number;
         await WriteAsync(
             round,
             new GraphCommand(new SetNodeProperty(cell.Node, cell.Key, PropertyValue.From(value))),
             new GraphAction(GraphActionKind.Set, cell.NodeName, cell.Key) { Argument = value },
-            patience,
+            timeout,
             () => cell.MayBecome(value));
     }
 
-    private async Task CreateItemAsync(Round round, TimeSpan patience)
+    private async Task CreateItemAsync(Round round, TimeSpan timeout)
     {
         if (_root is not { Items: < ItemsPerRoot } root)
         {
@@ -163,7 +161,7 @@ internal sealed class RealClient
                 new CreateNode(LabelSet.Of("item"), PropertyMap.Of((NameKey, PropertyValue.From(name)))),
                 new CreateEdge(root.Node, ElementReference.CreatedBy(0), LinkType, PropertyMap.Empty)),
             new GraphAction(GraphActionKind.Create, name) { Other = root.Name },
-            patience,
+            timeout,
             static () => { });
         if (outcome is not null)
         {
@@ -172,10 +170,10 @@ internal sealed class RealClient
     }
 
     private async Task<GraphOutcome?> WriteAsync(
-        Round round, GraphCommand command, GraphAction action, TimeSpan patience, Action onUnknown)
+        Round round, GraphCommand command, GraphAction action, TimeSpan timeout, Action onUnknown)
     {
         _counts.Operation();
-        using var deadline = new CancellationTokenSource(patience);
+        using var deadline = new CancellationTokenSource(timeout);
         int operation = round.History.Call(_number, action);
         long calledAt = Stopwatch.GetTimestamp();
         try
@@ -207,9 +205,9 @@ internal sealed class RealClient
         return null;
     }
 
-    private async Task ReadCellAsync(Round round, Cell cell, TimeSpan patience)
+    private async Task ReadCellAsync(Round round, Cell cell, TimeSpan timeout)
     {
-        using var deadline = new CancellationTokenSource(patience);
+        using var deadline = new CancellationTokenSource(timeout);
         await ReadCellAsync(round, cell, deadline.Token);
     }
 
@@ -227,7 +225,7 @@ internal sealed class RealClient
         if (answer is not NodeAnswer { Node: { } found })
         {
             throw new ClusterFailureException(
-                $"round {round.Number}: node {cell.Node}, whose creation was acknowledged, is not there: {answer}");
+                $"round {round.Number}: node {cell.Node}, whose creation was acknowledged, is missing: {answer}");
         }
 
         long value = ValueIn(found, cell.Key);
@@ -235,12 +233,12 @@ internal sealed class RealClient
         return value;
     }
 
-    /// <summary>A number property; 0 if it was never set.</summary>
+    /// <summary>Returns 0 if the property was never set.</summary>
     public static long ValueIn(GraphNode node, string key) => node.Properties.TryGet(key, out PropertyValue value) ? value.AsInt64() : 0;
 
-    private async Task ReadItemsAsync(Round round, (ElementId Node, string Name) root, TimeSpan patience)
+    private async Task ReadItemsAsync(Round round, (ElementId Node, string Name) root, TimeSpan timeout)
     {
-        using var deadline = new CancellationTokenSource(patience);
+        using var deadline = new CancellationTokenSource(timeout);
         await ReadItemsAsync(round, root.Node, root.Name, deadline.Token);
     }
 
@@ -262,8 +260,8 @@ internal sealed class RealClient
     private async Task<string> NameOfAsync(ElementId item) =>
         NameIn(
             await ReadAsync(new GetNode(item), CancellationToken.None)
-                ?? throw new ClusterFailureException($"item {item} cannot be read although no fault is left"))
-        ?? throw new ClusterFailureException($"item {item} is linked, and is not there");
+                ?? throw new ClusterFailureException($"item {item} cannot be read after all faults have ended"))
+        ?? throw new ClusterFailureException($"item {item} is linked but missing");
 
     private async Task<GraphAnswer?> ReadAsync(GraphQuery query, CancellationToken deadline)
     {

@@ -4,8 +4,8 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.RealCluster.Work;
 
 /// <summary>
-/// The objects that the clients of a round share, and what became of them. Keys are used for some time each, so that no check gets too
-/// large. Thread-safe.
+/// The objects that the clients of a round share, and their final state. Each key is used for a limited number of operations, so that no
+/// check grows too large. Thread-safe.
 /// </summary>
 internal sealed class Round
 {
@@ -18,9 +18,9 @@ internal sealed class Round
     private readonly List<(ElementId Node, string Name)> _roots = [];
     private readonly SortedDictionary<string, ElementId> _items = new(StringComparer.Ordinal);
 
-    /// <param name="number">1, 2, ...</param>
+    /// <param name="number">The round's number, starting at 1.</param>
     /// <param name="nodes">Fresh nodes, half of them for registers and half for counters.</param>
-    /// <param name="operationsPerKeyMax">After so many operations a key is left alone.</param>
+    /// <param name="operationsPerKeyMax">A key is retired after this many operations.</param>
     public Round(int number, IReadOnlyList<ElementId> nodes, int operationsPerKeyMax)
     {
         Number = number;
@@ -57,10 +57,10 @@ internal sealed class Round
         }
     }
 
-    /// <summary>Items that were there when the round had ended.</summary>
+    /// <summary>The items that existed at the end of the round.</summary>
     public IReadOnlyDictionary<string, ElementId> Items => _items;
 
-    /// <summary>A cell for one operation.</summary>
+    /// <summary>Picks a cell for one operation.</summary>
     public Cell Use(bool isCounter, Random random)
     {
         ElementId[] nodes = isCounter ? _counters : _registers;
@@ -81,7 +81,7 @@ internal sealed class Round
         }
     }
 
-    /// <summary>A new root; returns what the history calls it.</summary>
+    /// <summary>Returns the new root's name in the history.</summary>
     public string AddRoot(ElementId node)
     {
         lock (_gate)
@@ -100,7 +100,7 @@ internal sealed class Round
         }
     }
 
-    /// <summary>An item is there at the end.</summary>
+    /// <summary>Records an item that exists at the end of the round.</summary>
     public void Found(string name, ElementId node)
     {
         lock (_gate)

@@ -7,8 +7,8 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.RealCluster.Work;
 
 /// <summary>
-/// The history of a round. An event's time is its place in one order: it is taken under a lock, a call's before the call is made and an
-/// answer's after it has come, so the order is one that a monotonic clock would give. Thread-safe.
+/// The history of a round. An event's time is its position in a total order, assigned under a lock: before a call is made, and after a
+/// response arrives. The order therefore matches that of a monotonic clock. Thread-safe.
 /// </summary>
 internal sealed class SharedHistory
 {
@@ -63,9 +63,9 @@ internal sealed class SharedHistory
         }
     }
 
-    /// <summary>What the checker judges. Call when nothing works any more.</summary>
+    /// <summary>Returns the checker's input. Call only after all clients have stopped.</summary>
     public IReadOnlyList<Operation<GraphAction>> Operations() => _history.Operations();
 
-    /// <summary>The same for a file.</summary>
+    /// <summary>Returns the history in its file format.</summary>
     public IEnumerable<string> Lines() => _history.Lines();
 }

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace SimGraph.Tests.Http.Access;
 
-/// <summary>Lines of token files, made as docs/http.md says.</summary>
+/// <summary>Builds token file lines in the format of docs/http.md.</summary>
 internal static class TokenLine
 {
     public static string Of(string owner, string role, string token) => $"{owner} {role} {HashOf(token)}";

@@ -5,7 +5,7 @@ using SimGraph.Runtime.Production.Tls;
 
 namespace SimGraph.Tests.Runtime.Tls;
 
-/// <summary>An authority made for a test, and a folder with the files of those to whom it gives certificates.</summary>
+/// <summary>A certificate authority for a test, and a temporary folder for the certificates that it issues.</summary>
 internal sealed class TestAuthority : IDisposable
 {
     private const string ServerPurpose = "1.3.6.1.5.5.7.3.1";
@@ -30,7 +30,7 @@ internal sealed class TestAuthority : IDisposable
     public string Pem => _certificate.ExportCertificatePem();
 
     /// <summary>
-    /// Writes a certificate for the loopback, its key and this authority; over those of the same owner, if there are any.
+    /// Writes a certificate (for loopback by default), its key and the trusted authority. Overwrites earlier files of the same owner.
     /// </summary>
     public TlsOptions Issue(string owner, string? host = null, int days = 20, bool forServer = true, TestAuthority? trusted = null)
     {
