@@ -31,7 +31,7 @@ internal sealed class RealClient
     private int _items;
 
     public RealClient(
-        int number, RealClusterOptions options, ClientOptions clientOptions, string folder, Acknowledgements acknowledgements, Counts counts)
+        int number, RealClusterOptions options, ClientOptions connection, string folder, Acknowledgements acknowledgements, Counts counts)
     {
         _number = number;
         _options = options;
@@ -41,7 +41,7 @@ internal sealed class RealClient
         var platform = new ProductionPlatform(
             string.Create(CultureInfo.InvariantCulture, $"client-{number}"), new SocketNetwork(), new FileSystemDisk(folder),
             NullLoggerFactory.Instance);
-        _client = new GraphClient(platform, clientOptions);
+        _client = new GraphClient(platform, connection);
     }
 
     public Task StopAsync() => _client.StopAsync();
