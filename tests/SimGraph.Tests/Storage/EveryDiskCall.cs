@@ -3,14 +3,14 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage;
 
-/// <summary>Repeats work on files with a fault at its first, second, third … call of the disk.</summary>
-/// <param name="before">The files before the work.</param>
-/// <param name="work">The work.</param>
+/// <summary>Runs a file operation repeatedly, injecting a fault at each of its disk calls in turn.</summary>
+/// <param name="before">The initial state of the disk; each run gets a copy.</param>
+/// <param name="work">The operation under test.</param>
 internal sealed class EveryDiskCall(MemoryDisk before, Func<IDisk, Task> work)
 {
     private const int PowerLossesEach = 16;
 
-    /// <summary>No error of the disk may be swallowed, and no file may stay open.</summary>
+    /// <summary>Checks that no disk error is swallowed and no file stays open.</summary>
     public async Task AssertErrorsAreReportedAsync()
     {
         for (long call = await CountCallsAsync(); call > 0; call--)
@@ -23,8 +23,8 @@ internal sealed class EveryDiskCall(MemoryDisk before, Func<IDisk, Task> work)
         }
     }
 
-    /// <summary>Cuts the power after each call, and keeps changing parts of what is not flushed.</summary>
-    /// <param name="check">Gets what is left, and whether the work had returned.</param>
+    /// <summary>Cuts the power at each disk call, keeping different random parts of the unflushed data.</summary>
+    /// <param name="check">Receives the surviving disk, and whether the operation completed.</param>
     public async Task CheckPowerLossesAsync(Func<MemoryDisk, bool, Task> check)
     {
         long calls = await CountCallsAsync();

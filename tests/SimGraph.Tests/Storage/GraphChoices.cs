@@ -4,7 +4,7 @@ using FsCheck.Fluent;
 namespace SimGraph.Tests.Storage;
 
 /// <summary>
-/// A finite list of numbers that decides everything a test makes up; FsCheck shrinks the list. Past its end every choice is 0.
+/// A finite list of numbers that drives all random choices of a test; FsCheck shrinks the list. Past its end every choice is 0.
 /// </summary>
 internal sealed class GraphChoices(int[] numbers)
 {
@@ -14,7 +14,6 @@ internal sealed class GraphChoices(int[] numbers)
 
     public int Next(int bound) => _at < numbers.Length ? (int)((uint)numbers[_at++] % (uint)bound) : 0;
 
-    /// <summary>Checks a property of lists of choices that takes its time.</summary>
     public static void CheckAsync(int tests, int sizeMax, Func<GraphChoices, Task> property)
     {
         Arbitrary<int[]> numbers = Arb.From(
@@ -24,7 +23,6 @@ internal sealed class GraphChoices(int[] numbers)
             Prop.ForAll(numbers, array => property(new GraphChoices(array))));
     }
 
-    /// <summary>Checks a property of lists of choices.</summary>
     public static void Check(int tests, int sizeMax, Action<GraphChoices> property)
     {
         Arbitrary<int[]> numbers = Arb.From(

@@ -11,7 +11,7 @@ public sealed class GraphCodecTests
     private static readonly ElementId[] SomeIds = [new(4096), new(4097), new(8192)];
 
     [Fact]
-    public void Every_error_comes_back_in_answers_and_outcomes_and_no_other_number_does()
+    public void Every_error_round_trips_in_answers_and_outcomes_and_unknown_codes_are_refused()
     {
         GraphError[] errors = Enum.GetValues<GraphError>()[1..];
         foreach (GraphError error in errors)
@@ -24,7 +24,7 @@ public sealed class GraphCodecTests
     }
 
     [Fact]
-    public void The_size_by_which_a_command_is_limited_is_that_of_its_bytes() => GraphChoices.Check(tests: 500, sizeMax: 100, choices =>
+    public void The_command_size_used_for_limits_equals_the_encoded_size() => GraphChoices.Check(tests: 500, sizeMax: 100, choices =>
     {
         GraphCommand command = GraphScript.Command(choices, SomeIds, SomeIds);
         const int HeaderBytes = 3;
@@ -33,7 +33,7 @@ public sealed class GraphCodecTests
     });
 
     [Fact]
-    public void Commands_come_back_equal() => GraphChoices.Check(tests: 500, sizeMax: 100, choices =>
+    public void Commands_round_trip() => GraphChoices.Check(tests: 500, sizeMax: 100, choices =>
     {
         GraphCommand command = GraphScript.Command(choices, SomeIds, SomeIds);
         byte[] bytes = GraphScript.Bytes(command.Encode);
@@ -43,7 +43,7 @@ public sealed class GraphCodecTests
     });
 
     [Fact]
-    public void Queries_answers_and_outcomes_come_back_equal() => GraphChoices.Check(tests: 200, sizeMax: 200, choices =>
+    public void Queries_answers_and_outcomes_round_trip() => GraphChoices.Check(tests: 200, sizeMax: 200, choices =>
     {
         GraphState state = new();
         for (ulong index = 1; choices.AreLeft; index++)
@@ -60,17 +60,17 @@ public sealed class GraphCodecTests
     });
 
     [Fact]
-    public void Damaged_commands_are_refused_or_are_other_commands() => GraphChoices.Check(tests: 300, sizeMax: 60, choices =>
+    public void Damaged_commands_are_refused_or_decode_canonically() => GraphChoices.Check(tests: 300, sizeMax: 60, choices =>
         Damage(choices, GraphScript.Bytes(GraphScript.Command(choices, SomeIds, SomeIds).Encode), bytes =>
             GraphScript.Bytes(GraphCommand.Decode(bytes).Encode)));
 
     [Fact]
-    public void Damaged_queries_are_refused_or_are_other_queries() => GraphChoices.Check(tests: 300, sizeMax: 60, choices =>
+    public void Damaged_queries_are_refused_or_decode_canonically() => GraphChoices.Check(tests: 300, sizeMax: 60, choices =>
         Damage(choices, GraphScript.Bytes(GraphScript.Query(choices, SomeIds, SomeIds).Encode), bytes =>
             GraphScript.Bytes(GraphQuery.Decode(bytes).Encode)));
 
     [Fact]
-    public void Damaged_answers_and_outcomes_are_refused_or_are_other_ones() => GraphChoices.Check(tests: 300, sizeMax: 200, choices =>
+    public void Damaged_answers_and_outcomes_are_refused_or_decode_canonically() => GraphChoices.Check(tests: 300, sizeMax: 200, choices =>
     {
         GraphState state = Grow(choices, out ulong index);
         ElementId[] nodes = [.. state.ListNodes().Select(node => node.Id)];
@@ -83,7 +83,7 @@ public sealed class GraphCodecTests
     });
 
     [Fact]
-    public void A_length_that_lies_allocates_nothing()
+    public void A_false_length_causes_no_large_allocation()
     {
         byte[] command = GraphScript.Bytes(
             new GraphCommand(new SetNodeProperty(SomeIds[0], "k", PropertyValue.FromBytes([1]))).Encode);
@@ -98,16 +98,16 @@ public sealed class GraphCodecTests
     [Theory]
     [InlineData("no kind", 0)]
     [InlineData("a kind that does not exist", 12, 0, 0, 0, 0)]
-    [InlineData("a truth value of 2", 4, 2)]
-    [InlineData("a time before the first", 6, 255, 255, 255, 255, 255, 255, 255, 255)]
-    [InlineData("a time behind the last", 6, 255, 255, 255, 255, 255, 255, 255, 127)]
+    [InlineData("a boolean of 2", 4, 2)]
+    [InlineData("a time before the minimum", 6, 255, 255, 255, 255, 255, 255, 255, 255)]
+    [InlineData("a time after the maximum", 6, 255, 255, 255, 255, 255, 255, 255, 127)]
     [InlineData("text that is not UTF-8", 1, 1, 0, 0, 0, 0xC3)]
     [InlineData("text with an overlong form", 1, 2, 0, 0, 0, 0xC0, 0x80)]
     [InlineData("a surrogate in UTF-8", 1, 3, 0, 0, 0, 0xED, 0xA0, 0x80)]
     [InlineData("a vector of one and a half numbers", 7, 6, 0, 0, 0, 0, 0, 0, 0, 0, 0)]
     [InlineData("an array of half an integer", 9, 4, 0, 0, 0, 0, 0, 0, 0)]
     [InlineData("an array of half a number", 10, 4, 0, 0, 0, 0, 0, 0, 0)]
-    [InlineData("an array with a truth value of 2", 11, 2, 0, 0, 0, 1, 2)]
+    [InlineData("an array with a boolean of 2", 11, 2, 0, 0, 0, 1, 2)]
     [InlineData("an array with a text that is too long for it", 8, 5, 0, 0, 0, 2, 0, 0, 0, 65)]
     [InlineData("an array with a text of negative length", 8, 5, 0, 0, 0, 255, 255, 255, 255, 65)]
     [InlineData("an array with half a length", 8, 2, 0, 0, 0, 0, 0)]
@@ -130,7 +130,7 @@ public sealed class GraphCodecTests
     [InlineData("a key twice", 0, 0, 2, 0, 1, 0, 97, 4, 0, 1, 0, 97, 4, 0)]
     [InlineData("more labels than bytes", 255, 255, 1, 0, 97, 0, 0)]
     [InlineData("more keys than bytes", 0, 0, 255, 255, 1, 0, 97, 4, 0)]
-    [InlineData("bytes behind the end", 0, 0, 0, 0, 0)]
+    [InlineData("trailing bytes", 0, 0, 0, 0, 0)]
     public void A_node_that_is_not_canonical_is_refused(string what, params int[] node)
     {
         byte[] front = [1, 1, 0, (byte)OperationKind.CreateNode];
@@ -146,13 +146,13 @@ public sealed class GraphCodecTests
     [InlineData("a reference of no known kind", 1, 1, 0, 2, 2, 1, 0, 0, 0, 0, 0, 0, 0)]
     [InlineData("a reference to itself", 1, 1, 0, 2, 1, 0, 0)]
     [InlineData("a reference to a later operation", 1, 2, 0, 2, 1, 1, 0, 1, 0, 0, 0, 0)]
-    [InlineData("a reference as a node to what creates none", 1, 2, 0, 2, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 1, 0, 0)]
+    [InlineData("a node reference to an operation that creates no node", 1, 2, 0, 2, 0, 1, 0, 0, 0, 0, 0, 0, 0, 2, 1, 0, 0)]
     [InlineData("a reference to an operation that no command has", 1, 2, 0, 1, 0, 0, 0, 0, 2, 1, 0, 16)]
     public void A_command_that_is_not_valid_is_refused(string what, params int[] command) =>
         Assert.True(Refuses([.. command.Select(number => (byte)number)]), what);
 
     [Fact]
-    public void Names_that_do_not_fit_into_the_table_are_still_right()
+    public void Names_that_do_not_fit_into_the_table_still_decode_correctly()
     {
         NameTable names = new();
         for (int i = 0; i < NameTable.NamesMax + 100; i++)
@@ -202,7 +202,7 @@ public sealed class GraphCodecTests
         return state;
     }
 
-    /// <summary>Damages valid bytes in many ways: whatever the reader accepts must be written as exactly the bytes it accepted.</summary>
+    /// <summary>Damages valid bytes in many ways. Any input that the reader accepts must re-encode to exactly the same bytes.</summary>
     private static void Damage(GraphChoices choices, byte[] valid, Func<byte[], byte[]> readAndWrite)
     {
         Assert.Equal(valid, readAndWrite(valid));
@@ -228,7 +228,7 @@ public sealed class GraphCodecTests
             }
             catch (FormatException)
             {
-                // Refused, as it should be.
+                // Refusal is a valid outcome.
             }
         }
     }

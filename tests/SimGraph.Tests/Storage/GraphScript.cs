@@ -3,7 +3,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Storage;
 
-/// <summary>Makes up commands and values from choices. Most references are to elements that exist, some are not.</summary>
+/// <summary>Generates commands, queries and values from choices. Most references point to existing elements; some dangle.</summary>
 internal static class GraphScript
 {
     private static readonly string[] Names = ["a", "b", "name", "count", "é", "Z", "\uD83D\uDE00", "\uFFFD"];
@@ -39,7 +39,7 @@ internal static class GraphScript
 
     public static string Name(GraphChoices choices) => Names[choices.Next(Names.Length)];
 
-    // One in four is too large for an index: an index with that name must be there too, so the refusal would be rare otherwise.
+    // One value in four is too large for an index. A refusal also needs an index on that key, so it would otherwise be rare.
     public static PropertyValue Value(GraphChoices choices)
     {
         PropertyValue[] values = choices.Next(4) == 3 ? ValuesTooLargeForAnIndex : Values;

@@ -18,7 +18,7 @@ public sealed class GraphStateTests
     }
 
     [Fact]
-    public void Deleting_a_node_takes_its_edges_from_its_neighbours()
+    public void Deleting_a_node_removes_its_edges_from_its_neighbours()
     {
         ElementId[] ids = Ids(_state.Apply(
             new GraphCommand(
@@ -56,13 +56,13 @@ public sealed class GraphStateTests
         Assert.Same(before, _state.Value);
         Assert.Equal(new CountAnswer(2), _state.Ask(new CountNodes("L")));
 
-        // And the state goes on as if the batch had never been.
+        // The failed batch does not affect later commands.
         Assert.True(_state.Apply(new GraphCommand(new DeleteNode(ids[0])), 3).IsApplied);
         Assert.Equal(0, _state.EdgeCount);
     }
 
     [Fact]
-    public void Increments_create_add_and_refuse_what_does_not_fit()
+    public void Increments_create_or_add_and_refuse_overflows_and_wrong_types()
     {
         ElementId node = Ids(_state.Apply(new GraphCommand(Node()), 1))[0];
         Assert.Equal(5, _state.Apply(new GraphCommand(new IncrementNodeProperty(node, "n", 5)), 2).Results[0].Value);
@@ -104,7 +104,7 @@ public sealed class GraphStateTests
     }
 
     [Fact]
-    public void Neighbours_come_in_pages_that_join_to_the_whole()
+    public void Pages_of_neighbours_add_up_to_the_complete_result()
     {
         GraphOperation[] operations = new GraphOperation[101];
         operations[0] = Node();

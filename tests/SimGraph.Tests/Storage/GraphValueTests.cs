@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Storage;
 public sealed class GraphValueTests
 {
     [Fact]
-    public void Every_kind_gives_back_what_it_was_made_from()
+    public void Every_kind_of_value_round_trips()
     {
         DateTimeOffset time = new(2024, 5, 6, 7, 8, 9, 123, 456, TimeSpan.FromHours(2));
         Assert.Equal("é\uD83D\uDE00", PropertyValue.From("é\uD83D\uDE00").AsText());
@@ -54,7 +54,7 @@ public sealed class GraphValueTests
     }
 
     [Fact]
-    public void What_exceeds_a_limit_is_refused_when_it_is_built()
+    public void Arguments_that_exceed_a_limit_are_refused_on_construction()
     {
         string longName = new('x', GraphLimits.NameBytesMax + 1);
         PropertyValue value = PropertyValue.From(1L);
@@ -80,7 +80,7 @@ public sealed class GraphValueTests
     }
 
     [Fact]
-    public void A_command_with_too_much_or_with_a_reference_that_leads_nowhere_is_refused_when_it_is_built()
+    public void An_oversized_command_or_a_dangling_reference_is_refused_on_construction()
     {
         CreateNode node = new(LabelSet.Empty, PropertyMap.Empty);
         SetNodeProperty large = new(new ElementId(1), "a", PropertyValue.FromBytes(new byte[GraphLimits.ValueBytesMax]));

@@ -1,12 +1,10 @@
-// The specification of the log as a list: what a batch does, without files.
-
 using System.Globalization;
 using System.Text;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Tests.Storage;
 
-/// <summary>The log as plain data. Immutable.</summary>
+/// <summary>An immutable reference model of the log: applies batches to a list, without files.</summary>
 internal sealed record LogModel(string State, LogPosition Start, IReadOnlyList<LogEntry> Entries)
 {
     public static LogModel Empty { get; } = new("none", default, []);
@@ -26,7 +24,7 @@ internal sealed record LogModel(string State, LogPosition Start, IReadOnlyList<L
         return model;
     }
 
-    /// <summary>The models after each part of the batch: what a crash may leave.</summary>
+    /// <summary>The states after each step of the batch. A crash may leave any of them.</summary>
     public IEnumerable<LogModel> Steps(LogBatch batch)
     {
         LogModel model = this;
@@ -51,7 +49,7 @@ internal sealed record LogModel(string State, LogPosition Start, IReadOnlyList<L
         }
     }
 
-    /// <summary>Everything, as text: equal texts are equal logs.</summary>
+    /// <summary>Formats the complete log. Two logs are equal if their descriptions are.</summary>
     public string Describe()
     {
         var text = new StringBuilder();

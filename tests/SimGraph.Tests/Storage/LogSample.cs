@@ -3,16 +3,15 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Tests.Storage;
 
-/// <summary>Entries and batches for tests.</summary>
 internal static class LogSample
 {
     /// <summary>Nothing preallocated: a file is as long as what was written.</summary>
     public static WriteAheadLogOptions NoZeros { get; } = new() { PreallocatedBytes = 0 };
 
-    /// <summary>A segment of a few records.</summary>
+    /// <summary>Options under which each segment holds only a few records.</summary>
     public static WriteAheadLogOptions SmallSegments { get; } = new() { SegmentBytesMax = 400, PreallocatedBytes = 0 };
 
-    /// <summary>The same with zeros ahead of the end, and packed payloads where that pays.</summary>
+    /// <summary>Small segments; with <paramref name="zeros"/>, also with preallocation and payload compression.</summary>
     public static WriteAheadLogOptions SmallSegmentsOf(bool zeros) =>
         zeros ? new() { SegmentBytesMax = 600, PreallocatedBytes = 8192, CompressedBytesMin = 16 } : SmallSegments;
 
@@ -30,8 +29,8 @@ internal static class LogSample
     };
 
     /// <summary>
-    /// A life of a log: states, appends, overwrites of a divergent suffix, a start that keeps entries, one that forgets all, growth in
-    /// between. With <see cref="SmallSegments"/> it covers several segments.
+    /// A typical history of a log: state changes, appends, overwrites of a divergent suffix, a new start that keeps entries and one that
+    /// discards them all. With <see cref="SmallSegments"/> it spans several segments.
     /// </summary>
     public static IReadOnlyList<LogBatch> Life { get; } =
     [

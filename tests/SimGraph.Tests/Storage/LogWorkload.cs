@@ -4,18 +4,17 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage;
 
-/// <summary>Runs a list of batches against a disk that may fail, and knows what may be there afterwards.</summary>
+/// <summary>Runs a list of batches against a disk that may fail, and tracks the states that recovery may find.</summary>
 internal sealed class LogWorkload(IReadOnlyList<LogBatch> batches, WriteAheadLogOptions options)
 {
     private readonly List<LogModel> _allowed = [];
 
-    /// <summary>Number of batches that were acknowledged.</summary>
     public int Acknowledged { get; private set; }
 
-    /// <summary>True if all went well, stop included.</summary>
+    /// <summary>True if every batch succeeded.</summary>
     public bool Completed { get; private set; }
 
-    /// <summary>Opens the log, appends the batches one after the other, truncates behind every start, and stops.</summary>
+    /// <summary>Opens the log, appends the batches in order, truncates the prefix after each new start, and stops the log.</summary>
     public async Task RunAsync(MemoryDisk disk)
     {
         LogModel model = LogModel.Empty;
@@ -54,15 +53,15 @@ internal sealed class LogWorkload(IReadOnlyList<LogBatch> batches, WriteAheadLog
         Completed = true;
     }
 
-    /// <summary>All that was acknowledged is there, and at most a prefix of what was in flight.</summary>
+    /// <summary>Checks that the log holds all acknowledged batches, plus at most a prefix of the batch in flight.</summary>
     public void AssertAllowed(LogRecovery recovery, string because)
     {
         string found = LogModel.Of(recovery).Describe();
         string[] allowed = [.. _allowed.Select(model => model.Describe())];
-        Assert.True(allowed.Contains(found), $"{because}: recovered\n  {found}\nbut allowed is\n  {string.Join("\n  ", allowed)}");
+        Assert.True(allowed.Contains(found), $"{because}: recovered\n  {found}\nbut expected one of\n  {string.Join("\n  ", allowed)}");
     }
 
-    /// <summary>Opens what is left and checks it; then appends to it, and finds that too after another power loss.</summary>
+    /// <summary>Recovers and checks the log, then verifies that a new entry survives another power loss.</summary>
     public async Task AssertRecoversAsync(IDisk disk, string because)
     {
         LogModel model;

@@ -1,6 +1,6 @@
-// A disk in memory that keeps, beside what a reader sees, what power loss would leave. Every call counts; one of them can be made to fail,
-// or to be the last of the machine. A failed flush behaves as Linux does: what was to be flushed stays visible, is not durable, and a
-// later flush does not make it so.
+// An in-memory disk that tracks both the visible data and the data that would survive power loss. Calls are counted, and any one of them
+// can be made to fail or to crash the machine. A failed flush behaves as on Linux: the data stays visible but is not durable, even after a
+// later flush.
 
 using SimGraph.Runtime.Disk;
 
@@ -15,7 +15,6 @@ internal sealed class MemoryDisk : IDisk
     private readonly SortedDictionary<string, MemoryInode> _durableNames = new(StringComparer.Ordinal);
     private readonly List<Action<SortedDictionary<string, MemoryInode>>> _pendingNames = [];
 
-    /// <summary>Calls made so far.</summary>
     public long Calls { get; private set; }
 
     public long Writes { get; private set; }
@@ -24,22 +23,23 @@ internal sealed class MemoryDisk : IDisk
 
     public int OpenFiles { get; private set; }
 
-    /// <summary>Number of the call (from 1) that fails once; 0 for none.</summary>
+    /// <summary>The 1-based number of the call that fails once; 0 for none.</summary>
     public long FailAt { get; set; }
 
-    /// <summary>What the call at <see cref="FailAt"/> fails with.</summary>
     public DiskError FailsWith { get; set; } = DiskError.InputOutput;
 
-    /// <summary>Number of the call (from 1) at which the machine dies: it and all later ones fail; 0 for never.</summary>
+    /// <summary>
+    /// The 1-based number of the call at which the machine crashes, failing that call and all later ones; 0 for no crash.
+    /// </summary>
     public long DieAt { get; set; }
 
-    /// <summary>Whether the call at <see cref="DieAt"/> still has its effect.</summary>
+    /// <summary>Whether the call at <see cref="DieAt"/> still takes effect.</summary>
     public bool DieAfterEffect { get; set; }
 
-    /// <summary>If set, a file flush waits for it.</summary>
+    /// <summary>If set, file flushes wait for this task.</summary>
     public TaskCompletionSource? FlushGate { get; set; }
 
-    /// <summary>Set when a flush waits at the gate.</summary>
+    /// <summary>Completes when a flush blocks on <see cref="FlushGate"/>.</summary>
     public TaskCompletionSource FlushEntered { get; set; } = NewSignal();
 
     public static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -70,7 +70,7 @@ internal sealed class MemoryDisk : IDisk
         }
     }
 
-    /// <summary>Puts a durable file.</summary>
+    /// <summary>Creates or replaces a file, durably.</summary>
     public void Put(string path, byte[] bytes)
     {
         lock (_gate)
@@ -88,7 +88,7 @@ internal sealed class MemoryDisk : IDisk
         }
     }
 
-    /// <summary>A copy of what is visible now, all of it durable.</summary>
+    /// <summary>Returns a copy in which all currently visible data is durable.</summary>
     public MemoryDisk Copy()
     {
         var copy = new MemoryDisk();
@@ -100,7 +100,7 @@ internal sealed class MemoryDisk : IDisk
         return copy;
     }
 
-    /// <summary>A new process on the same machine: faults are over, the page cache is still there.</summary>
+    /// <summary>Simulates a process restart: clears the injected faults and keeps the page cache.</summary>
     public MemoryDisk RestartProcess()
     {
         lock (_gate)
@@ -112,7 +112,7 @@ internal sealed class MemoryDisk : IDisk
     }
 
     /// <summary>
-    /// What a machine finds after power loss. <paramref name="keeps"/> decides for each unflushed sector, length and name.
+    /// Returns the disk after a power loss. <paramref name="keeps"/> decides whether each unflushed sector, length and name survives.
     /// </summary>
     public MemoryDisk LosePower(Func<bool> keeps)
     {
@@ -137,7 +137,7 @@ internal sealed class MemoryDisk : IDisk
         }
     }
 
-    /// <summary>Power loss in which of each unflushed write just the first <paramref name="bytes"/> bytes reached the disk.</summary>
+    /// <summary>Simulates a power loss that keeps only the first <paramref name="bytes"/> bytes of each unflushed write.</summary>
     public MemoryDisk LosePowerKeepingPrefix(int bytes)
     {
         lock (_gate)
@@ -320,7 +320,7 @@ internal sealed class MemoryDisk : IDisk
         {
             if (Calls == DieAt && DieAfterEffect && effect() is MemoryFile)
             {
-                // Nobody will ever hold it.
+                // The caller never receives this file, so it cannot close it.
                 OpenFiles--;
             }
 

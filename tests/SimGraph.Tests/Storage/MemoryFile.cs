@@ -2,7 +2,6 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Tests.Storage;
 
-/// <summary>An open file of a <see cref="MemoryDisk"/>.</summary>
 internal sealed class MemoryFile(MemoryDisk disk, string path, MemoryInode inode) : IFile
 {
     private bool _closed;

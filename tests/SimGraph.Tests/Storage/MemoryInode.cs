@@ -1,12 +1,12 @@
 namespace SimGraph.Tests.Storage;
 
-/// <summary>A file of a <see cref="MemoryDisk"/>, whatever its names. Guarded by the disk's lock.</summary>
+/// <summary>The contents of a <see cref="MemoryDisk"/> file, independent of its name. Guarded by the disk's lock.</summary>
 internal sealed class MemoryInode(byte[] bytes)
 {
     private readonly List<Change> _pending = [];
     private byte[] _durable = [.. bytes];
 
-    /// <summary>What a reader sees.</summary>
+    /// <summary>The visible contents, including unflushed changes.</summary>
     public byte[] Bytes { get; private set; } = [.. bytes];
 
     public void Write(long offset, byte[] bytes)
@@ -31,7 +31,7 @@ internal sealed class MemoryInode(byte[] bytes)
         _pending.Clear();
     }
 
-    /// <summary>A flush that failed: nobody remembers any more that these bytes are dirty.</summary>
+    /// <summary>Simulates a failed flush: the pending changes are marked clean without becoming durable.</summary>
     public void LosePendingSilently() => _pending.Clear();
 
     public byte[] AfterPowerLoss(Func<bool> keeps, int sectorBytes)

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage;
 
-/// <summary>A log, its platform and the scope that owns it. Disposal stops it and checks that nothing is left behind.</summary>
+/// <summary>A log with its platform and owning scope. Disposal stops the log and checks for leaked tasks and files.</summary>
 internal sealed class OpenedLog : IAsyncDisposable
 {
     private OpenedLog(StoragePlatform platform, TaskScope owner, WriteAheadLog log)

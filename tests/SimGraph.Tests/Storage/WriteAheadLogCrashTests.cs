@@ -1,4 +1,4 @@
-// The machine dies at every disk call of a life of the log, with every kind of remains; then the log is opened.
+// Crashes the machine at every disk call of the log, with every kind of surviving data, and then reopens the log.
 
 using SimGraph.Runtime.Disk;
 using SimGraph.Storage.Log;
@@ -27,7 +27,7 @@ public sealed class WriteAheadLogCrashTests
     [InlineData(false, true)]
     [InlineData(true, false)]
     [InlineData(true, true)]
-    public async Task After_power_loss_at_any_disk_call_all_that_was_acknowledged_is_there_and_nothing_else(bool afterEffect, bool zeros)
+    public async Task Power_loss_at_any_disk_call_preserves_acknowledged_batches_and_invents_nothing(bool afterEffect, bool zeros)
     {
         for (long call = 1; ; call++)
         {
@@ -50,7 +50,7 @@ public sealed class WriteAheadLogCrashTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task After_any_torn_prefix_of_the_write_in_flight_all_that_was_acknowledged_is_there_and_nothing_else(bool zeros)
+    public async Task Any_torn_write_preserves_acknowledged_batches_and_invents_nothing(bool zeros)
     {
         bool cut = false;
         bool removed = false;
@@ -149,8 +149,8 @@ public sealed class WriteAheadLogCrashTests
                 left = disk.LosePower(() => false);
             }
 
-            // The failed flush took the pages with it; recovery handed them out as durable, so they must be, and so must what is appended
-            // to them.
+            // The failed flush dropped the dirty pages. Recovery reported their data as durable, so it must survive power loss, as must
+            // later appends.
             await using OpenedLog again = await OpenedLog.OpenAsync(left, LogSample.SmallSegmentsOf(zeros));
             Assert.Equal(recovered, LogModel.Of(again.Recovered).Describe());
             await workload.AssertRecoversAsync(disk, $"failure of call {call}, restarted");
@@ -190,7 +190,7 @@ public sealed class WriteAheadLogCrashTests
     [InlineData(2, false)]
     [InlineData(3, true)]
     [InlineData(4, true)]
-    public async Task Of_appends_in_flight_together_a_prefix_survives_that_holds_all_acknowledged_ones(int seed, bool zeros)
+    public async Task A_crash_during_concurrent_appends_leaves_a_prefix_with_all_acknowledged_ones(int seed, bool zeros)
     {
         for (long call = zeros ? 8 : 7; call < 40; call++)
         {

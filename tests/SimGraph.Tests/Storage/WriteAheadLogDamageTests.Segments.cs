@@ -26,14 +26,12 @@ public sealed partial class WriteAheadLogDamageTests
         Assert.Contains("segment 2 is missing", refusal.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>
-    /// The last segment holds nothing but its head, so only what stands before the gap can tell whether something is missing.
-    /// </summary>
+    /// <summary>The last segment holds only its header, so only the entries before the gap can show whether data is missing.</summary>
     [Theory]
     [InlineData(12, 1, true)]
     [InlineData(11, 1, false)]
     [InlineData(11, 2, true)]
-    public async Task A_gap_before_an_empty_segment_is_no_damage_if_the_start_or_a_later_term_covers_what_stands_before_it(
+    public async Task A_gap_before_an_empty_segment_is_accepted_if_the_start_or_a_later_term_covers_the_earlier_entries(
         ulong start, ulong term, bool opens)
     {
         var disk = new MemoryDisk();
@@ -82,7 +80,7 @@ public sealed partial class WriteAheadLogDamageTests
     [Fact]
     public async Task A_segment_under_the_name_of_another_is_refused()
     {
-        (MemoryDisk disk, _, _) = await LiveAsync(LogSample.SmallSegments);
+        (MemoryDisk disk, _, _) = await WriteSampleAsync(LogSample.SmallSegments);
         disk.Put(Second, disk.Get(First));
         await Assert.ThrowsAsync<LogCorruptException>(() => OpenedLog.OpenAsync(disk, LogSample.SmallSegments));
     }
@@ -98,7 +96,7 @@ public sealed partial class WriteAheadLogDamageTests
             length = disk.Get(First).Length;
             await log.AppendAsync(LogSample.Entry(6, 1, "x"));
 
-            // Overwrites what is lost: nothing but the length tells.
+            // Overwrites the entry that will be lost, so only the segment length reveals the loss.
             await log.AppendAsync(LogSample.Entries(4, 8, 2));
         }
 
@@ -111,9 +109,9 @@ public sealed partial class WriteAheadLogDamageTests
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(39)]
-    public async Task A_last_segment_without_a_whole_header_is_removed_while_its_predecessor_exists(int bytes)
+    public async Task A_last_segment_with_an_incomplete_header_is_removed_if_its_predecessor_exists(int bytes)
     {
-        (MemoryDisk disk, List<LogModel> models, _) = await LiveAsync(LogSample.SmallSegments);
+        (MemoryDisk disk, List<LogModel> models, _) = await WriteSampleAsync(LogSample.SmallSegments);
         string torn = $"wal/wal-{disk.Paths.Count + 1:D16}.log";
         disk.Put(torn, disk.Get(First)[..bytes]);
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, LogSample.SmallSegments))

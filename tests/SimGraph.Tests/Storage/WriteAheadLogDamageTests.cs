@@ -10,7 +10,7 @@ public sealed partial class WriteAheadLogDamageTests
     private const string First = "wal/wal-0000000000000001.log";
     private const string Second = "wal/wal-0000000000000002.log";
 
-    private static async Task<(MemoryDisk Disk, List<LogModel> Models, long LastBatchStart)> LiveAsync(WriteAheadLogOptions options)
+    private static async Task<(MemoryDisk Disk, List<LogModel> Models, long LastBatchStart)> WriteSampleAsync(WriteAheadLogOptions options)
     {
         var disk = new MemoryDisk();
         var models = new List<LogModel> { LogModel.Empty };
@@ -23,7 +23,7 @@ public sealed partial class WriteAheadLogDamageTests
             await log.AppendAsync(batch);
             models.Add(models[^1].After(batch));
 
-            // Behind the bytes that were there or, in a new segment, behind its head.
+            // The batch starts at the previous end of the file or, in a new segment, after the header.
             lastBatchStart = path == disk.Paths[^1] ? length : BinaryPrimitives.ReadInt32LittleEndian(disk.Get(disk.Paths[^1]).AsSpan(12));
         }
 
@@ -31,7 +31,7 @@ public sealed partial class WriteAheadLogDamageTests
     }
 
     [Fact]
-    public async Task A_record_without_payload_at_the_end_of_the_file_shows_that_what_is_damaged_before_it_was_durable()
+    public async Task An_empty_record_at_the_end_of_the_file_proves_that_earlier_damaged_data_was_durable()
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, LogSample.NoZeros))
@@ -51,7 +51,7 @@ public sealed partial class WriteAheadLogDamageTests
     {
         for (long call = 1; ; call++)
         {
-            (MemoryDisk disk, List<LogModel> models, _) = await LiveAsync(LogSample.NoZeros);
+            (MemoryDisk disk, List<LogModel> models, _) = await WriteSampleAsync(LogSample.NoZeros);
             disk.Put(First, [.. disk.Get(First), .. Enumerable.Repeat((byte)0xA5, 4000)]);
             disk.FailAt = disk.Calls + call;
             bool failed = await Record.ExceptionAsync(async () =>
@@ -59,7 +59,7 @@ public sealed partial class WriteAheadLogDamageTests
                 await using OpenedLog log = await OpenedLog.OpenAsync(disk, LogSample.NoZeros);
             }) is not null;
 
-            // The next process sees what the one before has cut, durable or not.
+            // The next process sees the truncation by the previous one, whether or not it is durable.
             LogModel model = models[^1];
             await using (OpenedLog next = await OpenedLog.OpenAsync(disk.RestartProcess(), LogSample.NoZeros))
             {
@@ -84,7 +84,7 @@ public sealed partial class WriteAheadLogDamageTests
     public async Task A_flipped_byte_is_refused_unless_it_lies_in_the_last_batch_which_looks_like_a_torn_tail(bool smallSegments)
     {
         WriteAheadLogOptions options = smallSegments ? LogSample.SmallSegments : LogSample.NoZeros;
-        (MemoryDisk disk, List<LogModel> models, long lastBatchStart) = await LiveAsync(options);
+        (MemoryDisk disk, List<LogModel> models, long lastBatchStart) = await WriteSampleAsync(options);
         Assert.Equal(smallSegments, disk.Paths.Count > 1);
         string[] lastBatch = [.. models[^2].Steps(LogSample.Life[^1]).Prepend(models[^2]).SkipLast(1).Select(model => model.Describe())];
         int cuts = 0;
@@ -125,9 +125,9 @@ public sealed partial class WriteAheadLogDamageTests
     [InlineData(39)]
     [InlineData(4096)]
     [InlineData(200_000)]
-    public async Task A_tail_of_zeros_is_cut_and_the_next_append_lands_right_behind_the_last_record(int zeros)
+    public async Task A_tail_of_zeros_is_truncated_and_the_next_append_directly_follows_the_last_record(int zeros)
     {
-        (MemoryDisk disk, List<LogModel> models, _) = await LiveAsync(LogSample.NoZeros);
+        (MemoryDisk disk, List<LogModel> models, _) = await WriteSampleAsync(LogSample.NoZeros);
         byte[] bytes = disk.Get(First);
         disk.Put(First, [.. bytes, .. new byte[zeros]]);
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk))
@@ -158,7 +158,7 @@ public sealed partial class WriteAheadLogDamageTests
         byte[] head = disk.Get(newest)[..BitConverter.ToInt32(disk.Get(newest), 12)];
         for (int offset = 0; offset < head.Length; offset++)
         {
-            // What remains when just the head was ever written, with one byte of it damaged.
+            // Simulates a segment that holds only its header, with one byte damaged.
             byte[] damaged = [.. head];
             damaged[offset] ^= 1;
             await Assert.ThrowsAsync<LogCorruptException>(() => OpenedLog.OpenAsync(MemoryDisk.Holding(newest, damaged)));
@@ -168,7 +168,7 @@ public sealed partial class WriteAheadLogDamageTests
     [Theory]
     [InlineData(0, true)]
     [InlineData(7, false)]
-    public async Task Zeros_behind_a_sealed_segment_are_what_a_lost_cut_leaves_and_anything_else_is_damage(byte behind, bool opens)
+    public async Task Trailing_zeros_in_a_sealed_segment_are_accepted_as_a_lost_truncation_but_other_bytes_are_not(byte lastByte, bool opens)
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, LogSample.SmallSegmentsOf(zeros: true)))
@@ -180,7 +180,7 @@ public sealed partial class WriteAheadLogDamageTests
         }
 
         string sealedFirst = disk.Paths[0];
-        byte[] longer = [.. disk.Get(sealedFirst), .. new byte[99], behind];
+        byte[] longer = [.. disk.Get(sealedFirst), .. new byte[99], lastByte];
         disk.Put(sealedFirst, longer);
         if (opens)
         {
@@ -211,10 +211,10 @@ public sealed partial class WriteAheadLogDamageTests
     [InlineData(int.MaxValue)]
     [InlineData(-1)]
     [InlineData(1 << 24)]
-    public async Task A_length_is_never_trusted_with_memory(int length)
+    public async Task A_false_record_length_causes_no_large_allocation(int length)
     {
-        // A header with a valid checksum over a false length: what no crash can make, but a defect could.
-        byte[] file = (await LiveAsync(LogSample.NoZeros)).Disk.Get(First)[..80];
+        // A header with a false length and a valid checksum. A crash cannot produce this, but a bug could.
+        byte[] file = (await WriteSampleAsync(LogSample.NoZeros)).Disk.Get(First)[..80];
         BinaryPrimitives.WriteInt32LittleEndian(file.AsSpan(44), length);
         uint crc = uint.MaxValue;
         foreach (byte value in (byte[])[1, 0, 0, 0, 0, 0, 0, 0, .. file[44..80]])
@@ -240,9 +240,9 @@ public sealed partial class WriteAheadLogDamageTests
     }
 
     [Fact]
-    public async Task Mutated_and_random_segments_are_opened_or_refused_and_nothing_else()
+    public async Task Mutated_and_random_segments_are_opened_or_refused_as_corrupt()
     {
-        (MemoryDisk disk, _, _) = await LiveAsync(LogSample.SmallSegments);
+        (MemoryDisk disk, _, _) = await WriteSampleAsync(LogSample.SmallSegments);
         var random = new Random(7);
         int refused = 0;
         for (int round = 0; round < 3000; round++)

@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Storage;
 public sealed class WriteAheadLogStopTests
 {
     [Fact]
-    public async Task What_was_accepted_before_stop_is_flushed_and_nothing_after()
+    public async Task Only_appends_accepted_before_stop_are_flushed()
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk))
@@ -31,7 +31,7 @@ public sealed class WriteAheadLogStopTests
     }
 
     [Fact]
-    public async Task Who_waits_for_room_when_the_log_stops_is_refused()
+    public async Task An_append_waiting_for_queue_space_is_refused_when_the_log_stops()
     {
         var disk = new MemoryDisk();
         await using OpenedLog log = await OpenedLog.OpenAsync(disk, new WriteAheadLogOptions { QueueLengthMax = 1 });
@@ -67,7 +67,7 @@ public sealed class WriteAheadLogStopTests
     }
 
     [Fact]
-    public async Task Racing_with_stop_every_append_ends_and_just_the_successful_ones_are_there()
+    public async Task Appends_racing_with_stop_all_complete_and_only_successful_ones_are_stored()
     {
         for (int round = 0; round < 30; round++)
         {
@@ -135,7 +135,7 @@ public sealed class WriteAheadLogStopTests
     }
 
     [Fact]
-    public async Task A_failing_flush_fails_everyone_in_the_batch_and_behind_it()
+    public async Task A_failed_flush_fails_all_appends_in_its_batch_and_all_later_ones()
     {
         var disk = new MemoryDisk();
         await using OpenedLog log = await OpenedLog.OpenAsync(disk, new WriteAheadLogOptions { QueueLengthMax = 5 });

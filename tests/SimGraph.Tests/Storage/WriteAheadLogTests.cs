@@ -22,7 +22,7 @@ public sealed class WriteAheadLogTests
     [InlineData(true, false)]
     [InlineData(false, true)]
     [InlineData(true, true)]
-    public async Task After_every_batch_a_reopened_log_says_what_the_model_says(bool smallSegments, bool rollEarly)
+    public async Task After_every_batch_a_reopened_log_matches_the_model(bool smallSegments, bool rollEarly)
     {
         WriteAheadLogOptions options = smallSegments ? LogSample.SmallSegments : new WriteAheadLogOptions();
         string[] buggified = rollEarly ? ["wal.roll-early", "wal.batch-of-one"] : [];
@@ -42,7 +42,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Fact]
-    public async Task A_life_on_the_real_disk_is_recovered()
+    public async Task A_log_on_the_real_disk_is_recovered()
     {
         string root = Directory.CreateTempSubdirectory("simgraph-wal-").FullName;
         try
@@ -68,7 +68,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Fact]
-    public async Task A_full_segment_is_followed_by_the_next_and_the_probe_says_so()
+    public async Task A_full_segment_rolls_over_and_triggers_the_probe()
     {
         var disk = new MemoryDisk();
         await using OpenedLog log = await OpenedLog.OpenAsync(disk, LogSample.SmallSegments);
@@ -80,7 +80,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Fact]
-    public async Task Every_start_position_before_the_present_one_changes_nothing()
+    public async Task A_start_position_at_or_before_the_current_one_changes_nothing()
     {
         var disk = new MemoryDisk();
         LogBatch[] batches =
@@ -104,7 +104,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Fact]
-    public async Task A_start_with_another_term_than_the_entry_forgets_all_entries()
+    public async Task A_start_whose_term_differs_from_its_entry_discards_all_entries()
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk))
@@ -118,7 +118,7 @@ public sealed class WriteAheadLogTests
         Assert.Equal([6UL], again.Recovered.Entries.Select(entry => entry.Index));
     }
 
-    public static TheoryData<string, LogBatch> Unfit => new()
+    public static TheoryData<string, LogBatch> InvalidBatches => new()
     {
         { "gap", LogSample.Batch(null, null, LogSample.Entry(12)) },
         { "start", LogSample.Batch(null, null, LogSample.Entry(5)) },
@@ -130,7 +130,7 @@ public sealed class WriteAheadLogTests
     };
 
     [Theory]
-    [MemberData(nameof(Unfit), DisableDiscoveryEnumeration = true)]
+    [MemberData(nameof(InvalidBatches), DisableDiscoveryEnumeration = true)]
     public async Task A_batch_that_could_not_be_read_back_is_refused_and_leaves_no_trace(string reason, LogBatch batch)
     {
         var options = new WriteAheadLogOptions { RecordBytesMax = 100, StateBytesMax = 50 };
@@ -162,7 +162,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Fact]
-    public async Task What_queues_up_behind_a_flush_becomes_one_write_and_one_flush()
+    public async Task Appends_queued_during_a_flush_share_one_write_and_one_flush()
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk))
@@ -187,7 +187,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Fact]
-    public async Task Callers_who_wait_for_room_are_served_in_the_order_of_their_calls()
+    public async Task Appends_waiting_for_queue_space_are_served_in_call_order()
     {
         var disk = new MemoryDisk();
         await using OpenedLog log = await OpenedLog.OpenAsync(disk, new WriteAheadLogOptions { QueueLengthMax = 2 });
@@ -218,7 +218,7 @@ public sealed class WriteAheadLogTests
     }
 
     [Fact]
-    public async Task Cancellation_ends_the_wait_for_room_and_nothing_else()
+    public async Task Cancellation_only_affects_appends_that_are_not_yet_queued()
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, new WriteAheadLogOptions { QueueLengthMax = 1 }))
@@ -229,15 +229,15 @@ public sealed class WriteAheadLogTests
             await disk.FlushEntered.Task;
             Task queued = log.Log.AppendAsync(LogSample.Batch(null, null, LogSample.Entry(2)), cancellation.Token);
             Task waiting = log.Log.AppendAsync(LogSample.Batch(null, null, LogSample.Entry(3, 1, "cancelled")), cancellation.Token);
-            Task behind = log.AppendAsync(LogSample.Entry(3, 1, "taken"));
+            Task next = log.AppendAsync(LogSample.Entry(3, 1, "taken"));
             await cancellation.CancelAsync();
-            OperationCanceledException givenUp = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
-            Assert.Equal(cancellation.Token, givenUp.CancellationToken);
+            OperationCanceledException cancelledWait = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+            Assert.Equal(cancellation.Token, cancelledWait.CancellationToken);
             OperationCanceledException late = await Assert.ThrowsAnyAsync<OperationCanceledException>(
                 () => log.Log.AppendAsync(LogSample.Batch("late"), cancellation.Token));
             Assert.Equal(cancellation.Token, late.CancellationToken);
             gate.SetResult();
-            await Task.WhenAll([flushing, queued, behind]);
+            await Task.WhenAll([flushing, queued, next]);
         }
 
         await using OpenedLog again = await OpenedLog.OpenAsync(disk);

@@ -32,7 +32,7 @@ public sealed class WriteAheadLogTruncationTests
         MemoryDisk disk = await FilledAsync(
             log => log.AppendAsync(LogSample.Batch(null, new LogPosition(20, 1))), log => TruncateAsync(log, 20));
 
-        // A segment was begun, so that the start stands in a head, before the older ones went.
+        // Before deleting the older segments, the log began a new one whose header records the start.
         Assert.InRange(disk.Paths.Count, 2, before - 2);
         string newest = disk.Paths[^1];
         byte[] damaged = disk.Get(newest);
@@ -46,7 +46,7 @@ public sealed class WriteAheadLogTruncationTests
     }
 
     [Fact]
-    public async Task Nothing_is_deleted_that_no_durable_start_covers()
+    public async Task Segments_that_no_durable_start_covers_are_kept()
     {
         int before = (await FilledAsync()).Paths.Count;
         MemoryDisk disk = await FilledAsync(log => TruncateAsync(log, 30));
@@ -84,7 +84,7 @@ public sealed class WriteAheadLogTruncationTests
     }
 
     [Fact]
-    public async Task The_segment_that_is_written_stays_even_if_all_is_covered()
+    public async Task The_active_segment_is_kept_even_if_the_start_covers_all_entries()
     {
         MemoryDisk disk = await FilledAsync(
             log => log.AppendAsync(LogSample.Batch(null, new LogPosition(100, 2))), log => TruncateAsync(log, 100));
@@ -95,9 +95,9 @@ public sealed class WriteAheadLogTruncationTests
     }
 
     [Fact]
-    public async Task A_start_whose_entry_went_with_its_segment_does_not_forget_the_entries_behind_it()
+    public async Task A_start_whose_entry_was_deleted_with_its_segment_keeps_the_later_entries()
     {
-        // The start stands behind entries of a later segment; the entry that it names lies in one that is deleted.
+        // The start record follows entries of a later segment, while the entry that it refers to is in a deleted segment.
         ulong covered = 0;
         MemoryDisk disk = await FilledAsync();
         for (ulong index = 1; index < 30; index++)
@@ -116,7 +116,7 @@ public sealed class WriteAheadLogTruncationTests
     }
 
     [Fact]
-    public async Task A_segment_whose_entries_were_all_overwritten_later_may_go()
+    public async Task A_segment_whose_entries_were_all_overwritten_can_be_deleted()
     {
         MemoryDisk disk = await FilledAsync(
             log => log.AppendAsync(LogSample.Entries(2, 12, 2)),
@@ -160,7 +160,7 @@ public sealed class WriteAheadLogTruncationTests
     }
 
     [Fact]
-    public async Task A_log_goes_on_after_truncation_and_reopening()
+    public async Task A_log_accepts_appends_after_truncation_and_reopening()
     {
         MemoryDisk disk = await FilledAsync(
             log => log.AppendAsync(LogSample.Batch(null, new LogPosition(20, 1))), log => TruncateAsync(log, 20));

@@ -1,4 +1,4 @@
-// The machine dies at every disk call of a life of the log, with every kind of remains; then the log is opened.
+// Crashes the machine at every disk call of the audit log, with every kind of surviving data, and then reopens the log.
 
 using SimGraph.Storage.Audit;
 using Xunit;
@@ -16,16 +16,16 @@ public sealed class AuditCrashTests
         return () => random.Next(2) == 0;
     }
 
-    /// <summary>Two lives of the log with batches of one and of more. Returns how many events were acknowledged.</summary>
-    private static async Task<(int Acknowledged, bool Completed)> LiveAsync(MemoryDisk disk)
+    /// <summary>Runs the log twice, with batches of one or more events. Returns how many events were acknowledged.</summary>
+    private static async Task<(int Acknowledged, bool Completed)> RunTwiceAsync(MemoryDisk disk)
     {
         int acknowledged = 0;
         try
         {
-            for (int life = 0; life < 2; life++)
+            for (int run = 0; run < 2; run++)
             {
                 await using OpenedAudit log = await OpenedAudit.OpenAsync(disk, Options);
-                int last = life == 0 ? 9 : Events;
+                int last = run == 0 ? 9 : Events;
                 while (acknowledged < last)
                 {
                     Task<AuditPosition>[] batch =
@@ -40,7 +40,7 @@ public sealed class AuditCrashTests
                         }
                         catch (AuditException)
                         {
-                            await GoOnAsync(log);
+                            await KeepAppendingAsync(log);
                             throw;
                         }
 
@@ -59,8 +59,8 @@ public sealed class AuditCrashTests
         }
     }
 
-    // Whoever does not hear that the log has failed must not be able to damage it.
-    private static async Task GoOnAsync(OpenedAudit log)
+    // A caller that ignores the failure and keeps appending must not be able to damage the log.
+    private static async Task KeepAppendingAsync(OpenedAudit log)
     {
         for (int i = 0; i < 2; i++)
         {
@@ -100,7 +100,7 @@ public sealed class AuditCrashTests
         int[] numbers = await log.ReadNumbersAsync();
         int last = (int)check.LastSequence;
 
-        // Retention may have gone on between the two.
+        // Retention may have removed files between the verification and the read.
         Assert.Equal(Enumerable.Range(last + 1 - numbers.Length, numbers.Length), numbers);
         Assert.True(last + 1 - numbers.Length >= (int)check.FirstSequence, because);
         Assert.True(last >= acknowledged && last <= Events + 2, $"{because}: {acknowledged} were acknowledged, the last one is {last}");
@@ -110,12 +110,12 @@ public sealed class AuditCrashTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task After_power_loss_at_any_disk_call_all_that_was_acknowledged_is_there_in_order(bool afterEffect)
+    public async Task After_power_loss_at_any_disk_call_all_acknowledged_events_survive_in_order(bool afterEffect)
     {
         for (long call = 1; ; call++)
         {
             var disk = new MemoryDisk { DieAt = call, DieAfterEffect = afterEffect };
-            (int acknowledged, bool completed) = await LiveAsync(disk);
+            (int acknowledged, bool completed) = await RunTwiceAsync(disk);
             await AssertRecoversAsync(disk.LosePower(() => false), acknowledged, $"call {call}, nothing kept");
             await AssertRecoversAsync(disk.LosePower(() => true), acknowledged, $"call {call}, all kept");
             for (int seed = 0; seed < 4; seed++)
@@ -133,7 +133,7 @@ public sealed class AuditCrashTests
     }
 
     [Fact]
-    public async Task What_a_rotation_left_without_lines_is_not_in_the_way_of_later_ones()
+    public async Task An_empty_file_left_by_a_rotation_does_not_block_later_rotations()
     {
         var disk = new MemoryDisk();
         await using (OpenedAudit log = await OpenedAudit.OpenAsync(disk))
@@ -141,7 +141,7 @@ public sealed class AuditCrashTests
             await log.AppendAsync(1, 2);
         }
 
-        // What is left of a rotation when the power fails before the first line of the new file.
+        // A rotation leaves an empty file if the power fails before the first line is written.
         disk.Put($"audit/{AuditFileName.Of(3, compressed: false)}", []);
         await using (OpenedAudit log = await OpenedAudit.OpenAsync(disk))
         {
@@ -157,7 +157,7 @@ public sealed class AuditCrashTests
         for (long call = 1; ; call++)
         {
             var disk = new MemoryDisk { FailAt = call };
-            (int acknowledged, bool completed) = await LiveAsync(disk);
+            (int acknowledged, bool completed) = await RunTwiceAsync(disk);
 
             // First a new process on the same machine, which sees what was never made durable; then the power fails.
             await AssertRecoversAsync(disk.RestartProcess(), acknowledged, $"failure of call {call}");
@@ -175,7 +175,7 @@ public sealed class AuditCrashTests
         for (long call = 1; call < 90; call += 4)
         {
             var disk = new MemoryDisk { DieAt = call, DieAfterEffect = true };
-            (int acknowledged, _) = await LiveAsync(disk);
+            (int acknowledged, _) = await RunTwiceAsync(disk);
             for (long second = 1; ; second++)
             {
                 MemoryDisk recovering = disk.LosePower(Coin((int)call));

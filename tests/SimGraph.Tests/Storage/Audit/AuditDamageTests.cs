@@ -9,7 +9,7 @@ public sealed class AuditDamageTests
 {
     private static readonly AuditOptions Options = AuditSample.SmallFiles with { RetentionAge = null };
 
-    /// <summary>Three files with three lines each, one flush for each line; the first one or two compressed, or none.</summary>
+    /// <summary>Writes three files of three lines each, with one flush per line. Optionally compresses the first two files.</summary>
     private static async Task<MemoryDisk> FilledAsync(bool compress)
     {
         var disk = new MemoryDisk();
@@ -63,7 +63,7 @@ public sealed class AuditDamageTests
     [InlineData("\"ip\":\"10.0.0.1\"", "\"ip\":10", false)]
     [InlineData("\"severity\":", "\"grade\":", false)]
     [InlineData("\"details\":", "\"outcome\":", false)]
-    public async Task A_line_that_no_log_writes_is_refused_although_its_hash_holds(string written, string forged, bool isGood)
+    public async Task A_malformed_line_is_refused_even_if_its_hash_is_valid(string written, string forged, bool isGood)
     {
         var disk = new MemoryDisk();
         await using (OpenedAudit log = await OpenedAudit.OpenAsync(disk, Options))
@@ -162,7 +162,7 @@ public sealed class AuditDamageTests
     }
 
     [Fact]
-    public async Task A_chain_that_was_forged_from_some_line_on_has_another_end()
+    public async Task A_chain_with_a_forged_event_ends_in_a_different_hash()
     {
         var first = new MemoryDisk();
         AuditPosition honest;
@@ -180,7 +180,7 @@ public sealed class AuditDamageTests
     }
 
     [Fact]
-    public async Task A_torn_last_batch_of_any_length_is_cut_and_the_chain_goes_on_where_it_was()
+    public async Task A_torn_last_batch_of_any_length_is_truncated_and_the_chain_continues()
     {
         var disk = new MemoryDisk();
         int durable;
@@ -197,17 +197,17 @@ public sealed class AuditDamageTests
             await Task.WhenAll([third, .. batch]);
         }
 
-        byte[] whole = disk.Get(AuditSample.PathOf(1));
-        for (int length = durable; length <= whole.Length; length++)
+        byte[] complete = disk.Get(AuditSample.PathOf(1));
+        for (int length = durable; length <= complete.Length; length++)
         {
-            foreach (byte[] left in (byte[][])[whole[..length], [.. whole[..length], .. new byte[whole.Length - length]]])
+            foreach (byte[] left in (byte[][])[complete[..length], [.. complete[..length], .. new byte[complete.Length - length]]])
             {
                 MemoryDisk torn = disk.Copy();
                 torn.Put(AuditSample.PathOf(1), left);
                 await using OpenedAudit log = await OpenedAudit.OpenAsync(torn);
                 int[] kept = await log.ReadNumbersAsync();
                 Assert.Equal(Enumerable.Range(1, kept.Length), kept);
-                Assert.Equal(whole.AsSpan(0, length).Count((byte)'\n'), kept.Length);
+                Assert.Equal(complete.AsSpan(0, length).Count((byte)'\n'), kept.Length);
                 await log.AppendAsync(kept.Length + 1);
                 await log.AssertSoundAsync((ulong)kept.Length + 1);
             }
@@ -215,7 +215,7 @@ public sealed class AuditDamageTests
     }
 
     [Fact]
-    public async Task Damage_in_front_of_a_later_batch_is_refused_and_changes_nothing()
+    public async Task Damage_before_a_later_batch_is_refused_and_changes_nothing()
     {
         MemoryDisk filled = await FilledAsync(compress: false);
         string path = AuditSample.PathOf(7);
@@ -250,7 +250,7 @@ public sealed class AuditDamageTests
     }
 
     [Fact]
-    public async Task Foreign_files_are_left_alone_and_empty_files_say_nothing()
+    public async Task Unrelated_files_are_left_alone_and_empty_files_are_ignored()
     {
         MemoryDisk disk = await FilledAsync(compress: false);
         disk.Put("audit/readme.txt", [1]);
@@ -266,7 +266,7 @@ public sealed class AuditDamageTests
     }
 
     [Property(MaxTest = 300)]
-    public async Task Random_bytes_as_files_of_the_log_are_an_error_or_a_torn_tail_and_nothing_worse(
+    public async Task Random_log_files_cause_at_most_an_error_or_a_torn_tail(
         byte[] newest, byte[] older, byte[] anchor, bool compressed)
     {
         var disk = new MemoryDisk();
@@ -277,11 +277,11 @@ public sealed class AuditDamageTests
             disk.Put("audit/audit-anchor.json", anchor);
         }
 
-        await OpenWhateverAsync(disk);
+        await OpenAllowingCorruptionAsync(disk);
     }
 
     [Property(MaxTest = 300)]
-    public async Task Mutated_files_of_the_log_are_an_error_or_a_torn_tail_and_nothing_worse(
+    public async Task Mutated_log_files_cause_at_most_an_error_or_a_torn_tail(
         bool compress, (int Where, byte What, int Kind)[] edits)
     {
         MemoryDisk disk = await FilledAsync(compress);
@@ -300,14 +300,14 @@ public sealed class AuditDamageTests
             });
         }
 
-        await OpenWhateverAsync(disk);
+        await OpenAllowingCorruptionAsync(disk);
     }
 
     [Theory]
     [InlineData("{\"seq\":", "")]
     [InlineData("{\"seq\":", "\n")]
     [InlineData("\n", "")]
-    public async Task Megabytes_of_line_markers_are_cut_off_with_few_reads_and_no_allocation_for_each(string marker, string end)
+    public async Task Megabytes_of_line_markers_are_truncated_with_few_reads_and_no_allocation_per_marker(string marker, string end)
     {
         const int Bytes = 4_200_000;
         MemoryDisk disk = MemoryDisk.Holding(
@@ -315,16 +315,16 @@ public sealed class AuditDamageTests
         long allocated = await AllocatedBytes.OfAsync(async () =>
         {
             Assert.Equal(1, (await CheckAsync(disk))?.Line);
-            await OpenWhateverAsync(disk);
+            await OpenAllowingCorruptionAsync(disk);
         });
 
-        // Counts instead of a time: an object or a read for each marker would exceed them.
+        // Checks counts instead of elapsed time: one allocation or read per marker would exceed these bounds.
         Assert.InRange(allocated, 0, 4 * Bytes);
         Assert.InRange(disk.Calls, 1, 200);
         Assert.Null(await CheckAsync(disk));
     }
 
-    private static async Task OpenWhateverAsync(MemoryDisk disk)
+    private static async Task OpenAllowingCorruptionAsync(MemoryDisk disk)
     {
         await CheckAsync(disk);
         try

@@ -23,9 +23,9 @@ public sealed class AuditExportTests
         await log.Log.ExportAsync(
             filter ?? AuditFilter.All,
             format,
-            (piece, _) =>
+            (chunk, _) =>
             {
-                target.Write(piece.Span);
+                target.Write(chunk.Span);
                 return ValueTask.CompletedTask;
             },
             CancellationToken.None);
@@ -52,11 +52,11 @@ public sealed class AuditExportTests
     }
 
     [Fact]
-    public async Task Whoever_takes_the_pieces_is_told_when_to_give_up()
+    public async Task The_chunk_callback_receives_the_cancellation_token()
     {
         await using OpenedAudit log = await OpenedAudit.OpenAsync(new MemoryDisk());
         await log.AppendAsync(1, 600);
-        using var giveUp = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         var tokens = new List<CancellationToken>();
         await log.Log.ExportAsync(
             AuditFilter.All,
@@ -66,9 +66,9 @@ public sealed class AuditExportTests
                 tokens.Add(token);
                 return ValueTask.CompletedTask;
             },
-            giveUp.Token);
-        Assert.True(tokens.Count > 1, $"{tokens.Count} pieces");
-        Assert.All(tokens, token => Assert.Equal(giveUp.Token, token));
+            cancellation.Token);
+        Assert.True(tokens.Count > 1, $"{tokens.Count} chunks");
+        Assert.All(tokens, token => Assert.Equal(cancellation.Token, token));
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public sealed class AuditExportTests
     }
 
     [Fact]
-    public async Task CSV_marks_what_a_spreadsheet_takes_for_a_formula_and_nothing_else()
+    public async Task CSV_marks_exactly_the_fields_that_a_spreadsheet_treats_as_formulas()
     {
         const string Formulas = "=+-@\t\r\n\uFF1D\uFF0B\uFF0D\uFF20";
         const string Neighbours = "<>*,.?A\v\f\u000E\b\uFF1C\uFF1E\uFF0A\uFF0C\uFF0E\uFF1F\uFF21 '0";
@@ -112,7 +112,7 @@ public sealed class AuditExportTests
     }
 
     [Fact]
-    public async Task Syslog_messages_follow_RFC_5424_one_in_a_line()
+    public async Task Syslog_messages_follow_RFC_5424_one_per_line()
     {
         var disk = new MemoryDisk();
         await using OpenedAudit log = await OpenedAudit.OpenAsync(disk);
@@ -135,7 +135,7 @@ public sealed class AuditExportTests
         await Assert.ThrowsAnyAsync<ArgumentException>(() => ExportAsync(log, (AuditExportFormat)9));
     }
 
-    // RFC 4180, section 2, read strictly.
+    // A strict parser for RFC 4180, section 2.
     private static List<string[]> ParseCsv(string text)
     {
         var rows = new List<string[]>();

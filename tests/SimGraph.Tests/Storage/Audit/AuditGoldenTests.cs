@@ -4,8 +4,8 @@ using Xunit;
 namespace SimGraph.Tests.Storage.Audit;
 
 /// <summary>
-/// Version 1 of the format, as files that must stay readable: a compressed file, the newest file, and the anchor of a chain whose
-/// beginning was removed. UPDATE_GOLDEN=1 writes them again.
+/// Golden files of format version 1 that must stay readable: a compressed file, the newest file, and the anchor of a chain whose beginning
+/// was removed. UPDATE_GOLDEN=1 regenerates them.
 /// </summary>
 public sealed class AuditGoldenTests
 {

@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Storage.Audit;
 public sealed class AuditLogTests
 {
     [Fact]
-    public async Task What_was_acknowledged_is_read_back_in_order_also_after_power_loss()
+    public async Task Acknowledged_events_are_read_back_in_order_even_after_power_loss()
     {
         var disk = new MemoryDisk();
         var positions = new List<AuditPosition>();
@@ -41,7 +41,7 @@ public sealed class AuditLogTests
     }
 
     [Fact]
-    public async Task The_chain_can_be_checked_by_anyone_who_knows_SHA_256()
+    public async Task The_chain_can_be_verified_with_plain_SHA_256()
     {
         var disk = new MemoryDisk();
         await using (OpenedAudit log = await OpenedAudit.OpenAsync(disk))
@@ -63,16 +63,16 @@ public sealed class AuditLogTests
     }
 
     [Fact]
-    public async Task Numbers_and_chain_go_on_across_restarts_files_and_days()
+    public async Task Sequence_numbers_and_the_chain_continue_across_restarts_files_and_days()
     {
         var disk = new MemoryDisk();
         var clock = new ManualClock();
-        for (int life = 0; life < 6; life++)
+        for (int run = 0; run < 6; run++)
         {
             await using OpenedAudit log = await OpenedAudit.OpenAsync(disk, AuditSample.SmallFiles, clock);
-            await log.AppendAsync((life * 5) + 1, (life * 5) + 5);
-            await log.AssertSoundAsync(((ulong)life * 5) + 5);
-            clock.Pass(TimeSpan.FromDays(life));
+            await log.AppendAsync((run * 5) + 1, (run * 5) + 5);
+            await log.AssertSoundAsync(((ulong)run * 5) + 5);
+            clock.Pass(TimeSpan.FromDays(run));
         }
 
         AuditVerification found = await AuditLog.VerifyFolderAsync(disk, "audit", CancellationToken.None);
@@ -101,7 +101,7 @@ public sealed class AuditLogTests
     }
 
     [Fact]
-    public async Task What_is_not_durable_is_not_shown()
+    public async Task Events_are_not_visible_until_they_are_durable()
     {
         var disk = new MemoryDisk();
         await using OpenedAudit log = await OpenedAudit.OpenAsync(disk);
@@ -116,7 +116,7 @@ public sealed class AuditLogTests
     }
 
     [Fact]
-    public async Task An_event_that_is_incomplete_too_large_or_no_Unicode_is_refused_and_the_log_goes_on()
+    public async Task An_incomplete_oversized_or_invalid_Unicode_event_is_refused_and_the_log_continues()
     {
         var disk = new MemoryDisk();
         await using OpenedAudit log = await OpenedAudit.OpenAsync(disk, new AuditOptions { EventBytesMax = 512, BatchBytesMax = 512 });
@@ -142,7 +142,7 @@ public sealed class AuditLogTests
     }
 
     [Fact]
-    public async Task Queries_filter_and_stop_when_told()
+    public async Task Queries_filter_events_and_stop_on_request()
     {
         var disk = new MemoryDisk();
         var clock = new ManualClock();

@@ -1,5 +1,5 @@
-// The specification of the log is a list: what was acknowledged, in order. Nothing that clocks, rotation, compression, restarts and power
-// loss do changes it.
+// The model of the log is the ordered list of acknowledged events. Clock changes, rotation, compression, restarts and power loss must not
+// change it.
 
 using System.Collections.Immutable;
 using FsCheck.Xunit;
@@ -12,9 +12,9 @@ public sealed class AuditProperties
 {
     private static readonly AuditOptions Options = AuditSample.SmallFiles with { FileBytesMax = 1500, RetentionAge = null };
 
-    // Each byte of the script is one step: its low bits say what, its high bits how much. Arrays of bytes shrink well.
+    // Each byte of the script is one step: the low bits select the action, the high bits the amount. Byte arrays shrink well.
     [Property(MaxTest = 150)]
-    public async Task Whatever_clocks_rotations_restarts_and_power_losses_do_the_log_is_the_list_of_acknowledged_events(byte[] script)
+    public async Task The_log_equals_the_acknowledged_events_despite_clock_jumps_rotations_restarts_and_power_loss(byte[] script)
     {
         var disk = new MemoryDisk();
         var clock = new ManualClock();
@@ -24,21 +24,21 @@ public sealed class AuditProperties
         {
             foreach (byte step in script)
             {
-                int much = step >> 3;
+                int amount = step >> 3;
                 switch (step & 7)
                 {
                     case 0:
                         await log.DisposeAsync();
-                        disk = much % 3 == 0 ? disk.LosePower(() => false) : disk;
+                        disk = amount % 3 == 0 ? disk.LosePower(() => false) : disk;
                         log = await OpenedAudit.OpenAsync(
-                            disk, Options, clock, much % 4 == 0 ? ["audit.rotate-early"] : much % 4 == 1 ? ["audit.batch-of-one"] : []);
+                            disk, Options, clock, amount % 4 == 0 ? ["audit.rotate-early"] : amount % 4 == 1 ? ["audit.batch-of-one"] : []);
                         Assert.Equal(model.IsEmpty ? new AuditPosition(0, new string('0', 64)) : model[^1], log.Log.Recovered);
                         break;
                     case 1:
-                        clock.Jump(TimeSpan.FromHours((much - 15) * (much % 2 == 0 ? 3 : 3000)));
+                        clock.Jump(TimeSpan.FromHours((amount - 15) * (amount % 2 == 0 ? 3 : 3000)));
                         break;
                     case 2:
-                        clock.Pass(TimeSpan.FromHours(much));
+                        clock.Pass(TimeSpan.FromHours(amount));
                         break;
                     case 3:
                         await log.Log.RotateAsync(CancellationToken.None);
@@ -47,7 +47,7 @@ public sealed class AuditProperties
                         await log.MaintainAsync();
                         break;
                     default:
-                        model = model.AddRange(await AppendAsync(log, model.Count, 1 + (much % 5)));
+                        model = model.AddRange(await AppendAsync(log, model.Count, 1 + (amount % 5)));
                         break;
                 }
             }
@@ -63,9 +63,9 @@ public sealed class AuditProperties
         }
     }
 
-    // The power fails at some disk call, in the middle of a batch; sectors, lengths and names survive or not, as the seed says.
+    // The power fails at some disk call in the middle of a batch. The seed decides which sectors, lengths and names survive.
     [Property(MaxTest = 150)]
-    public async Task After_power_loss_anywhere_a_prefix_is_there_that_holds_all_acknowledged_events(
+    public async Task Power_loss_at_any_point_leaves_a_prefix_with_all_acknowledged_events(
         byte[] batches, int seed, byte callsUntilDeath)
     {
         var random = new Random(seed);

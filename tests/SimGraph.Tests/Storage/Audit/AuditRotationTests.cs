@@ -21,7 +21,7 @@ public sealed class AuditRotationTests
     [Theory]
     [InlineData(23, 1)]
     [InlineData(25, 2)]
-    public async Task The_age_of_a_file_counts_from_its_first_event_also_after_a_restart(int hours, int files)
+    public async Task The_age_of_a_file_counts_from_its_first_event_even_after_a_restart(int hours, int files)
     {
         var disk = new MemoryDisk();
         var clock = new ManualClock();
@@ -59,7 +59,7 @@ public sealed class AuditRotationTests
     [InlineData(-25)]
     [InlineData(24 * 400)]
     [InlineData(-24 * 400)]
-    public async Task A_file_changes_with_its_age_whichever_way_the_clock_jumps_and_nothing_is_lost_or_reordered(int hours)
+    public async Task A_clock_jump_in_either_direction_rotates_the_file_and_nothing_is_lost_or_reordered(int hours)
     {
         var disk = new MemoryDisk();
         var clock = new ManualClock();
@@ -75,7 +75,7 @@ public sealed class AuditRotationTests
     }
 
     [Fact]
-    public async Task A_file_changes_after_a_day_of_writing_also_when_the_wall_clock_stands_still()
+    public async Task A_file_is_rotated_after_a_day_even_if_the_wall_clock_stands_still()
     {
         var disk = new MemoryDisk();
         var clock = new ManualClock();
@@ -88,7 +88,7 @@ public sealed class AuditRotationTests
     }
 
     [Fact]
-    public async Task Rotating_many_times_on_one_day_and_compressing_meanwhile_loses_nothing_and_uses_no_name_twice()
+    public async Task Many_rotations_in_one_day_with_concurrent_compression_lose_nothing_and_reuse_no_name()
     {
         var disk = new MemoryDisk();
         await using (OpenedAudit log = await OpenedAudit.OpenAsync(disk))
@@ -121,7 +121,7 @@ public sealed class AuditRotationTests
     }
 
     [Fact]
-    public async Task Compressed_files_can_be_read_by_any_gzip_and_are_those_that_were_written()
+    public async Task Compressed_files_are_standard_gzip_and_match_the_original()
     {
         var disk = new MemoryDisk();
         await using OpenedAudit log = await OpenedAudit.OpenAsync(disk, new AuditOptions { FileBytesMax = 1 << 20 });
@@ -154,7 +154,7 @@ public sealed class AuditRotationTests
     }
 
     [Fact]
-    public async Task A_failed_compression_is_tried_again_and_disturbs_nobody()
+    public async Task A_failed_compression_is_retried_and_does_not_affect_appends_or_reads()
     {
         for (int call = 1; call <= 14; call++)
         {
@@ -166,7 +166,7 @@ public sealed class AuditRotationTests
             await log.Log.RotateAsync(CancellationToken.None);
             await log.AppendAsync(6);
 
-            // The append is done, so these calls are those of the compression, if it has not gone past them.
+            // The append has completed, so the failure hits the compression, unless that has already finished.
             disk.FailAt = disk.Calls + call;
             while (log.Platform.Count("audit.plain-removed") == 0)
             {
@@ -184,7 +184,7 @@ public sealed class AuditRotationTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Retention_by_age_keeps_the_rest_of_the_chain_checkable_also_after_a_restart(bool isMaintainedBefore)
+    public async Task Retention_by_age_keeps_the_rest_of_the_chain_verifiable_even_after_a_restart(bool isMaintainedBefore)
     {
         var disk = new MemoryDisk();
         var clock = new ManualClock();
@@ -201,7 +201,7 @@ public sealed class AuditRotationTests
             await (isMaintainedBefore ? log.MaintainAsync() : Task.CompletedTask);
         }
 
-        // The first process may have removed all, some or none of the old files: its maintenance ran beside the appends.
+        // The first process may have removed all, some or none of the old files: its maintenance ran concurrently with the appends.
         await using OpenedAudit again = await OpenedAudit.OpenAsync(disk.LosePower(() => false), options, clock);
         await again.Platform.WhenReachedAsync("audit.maintained", 1);
         AuditVerification found = await again.Log.VerifyAsync(CancellationToken.None);
@@ -212,7 +212,7 @@ public sealed class AuditRotationTests
     }
 
     [Fact]
-    public async Task Retention_by_size_keeps_the_newest_files_within_the_limit_and_always_the_newest()
+    public async Task Retention_by_size_stays_within_the_limit_and_always_keeps_the_newest_file()
     {
         var disk = new MemoryDisk();
         var clock = new ManualClock();

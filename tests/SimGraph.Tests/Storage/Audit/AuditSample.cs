@@ -3,10 +3,9 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Tests.Storage.Audit;
 
-/// <summary>Events and options for tests.</summary>
 internal static class AuditSample
 {
-    /// <summary>A few lines for each file.</summary>
+    /// <summary>Options under which each file holds only a few lines.</summary>
     public static AuditOptions SmallFiles { get; } = new() { FileBytesMax = 900, EventBytesMax = 1024 };
 
     public static AuditEvent Event(int number) => new()

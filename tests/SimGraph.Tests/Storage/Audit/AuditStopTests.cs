@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Storage.Audit;
 public sealed class AuditStopTests
 {
     [Fact]
-    public async Task What_was_accepted_before_stop_is_written_and_nothing_after()
+    public async Task Only_events_accepted_before_stop_are_written()
     {
         var disk = new MemoryDisk();
         await using (OpenedAudit log = await OpenedAudit.OpenAsync(disk))
@@ -32,7 +32,7 @@ public sealed class AuditStopTests
     }
 
     [Fact]
-    public async Task Stop_twice_and_at_once_is_stop()
+    public async Task Stop_can_be_called_repeatedly_and_concurrently()
     {
         var disk = new MemoryDisk();
         await using OpenedAudit log = await OpenedAudit.OpenAsync(disk);
@@ -58,7 +58,7 @@ public sealed class AuditStopTests
         TaskCompletionSource gate = disk.FlushGate = MemoryDisk.NewSignal();
         if (log.Platform.Count("audit.compressed") == 0)
         {
-            // Either the compression is still before its flush and is held there, or it ends now.
+            // The compression either blocks at its flush or, if it is already past the flush, completes.
             await Task.WhenAny(disk.FlushEntered.Task, log.Platform.WhenReachedAsync("audit.compressed", 1));
         }
 
@@ -74,7 +74,7 @@ public sealed class AuditStopTests
     }
 
     [Fact]
-    public async Task Who_waits_for_room_when_the_log_stops_is_refused()
+    public async Task An_append_waiting_for_queue_space_is_refused_when_the_log_stops()
     {
         var disk = new MemoryDisk();
         await using OpenedAudit log = await OpenedAudit.OpenAsync(disk, new AuditOptions { QueueLengthMax = 1 });
@@ -92,7 +92,7 @@ public sealed class AuditStopTests
     }
 
     [Fact]
-    public async Task Cancellation_ends_the_wait_for_room_only()
+    public async Task Cancellation_only_affects_appends_waiting_for_queue_space()
     {
         var disk = new MemoryDisk();
         await using OpenedAudit log = await OpenedAudit.OpenAsync(disk, new AuditOptions { QueueLengthMax = 1 });
@@ -111,7 +111,7 @@ public sealed class AuditStopTests
     }
 
     [Fact]
-    public async Task Racing_with_stop_and_rotation_every_append_ends_and_just_the_successful_ones_are_there()
+    public async Task Appends_racing_with_stop_and_rotation_all_complete_and_only_successful_ones_are_stored()
     {
         for (int round = 0; round < 20; round++)
         {
@@ -155,7 +155,7 @@ public sealed class AuditStopTests
     }
 
     [Fact]
-    public async Task A_poisoned_log_refuses_everything_and_stops_and_what_was_acknowledged_is_there()
+    public async Task A_poisoned_log_refuses_writes_can_be_stopped_and_keeps_acknowledged_events()
     {
         for (int call = 1; call <= 2; call++)
         {
@@ -174,7 +174,7 @@ public sealed class AuditStopTests
                 Assert.Equal(1, log.Platform.Count("audit.poisoned"));
             }
 
-            // The failed write left half a line: it is cut, and the next line does not stand behind it.
+            // The failed write left half a line. Recovery truncates it, so the next line is not appended to the fragment.
             await using OpenedAudit again = await OpenedAudit.OpenAsync(disk);
             Assert.Equal(call == 1, again.Log.RecoveredBytesCut > 0);
             int[] found = await again.ReadNumbersAsync();

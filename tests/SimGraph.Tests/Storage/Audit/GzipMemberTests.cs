@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Storage.Audit;
 public sealed class GzipMemberTests
 {
     [Fact]
-    public void What_is_compressed_comes_back_whatever_its_last_byte_holds()
+    public void Data_round_trips_wherever_the_stream_ends_in_its_last_byte()
     {
         // Literals of eight and of nine bits, so that the end of the stream falls on every bit of a byte.
         for (int length = 1; length <= 64; length++)
@@ -18,7 +18,7 @@ public sealed class GzipMemberTests
     }
 
     [Fact]
-    public void A_member_with_a_byte_more_or_less_is_refused()
+    public void A_member_with_an_extra_or_missing_byte_is_refused()
     {
         byte[] member = GzipMember.Encode("an event"u8);
         Assert.NotNull(GzipMember.TryDecode(member.AsSpan(0, member.Length - 1), out _));

@@ -1,6 +1,6 @@
 namespace SimGraph.Tests.Storage.Audit;
 
-/// <summary>A clock that stands still until it is told otherwise; wall and monotonic time move apart on request. Thread-safe.</summary>
+/// <summary>A thread-safe clock that advances only on request. Wall time can jump independently of monotonic time.</summary>
 internal sealed class ManualClock : TimeProvider
 {
     private readonly object _gate = new();
@@ -26,7 +26,7 @@ internal sealed class ManualClock : TimeProvider
         }
     }
 
-    /// <summary>Somebody sets the wall clock.</summary>
+    /// <summary>Shifts only the wall clock.</summary>
     public void Jump(TimeSpan by)
     {
         lock (_gate)
@@ -35,7 +35,7 @@ internal sealed class ManualClock : TimeProvider
         }
     }
 
-    /// <summary>Time passes; timers that are due fire once.</summary>
+    /// <summary>Advances both clocks and fires each due timer once.</summary>
     public void Pass(TimeSpan time)
     {
         ManualTimer[] due;

@@ -66,10 +66,10 @@ internal sealed class OpenedAudit : IAsyncDisposable
         return records;
     }
 
-    /// <summary>Ends when compression and retention have done, or failed to do, what there was to do.</summary>
+    /// <summary>Waits until compression and retention have completed or failed their pending work.</summary>
     public async Task MaintainAsync()
     {
-        // One pass may be on its way; the one behind it has seen everything.
+        // One pass may already be in progress. Only the next pass is sure to see the current state.
         int passes = Platform.Count("audit.maintained");
         for (int i = 1; i <= 2; i++)
         {
@@ -78,7 +78,7 @@ internal sealed class OpenedAudit : IAsyncDisposable
         }
     }
 
-    /// <summary>The resources of all events: those of <see cref="AuditSample.Event"/> are numbered.</summary>
+    /// <summary>Reads the number of each event, which <see cref="AuditSample.Event"/> stores as its resource.</summary>
     public async Task<int[]> ReadNumbersAsync() => [.. (await ReadAsync()).Select(AuditSample.NumberOf)];
 
     public async Task AssertSoundAsync(ulong last)

@@ -1,4 +1,4 @@
-// The explorers find what they are for. Each defect of the toy is one that a storage component has had; the sound toy passes all of them.
+// Each defect of the toy store once occurred in a real storage component. The explorers must find them all and pass the correct store.
 
 using SimGraph.Properties.Storage;
 using SimGraph.Simulation.Disk;
@@ -12,7 +12,7 @@ public sealed class CrashExplorerTests
     private static readonly StorageLimits Limits = StorageLimits.Of(Profiles.Swarm);
 
     [Fact]
-    public void A_sound_component_passes_every_explorer()
+    public void A_correct_component_passes_every_explorer()
     {
         Assert.Null(ExploreCrashes(ToyDefect.None).Violation);
         Assert.Null(ExploreFailures(ToyDefect.None).Violation);
@@ -27,25 +27,25 @@ public sealed class CrashExplorerTests
     [InlineData(nameof(ToyDefect.OverwritesInPlace))]
     [InlineData(nameof(ToyDefect.AcknowledgesBeforeFlush))]
     [InlineData(nameof(ToyDefect.TrustsWhatItFinds))]
-    public void Crashing_at_every_operation_finds_it(string defect) =>
+    public void Crashing_at_every_operation_finds_the_defect(string defect) =>
         Assert.StartsWith("toy.", ExploreCrashes(Enum.Parse<ToyDefect>(defect)).Violation?.Name, StringComparison.Ordinal);
 
     [Fact]
-    public void Failing_every_operation_finds_a_flush_that_is_tried_again() =>
+    public void Failing_every_operation_finds_a_retried_flush() =>
         Assert.StartsWith("toy.", ExploreFailures(ToyDefect.TriesFlushAgain).Violation?.Name, StringComparison.Ordinal);
 
     [Theory]
     [InlineData(nameof(ToyDefect.NoFlush))]
     [InlineData(nameof(ToyDefect.OverwritesInPlace))]
-    public void Long_lives_find_it(string defect) =>
+    public void Repeated_restarts_find_the_defect(string defect) =>
         Assert.StartsWith("toy.", ExploreLives(Enum.Parse<ToyDefect>(defect)).Violation?.Name, StringComparison.Ordinal);
 
     [Fact]
-    public void Stopping_at_every_operation_while_the_disk_hangs_finds_who_does_not_listen() =>
+    public void Stopping_at_every_operation_while_the_disk_hangs_finds_ignored_cancellation() =>
         Assert.Equal("toy.gives-up-late", ExploreStops(ToyDefect.DoesNotListen).Violation?.Name);
 
     [Fact]
-    public void Flipping_bits_finds_a_component_that_looks_at_no_checksum() =>
+    public void Flipping_bits_finds_a_component_that_ignores_checksums() =>
         Assert.Equal("toy.rot-unnoticed", ExploreRot(ToyDefect.ReadsUnchecked).Violation?.Name);
 
     [Fact]

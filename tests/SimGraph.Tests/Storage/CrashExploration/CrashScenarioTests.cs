@@ -12,13 +12,13 @@ public sealed class CrashScenarioTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void A_run_is_the_same_twice_traced_or_not_and_replayed(string name)
+    public void A_run_is_identical_when_traced_recorded_or_replayed(string name)
     {
         StorageScenario[] scenarios = [.. StorageSubjects.Scenarios()];
         int ordinal = Array.FindIndex(scenarios, scenario => scenario.Name == name);
         StorageScenario scenario = scenarios[ordinal];
 
-        // Another seed for each, so that together they see every explorer.
+        // Each scenario gets its own seed, so that together they cover every explorer.
         var request = new ScenarioRequest { Seed = (ulong)ordinal + 1, Profile = Profiles.Lite };
         int events = 0;
         ScenarioOutcome first = scenario.Run(request);
@@ -36,7 +36,7 @@ public sealed class CrashScenarioTests
     }
 
     [Fact]
-    public void Another_seed_is_another_run()
+    public void Different_seeds_give_different_runs()
     {
         var scenario = new StorageScenario(StorageSubjects.All[0]);
 
@@ -60,7 +60,7 @@ public sealed class CrashScenarioTests
     }
 
     [Fact]
-    public void A_run_can_be_stopped_at_a_step_and_given_up()
+    public void A_run_can_be_stopped_at_a_step_or_aborted()
     {
         var scenario = new StorageScenario(StorageSubjects.All[0]);
         using var abort = new CancellationTokenSource();

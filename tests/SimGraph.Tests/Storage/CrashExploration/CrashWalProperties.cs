@@ -14,19 +14,19 @@ public sealed class CrashWalProperties
     private static readonly StorageLimits Limits = StorageLimits.Of(Profiles.Lite);
 
     [Fact]
-    public void Whatever_a_log_does_every_crash_leaves_what_was_acknowledged() =>
+    public void Every_crash_in_any_workload_preserves_acknowledged_entries() =>
         Check(
             30, StorageSize.Small,
             (worlds, plan) => new CrashExplorer(worlds, Limits with { DepthMax = 2 }, seed: 3).Explore(_ => new WalWorkload(plan)));
 
     [Fact]
-    public void Whatever_a_log_does_every_failure_of_the_disk_leaves_what_was_acknowledged() =>
+    public void Every_disk_failure_in_any_workload_preserves_acknowledged_entries() =>
         Check(
             10, StorageSize.Small,
             (worlds, plan) => new FailureExplorer(worlds, Limits, seed: 3).Explore(() => new WalWorkload(plan), new WalWorkload(plan)));
 
     [Fact]
-    public void Whatever_a_log_does_it_survives_many_lives() => Check(15, StorageSize.Medium, (worlds, plan) =>
+    public void The_log_survives_many_restarts_in_any_workload() => Check(15, StorageSize.Medium, (worlds, plan) =>
     {
         const int Lives = 8;
         new LivesExplorer(worlds, seed: 3)
@@ -36,7 +36,7 @@ public sealed class CrashWalProperties
     });
 
     [Fact]
-    public void Whatever_a_log_does_it_notices_flipped_bits() =>
+    public void The_log_detects_flipped_bits_in_any_workload() =>
         Check(10, StorageSize.Small, (worlds, plan) => new RotExplorer(worlds, Limits, seed: 3).Explore(new WalWorkload(plan)));
 
     [Fact]

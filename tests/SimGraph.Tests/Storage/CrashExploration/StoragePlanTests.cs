@@ -12,9 +12,9 @@ public sealed class StoragePlanTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void A_plan_that_was_written_and_read_makes_the_same_run(string name)
+    public void A_serialized_plan_reproduces_the_run(string name)
     {
-        // Enough of a run to tell it from another.
+        // Only the start of each run is executed, which is enough to distinguish runs.
         StorageScenario scenario = StorageSubjects.Scenarios().Single(scenario => scenario.Name == name);
         var modes = new HashSet<StorageMode>();
         for (ulong seed = 1; seed <= 40; seed++)
@@ -34,7 +34,7 @@ public sealed class StoragePlanTests
     }
 
     [Fact]
-    public void A_failure_shrinks_to_one_operation_and_the_deaths_that_it_takes()
+    public void A_failure_shrinks_to_one_operation_and_the_crashes_it_needs()
     {
         var scenario = new StorageScenario(new ToySubject());
         ScenarioRequest request = Enumerable.Range(1, 50)
@@ -56,7 +56,7 @@ public sealed class StoragePlanTests
     }
 
     [Fact]
-    public void Of_a_plan_that_was_crossed_with_one_of_another_component_the_first_is_run()
+    public void A_plan_that_mixes_components_runs_only_the_workloads_of_the_first()
     {
         WalPlan[] logs = [WalPlans.Draw(1, StorageSize.Small), WalPlans.Draw(2, StorageSize.Small)];
         var scenario = new StorageScenario();
@@ -71,7 +71,7 @@ public sealed class StoragePlanTests
     }
 
     [Fact]
-    public void A_plan_of_nothing_runs_nothing()
+    public void An_empty_plan_runs_nothing()
     {
         var scenario = new StorageScenario();
 

@@ -1,6 +1,6 @@
 namespace SimGraph.Tests.Storage.CrashExploration;
 
-/// <summary>What is wrong with a <see cref="ToyStore"/>.</summary>
+/// <summary>A bug that can be enabled in a <see cref="ToyStore"/>.</summary>
 internal enum ToyDefect
 {
     None,
@@ -11,21 +11,19 @@ internal enum ToyDefect
     /// <summary>The folder is not flushed after the rename.</summary>
     NoFolderFlush,
 
-    /// <summary>The file is written over.</summary>
     OverwritesInPlace,
 
-    /// <summary>A value counts as stored once it is written.</summary>
     AcknowledgesBeforeFlush,
 
-    /// <summary>A flush that failed is tried again, and believed.</summary>
+    /// <summary>A failed flush is retried, and the result of the retry is trusted.</summary>
     TriesFlushAgain,
 
-    /// <summary>What is found when it is opened is taken for durable.</summary>
+    /// <summary>Data found on opening is assumed to be durable.</summary>
     TrustsWhatItFinds,
 
-    /// <summary>Who opens it and is told to give up goes on writing.</summary>
+    /// <summary>Opening the store ignores cancellation and keeps writing.</summary>
     DoesNotListen,
 
-    /// <summary>The checksum is not looked at.</summary>
+    /// <summary>The checksum is not verified.</summary>
     ReadsUnchecked,
 }

@@ -2,7 +2,6 @@ using SimGraph.Properties.Storage;
 
 namespace SimGraph.Tests.Storage.CrashExploration;
 
-/// <summary>What is done with a toy store.</summary>
 internal sealed record ToyPlan(ToyDefect Defect, int Puts) : WorkloadPlan
 {
     public override int Amount => Puts;

@@ -1,27 +1,24 @@
-// The smallest component worth a crash test: one number, in a file that is replaced by rename. Its defects are those that the explorers
-// exist to find.
-
 using System.Buffers.Binary;
 using System.IO.Hashing;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Tests.Storage.CrashExploration;
 
-/// <summary>Stores a number durably; or not, by its defect.</summary>
+/// <summary>A minimal component for testing the crash explorers: stores one number in a file that is replaced by rename.</summary>
 internal sealed class ToyStore(IDisk disk, ToyDefect defect)
 {
     private const string Folder = "toy";
     private const string Current = "toy/current";
     private const string Next = "toy/next";
 
-    // Three sectors, so that it can tear.
+    // The file spans three sectors, so that writes can be torn.
     private const int Bytes = 1_400;
 
     /// <exception cref="ToyDamagedException">The file is damaged.</exception>
     public async Task<long> OpenAsync(CancellationToken cancellation)
     {
-        CancellationToken told = defect == ToyDefect.DoesNotListen ? CancellationToken.None : cancellation;
-        await disk.CreateDirectoryAsync(Folder, told);
+        CancellationToken effectiveToken = defect == ToyDefect.DoesNotListen ? CancellationToken.None : cancellation;
+        await disk.CreateDirectoryAsync(Folder, effectiveToken);
         if (!await disk.ExistsAsync(Current, cancellation))
         {
             return 0;
@@ -38,15 +35,15 @@ internal sealed class ToyStore(IDisk disk, ToyDefect defect)
 
         if (defect != ToyDefect.TrustsWhatItFinds)
         {
-            await file.WriteAsync(0, bytes, told);
-            await file.FlushAsync(told);
-            await disk.FlushDirectoryAsync(Folder, told);
+            await file.WriteAsync(0, bytes, effectiveToken);
+            await file.FlushAsync(effectiveToken);
+            await disk.FlushDirectoryAsync(Folder, effectiveToken);
         }
 
         return BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(8));
     }
 
-    /// <summary>Stores a number; <paramref name="acknowledge"/> is called when it counts as durable.</summary>
+    /// <summary>Stores a number and calls <paramref name="acknowledge"/> once the store considers it durable.</summary>
     public async Task PutAsync(long number, Action acknowledge)
     {
         byte[] bytes = new byte[Bytes];

@@ -2,7 +2,6 @@ using SimGraph.Properties.Storage;
 
 namespace SimGraph.Tests.Storage.CrashExploration;
 
-/// <summary>A toy that forgets to flush.</summary>
 internal sealed class ToySubject : IStorageSubject
 {
     public string Name => "toy";

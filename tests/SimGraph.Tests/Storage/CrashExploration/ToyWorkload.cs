@@ -4,7 +4,7 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Tests.Storage.CrashExploration;
 
-/// <summary>Stores the next numbers in a toy store.</summary>
+/// <summary>Stores consecutive numbers in a toy store.</summary>
 internal sealed class ToyWorkload(ToyDefect defect, int puts) : IStorageWorkload, IRotCheck
 {
     private ToyExpectation _expectation = new(0, 0);
@@ -31,11 +31,11 @@ internal sealed class ToyWorkload(ToyDefect defect, int puts) : IStorageWorkload
         }
         catch (DiskException)
         {
-            // The last number is uncertain.
+            // The last number may or may not be stored.
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // It was told to stop before it was open.
+            // Stopped while opening.
         }
     }
 

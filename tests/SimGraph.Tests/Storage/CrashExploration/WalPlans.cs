@@ -6,7 +6,7 @@ using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Tests.Storage.CrashExploration;
 
-/// <summary>Makes up plans for a log, and makes them smaller: fewer operations first, then simpler ones, then plainer options.</summary>
+/// <summary>Generates and shrinks plans for a log. Shrinking removes operations first, then simplifies operations, then options.</summary>
 internal static class WalPlans
 {
     public static Arbitrary<WalPlan> Of(StorageSize size) =>

@@ -1,6 +1,5 @@
-// Reads what an earlier program wrote: golden/graph-store-v1.txt (the pairs of a tree), graph-messages-v1.txt (commands, queries, answers,
-// outcomes) and graph-export-v1.jsonl must stay readable. With UPDATE_GOLDEN=1 in the environment the files are written anew; do that only
-// together with a new format version, and under its name.
+// The golden files graph-store-v1.txt (key-value pairs), graph-messages-v1.txt (commands, queries, answers, outcomes) and
+// graph-export-v1.jsonl must stay readable. UPDATE_GOLDEN=1 regenerates them; do that only for a new format version, under a new file name.
 
 using System.Text;
 using SimGraph.Runtime.Probes;
@@ -31,7 +30,7 @@ public sealed class GraphFormatTests
             Assert.Equal(await written.AskAsync(query), await read.AskAsync(query));
         }
 
-        // And it goes on from there.
+        // The loaded store accepts further commands.
         Assert.True((await read.ApplyAsync(new GraphCommand(new DeleteNode(ElementId.Of(2, 0))), 9)).IsApplied);
         await read.AssertSoundAsync();
     }
@@ -83,7 +82,7 @@ public sealed class GraphFormatTests
     }
 
     [Fact]
-    public void Damaged_pairs_are_reported_and_never_taken_for_good_ones() => GraphChoices.CheckAsync(
+    public void Damaged_pairs_are_always_detected() => GraphChoices.CheckAsync(
         tests: 80, sizeMax: 20, async choices =>
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
@@ -125,7 +124,7 @@ public sealed class GraphFormatTests
     });
 
     [Fact]
-    public async Task A_label_counted_on_fewer_nodes_than_lose_it_is_corruption_and_no_broken_promise()
+    public async Task A_label_count_that_would_go_negative_is_reported_as_corruption()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await store.ApplyAsync(new GraphCommand(new CreateNode(LabelSet.Of("Person"), PropertyMap.Empty)), 1);
@@ -198,7 +197,7 @@ public sealed class GraphFormatTests
         new FindByProperty(ElementKind.Edge, "none", PropertyCondition.Between(null, PropertyValue.From(true))),
     ];
 
-    // What the store has to do with: the last pair of a key counts, and A and Z are spaces of others.
+    // The pairs as the store sees them: the last value of a key wins, and key spaces A and Z belong to other components.
     private static string[] Content(IEnumerable<(byte[] Key, byte[] Value)> pairs) =>
     [
         .. pairs.Where(pair => pair.Key[0] is not ((byte)'A' or (byte)'Z'))
@@ -206,7 +205,7 @@ public sealed class GraphFormatTests
             .Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>Changes a pair, takes one away or adds one.</summary>
+    /// <summary>Changes, removes or adds one pair.</summary>
     private static void Damage(GraphChoices choices, List<(byte[] Key, byte[] Value)> pairs)
     {
         int at = choices.Next(pairs.Count);

@@ -27,7 +27,7 @@ public sealed class GraphJsonTests
     [InlineData("""{"bytes":"+/8="}""", """{"bytes":"+/8="}""")]
     [InlineData("""{"bytes":"-_8"}""", """{"bytes":"+/8="}""")]
     [InlineData("{\"bytes\":\"AAEC\\nAwQF\\n\"}", """{"bytes":"AAECAwQF"}""")]
-    public void A_value_is_taken_as_programs_spell_it(string given, string returned) =>
+    public void Common_spellings_of_a_value_are_accepted(string given, string returned) =>
         Assert.Equal(returned, Write(GraphJson.ReadValue(Parse(given))));
 
     [Theory]
@@ -47,7 +47,7 @@ public sealed class GraphJsonTests
     [InlineData("""{"integer":1}""", "there is no kind 'integer'")]
     [InlineData("""{"text":"a","text":"b"}""", "two kinds")]
     [InlineData("""{"texts":"a"}""", "is an array")]
-    public void Anything_else_is_refused_with_what_is_wrong(string given, string reason) =>
+    public void An_invalid_value_is_refused_with_a_reason(string given, string reason) =>
         Assert.Contains(reason, Assert.Throws<FormatException>(() => GraphJson.ReadValue(Parse(given))).Message, StringComparison.Ordinal);
 
     [Fact]

@@ -5,11 +5,10 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage.Graph;
 
-/// <summary>The store and the model get the same random commands, and must agree on outcomes, answers and content.</summary>
 public sealed class GraphStoreModelTests
 {
     [Fact]
-    public void Outcomes_answers_and_content_are_those_of_the_model_through_flushes_compactions_and_restarts()
+    public void The_store_matches_the_model_through_flushes_compactions_and_restarts()
     {
         Dictionary<GraphError, int> outcomes = [];
         GraphChoices.CheckAsync(tests: 200, sizeMax: 1500, async choices =>
@@ -24,7 +23,7 @@ public sealed class GraphStoreModelTests
                 GraphOutcome outcome = await store.ApplyAsync(command, index);
                 Assert.Equal(state.Apply(command, index), outcome);
                 outcomes[outcome.Error] = outcomes.GetValueOrDefault(outcome.Error) + 1;
-                await MoveAsync(store, choices);
+                await MaybeFlushCompactOrReopenAsync(store, choices);
                 for (int i = 0; i < 3; i++)
                 {
                     GraphQuery query = GraphScript.Query(choices, nodes, edges);
@@ -42,7 +41,7 @@ public sealed class GraphStoreModelTests
             await AssertContentAsync(store, state);
         });
 
-        // The runs were worth something: the rarest of these happens dozens of times.
+        // Guards against vacuous runs. Even the rarest of these outcomes normally occurs dozens of times.
         Assert.All(
             [
                 GraphError.None, GraphError.NoSuchNode, GraphError.NoSuchEdge, GraphError.WrongType, GraphError.Conflict,
@@ -53,7 +52,7 @@ public sealed class GraphStoreModelTests
     }
 
     [Fact]
-    public void A_snapshot_stays_as_it_was_while_writes_go_on() => GraphChoices.CheckAsync(tests: 40, sizeMax: 1000, async choices =>
+    public void A_snapshot_is_unaffected_by_later_writes() => GraphChoices.CheckAsync(tests: 40, sizeMax: 1000, async choices =>
     {
         GraphState state = new();
         List<(LsmSnapshot Snapshot, GraphState State, string[] Content)> taken = [];
@@ -98,7 +97,7 @@ public sealed class GraphStoreModelTests
     });
 
     [Fact]
-    public void The_same_log_gives_the_same_digest_and_content_whatever_the_files() => GraphChoices.CheckAsync(
+    public void The_same_log_gives_the_same_digest_and_content_for_any_file_layout() => GraphChoices.CheckAsync(
         tests: 20, sizeMax: 1500, async choices =>
     {
         GraphState state = new();
@@ -160,7 +159,7 @@ public sealed class GraphStoreModelTests
         Assert.True(state.Value.IsComplete(new(ElementKind.Node, "x")));
     }
 
-    private static async Task MoveAsync(StoreUnderTest store, GraphChoices choices)
+    private static async Task MaybeFlushCompactOrReopenAsync(StoreUnderTest store, GraphChoices choices)
     {
         switch (choices.Next(16))
         {

@@ -13,7 +13,7 @@ public sealed class GraphStoreTests
     private static readonly LsmOptions LargeTables = new();
 
     [Fact]
-    public async Task Deleting_a_node_takes_its_edges_from_its_neighbours_and_from_every_index()
+    public async Task Deleting_a_node_removes_its_edges_from_its_neighbours_and_from_every_index()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await store.ApplyAsync(new GraphCommand(new DefineIndex(ElementKind.Edge, "since"), new DefineIndex(ElementKind.Node, "name")), 1);
@@ -75,7 +75,7 @@ public sealed class GraphStoreTests
         Assert.Equal(GraphOutcome.Failed(GraphError.TooLarge, 2), await BothAsync(Node("x"), new DeleteNode(other), new DeleteNode(hub)));
         Assert.Equal(GraphOutcome.Failed(GraphError.TooLarge, 0), await BothAsync(new DefineIndex(ElementKind.Edge, "since")));
 
-        // Two edges go by themselves, so the rest is within the limit; and an index on what is left then is, too.
+        // Deleting two edges first brings the cascade within the limit, and leaves no edges to index.
         Assert.Equal(
             GraphOutcome.Failed(GraphError.TooLarge, 4),
             await BothAsync(
@@ -87,7 +87,7 @@ public sealed class GraphStoreTests
     }
 
     [Fact]
-    public async Task What_one_command_rewrites_is_bounded()
+    public async Task The_data_rewritten_by_one_command_is_bounded()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(LargeTables);
         GraphState state = new();
@@ -116,7 +116,7 @@ public sealed class GraphStoreTests
     }
 
     [Fact]
-    public async Task Pages_join_to_the_whole_for_every_query()
+    public async Task Pages_add_up_to_the_complete_result_for_every_query()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         List<GraphOperation> operations = [new DefineIndex(ElementKind.Node, "n"), Node("a")];
@@ -157,7 +157,7 @@ public sealed class GraphStoreTests
     }
 
     [Fact]
-    public async Task The_last_of_all_ids_has_nothing_behind_it()
+    public async Task Paging_after_the_largest_id_does_not_wrap_around()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await store.ApplyAsync(new GraphCommand(new DefineIndex(ElementKind.Node, "name"), Node("a")), 1);
@@ -175,7 +175,7 @@ public sealed class GraphStoreTests
     }
 
     [Fact]
-    public async Task An_index_that_is_dropped_and_defined_again_holds_what_is_there_now()
+    public async Task An_index_that_is_dropped_and_redefined_holds_the_current_data()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await store.ApplyAsync(new GraphCommand(new DefineIndex(ElementKind.Node, "name"), Node("a"), Node("b")), 1);
@@ -265,7 +265,7 @@ public sealed class GraphStoreTests
     }
 
     [Fact]
-    public async Task A_store_that_was_not_loaded_and_an_index_without_room_for_ids_break_an_invariant()
+    public async Task Preparing_on_an_unloaded_store_or_at_log_index_zero_breaks_an_invariant()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         GraphStore unloaded = new(store.Tree, store.Platform);

@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Storage.Graph;
 public sealed class GraphTransferTests
 {
     [Fact]
-    public void What_is_exported_and_imported_is_the_same_graph_with_other_ids() => GraphChoices.CheckAsync(
+    public void Export_and_import_preserve_the_graph_except_for_ids() => GraphChoices.CheckAsync(
         tests: 25, sizeMax: 800, async choices =>
     {
         GraphState state = new();
@@ -31,7 +31,7 @@ public sealed class GraphTransferTests
     });
 
     [Fact]
-    public async Task An_export_is_of_one_state_while_writes_go_on()
+    public async Task An_export_of_a_snapshot_is_unaffected_by_later_writes()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await GraphFormatTests.FillAsync(store);
@@ -65,7 +65,7 @@ public sealed class GraphTransferTests
     }
 
     [Fact]
-    public async Task More_elements_than_a_command_may_have_are_imported_by_several()
+    public async Task An_import_with_too_many_elements_for_one_command_uses_several()
     {
         const int Nodes = GraphLimits.OperationsPerCommandMax + 1;
         string[] lines =
@@ -105,7 +105,7 @@ public sealed class GraphTransferTests
         "line 3: the lines are not in the order")]
     [InlineData("H1\n[]\n", "line 2: ")]
     [InlineData("H1\n\n{\"node\":\"1\",\"labels\":[],\"properties\":{}}\n", "line 2: The input does not contain any JSON")]
-    public async Task A_file_that_is_not_an_export_is_refused_with_the_line(string file, string message)
+    public async Task An_invalid_export_file_is_refused_with_the_line_number(string file, string message)
     {
         string text = file
             .Replace("H1", "{\"format\":\"simgraph-graph\",\"version\":1,\"nodes\":1,\"edges\":0,\"indexes\":0}", StringComparison.Ordinal)
@@ -119,7 +119,7 @@ public sealed class GraphTransferTests
     }
 
     [Fact]
-    public void A_damaged_export_is_refused_or_is_another_graph() => GraphChoices.CheckAsync(tests: 50, sizeMax: 10, async choices =>
+    public void A_damaged_export_is_refused_or_imports_a_consistent_graph() => GraphChoices.CheckAsync(tests: 50, sizeMax: 10, async choices =>
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await GraphFormatTests.FillAsync(store);
@@ -137,7 +137,7 @@ public sealed class GraphTransferTests
         }
         catch (GraphImportException)
         {
-            // Refused, as it should be.
+            // Refusal is a valid outcome.
         }
 
         await other.AssertSoundAsync();
@@ -155,7 +155,7 @@ public sealed class GraphTransferTests
     internal static Task<GraphImportSummary> ImportAsync(StoreUnderTest store, string[] lines) =>
         ImportAsync(store, Encoding.UTF8.GetBytes(string.Join('\n', lines) + "\n"));
 
-    /// <summary>The lines with ids replaced by the order in which they come.</summary>
+    /// <summary>Replaces the ids in the lines with their order of appearance.</summary>
     internal static string[] Renumbered(string[] lines)
     {
         Dictionary<string, int> numbers = [];

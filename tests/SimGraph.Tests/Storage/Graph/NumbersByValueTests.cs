@@ -4,13 +4,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage.Graph;
 
-/// <summary>Integers and floating point numbers in one index: found and ordered by value, exactly.</summary>
+/// <summary>Integers and floating-point numbers in one index are matched and ordered by their exact value.</summary>
 public sealed class NumbersByValueTests
 {
     private const double TwoTo53 = 9007199254740992.0;
     private const double TwoTo63 = 9223372036854775808.0;
 
-    // In the order in which an index gives them. Between two ranks a number is greater, within one it is equal.
+    // In index order. The numbers within one rank are equal, and less than those of the next rank.
     private static readonly PropertyValue[][] Ranks =
     [
         [PropertyValue.From(double.NegativeInfinity)],
@@ -71,7 +71,7 @@ public sealed class NumbersByValueTests
     }
 
     [Fact]
-    public async Task Numbers_of_both_kinds_are_merged_also_when_every_block_is_read_from_the_disk()
+    public async Task Numbers_of_both_kinds_are_merged_even_when_every_block_is_read_from_disk()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(
             StoreUnderTest.SmallTables with { BlockCacheBytes = 0, YieldBeforeReads = true });
@@ -91,7 +91,7 @@ public sealed class NumbersByValueTests
     }
 
     [Fact]
-    public async Task An_index_finds_every_number_between_every_two_bounds_and_goes_on_from_every_place()
+    public async Task An_index_finds_the_numbers_between_any_two_bounds_across_pages()
     {
         GraphState model = new();
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
@@ -133,7 +133,7 @@ public sealed class NumbersByValueTests
     }
 
     [Fact]
-    public async Task Results_have_the_order_of_the_numbers_page_by_page()
+    public async Task Results_are_in_numeric_order_across_pages()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         PropertyValue[] ordered = [.. Ranks.SelectMany(static rank => rank)];

@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Storage.Graph;
 public sealed class OrderedValueTests
 {
     [Fact]
-    public void The_order_of_the_bytes_is_the_order_of_the_values_and_none_begins_another() => GraphChoices.Check(
+    public void Encodings_sort_like_their_values_and_none_is_a_prefix_of_another() => GraphChoices.Check(
         tests: 3000, sizeMax: 40, choices =>
     {
         PropertyValue left = Value(choices);
@@ -54,7 +54,7 @@ public sealed class OrderedValueTests
         return buffer.Value.ToArray();
     }
 
-    // Few different bytes, so that equal beginnings and equal values are frequent.
+    // Uses few distinct bytes, so that common prefixes and equal values are frequent.
     private static PropertyValue Value(GraphChoices choices) => choices.Next(9) switch
     {
         0 => PropertyValue.From(Text(choices)),

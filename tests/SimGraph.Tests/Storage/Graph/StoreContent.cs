@@ -7,7 +7,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Storage.Graph;
 
-/// <summary>All pairs that docs/formats.md says a graph has, made from the model in the plainest way.</summary>
+/// <summary>The expected key-value pairs of a graph according to docs/formats.md, derived directly from the model.</summary>
 internal sealed class StoreContent
 {
     private readonly SortedDictionary<byte[], byte[]> _pairs = new(

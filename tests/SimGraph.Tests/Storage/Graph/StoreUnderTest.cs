@@ -6,8 +6,7 @@ using Xunit;
 namespace SimGraph.Tests.Storage.Graph;
 
 /// <summary>
-/// A graph store on a tree on a disk in memory, and the log that a replica would have: what the tree lost when it was closed is applied
-/// again.
+/// A graph store on an in-memory disk. Like a replica, it keeps a log and replays the commands that the tree lost on closing.
 /// </summary>
 internal sealed class StoreUnderTest : IAsyncDisposable
 {
@@ -24,7 +23,7 @@ internal sealed class StoreUnderTest : IAsyncDisposable
         _owner = new TaskScope(Platform.Tasks, "test");
     }
 
-    /// <summary>Tables of a few entries, so that little work makes many flushes and compactions.</summary>
+    /// <summary>Tiny tables, so that a few writes cause many flushes and compactions.</summary>
     public static LsmOptions SmallTables { get; } = new()
     {
         MemtableBytes = 4 << 10, LevelOneBytes = 8 << 10, TableBytes = 2 << 10, BlockBytes = 256, LevelZeroCompactionTables = 2,
@@ -56,7 +55,7 @@ internal sealed class StoreUnderTest : IAsyncDisposable
     public async Task<GraphAnswer> AskAsync(GraphQuery query, LsmSnapshot? at = null) =>
         await Store.AskAsync(query, at, CancellationToken.None);
 
-    /// <summary>Closes and opens again; without a flush before it, the end of the log is applied again.</summary>
+    /// <summary>Closes and reopens the store. Without a flush, the tail of the log is replayed.</summary>
     public async Task ReopenAsync(bool flush)
     {
         if (flush)

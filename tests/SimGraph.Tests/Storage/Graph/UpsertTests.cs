@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Storage.Graph;
 public sealed class UpsertTests
 {
     [Fact]
-    public async Task Random_upserts_have_the_outcomes_and_nodes_of_the_model()
+    public async Task Random_upserts_match_the_model()
     {
         var maker = new UpsertMaker(new Random(1));
         var model = new GraphState();

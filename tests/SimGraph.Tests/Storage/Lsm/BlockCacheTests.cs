@@ -14,7 +14,7 @@ public sealed class BlockCacheTests
     }
 
     [Fact]
-    public void It_never_holds_more_than_its_budget_and_keeps_what_is_read_again()
+    public void The_cache_stays_within_its_budget_and_keeps_blocks_that_are_read_again()
     {
         var cache = new BlockCache(20_000);
         var blockCache = new TableBlockCache(cache, 1000);
@@ -44,7 +44,7 @@ public sealed class BlockCacheTests
     }
 
     [Fact]
-    public void A_closed_table_gives_all_its_room_back_and_takes_none_again()
+    public void A_closed_table_releases_its_blocks_and_caches_no_more()
     {
         var cache = new BlockCache(100_000);
         var blockCache = new TableBlockCache(cache, 10);
@@ -66,7 +66,7 @@ public sealed class BlockCacheTests
     }
 
     [Fact]
-    public void A_block_that_would_push_out_a_large_part_of_the_others_stays_outside()
+    public void A_block_that_would_evict_much_of_the_cache_is_not_cached()
     {
         var cache = new BlockCache(10_000);
         var blockCache = new TableBlockCache(cache, 2);

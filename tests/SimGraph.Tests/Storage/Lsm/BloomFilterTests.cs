@@ -22,7 +22,7 @@ public sealed class BloomFilterTests
     [InlineData(1)]
     [InlineData(100)]
     [InlineData(40_000)]
-    public void No_present_key_is_denied_and_about_one_in_a_hundred_absent_ones_passes(int keys)
+    public void There_are_no_false_negatives_and_about_one_percent_false_positives(int keys)
     {
         BloomFilter filter = Of(keys, 10, 3, 3);
         Assert.Equal(keys, Passing(filter, "present", keys));
@@ -30,10 +30,10 @@ public sealed class BloomFilterTests
     }
 
     [Fact]
-    public void One_bit_for_one_key_is_a_filter_too() => Assert.Equal(1, Passing(Of(keys: 1, bitsPerKey: 1, 3, 3), "present", 1));
+    public void A_filter_with_one_bit_for_one_key_works() => Assert.Equal(1, Passing(Of(keys: 1, bitsPerKey: 1, 3, 3), "present", 1));
 
     [Fact]
-    public void The_filter_of_another_table_denies_nearly_all_keys_so_its_use_cannot_stay_unnoticed()
+    public void The_filter_of_another_table_rejects_nearly_all_keys_so_a_mix_up_is_noticed()
     {
         BloomFilter wrong = Of(10_000, 10, 3, 4);
         Assert.InRange(Passing(wrong, "present", 10_000), 0, 200);
@@ -47,7 +47,7 @@ public sealed class BloomFilterTests
     }
 
     [Fact]
-    public void A_payload_that_is_no_filter_is_refused()
+    public void An_invalid_filter_payload_is_refused()
     {
         Assert.Null(BloomFilter.TryRead(new byte[3], 1));
         Assert.Null(BloomFilter.TryRead(new byte[4 + 64], 1));

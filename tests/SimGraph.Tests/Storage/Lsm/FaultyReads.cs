@@ -3,8 +3,7 @@ using SimGraph.Runtime.Disk;
 namespace SimGraph.Tests.Storage.Lsm;
 
 /// <summary>
-/// A disk in memory whose reads of tables or writes of manifests fail, that is full, or whose folder's flush is held up, for as long as it
-/// is told.
+/// An in-memory disk with switchable faults: failing table reads, failing manifest writes, a full disk and blocked folder flushes.
 /// </summary>
 internal sealed class FaultyReads : IDisk
 {
@@ -16,13 +15,13 @@ internal sealed class FaultyReads : IDisk
 
     public bool RefusesManifests { get; set; }
 
-    /// <summary>Holds up the flush of a folder, which then ends as this does.</summary>
+    /// <summary>If set, folder flushes wait for this task and fail if it fails.</summary>
     public TaskCompletionSource? FolderGate { get; set; }
 
-    /// <summary>Completed when a flush of a folder is held up.</summary>
+    /// <summary>Completes when a folder flush blocks.</summary>
     public TaskCompletionSource FolderEntered { get; } = MemoryDisk.NewSignal();
 
-    /// <summary>Completed when a file was flushed while a flush of a folder was held up.</summary>
+    /// <summary>Completes when a file is flushed after a folder flush has blocked.</summary>
     public TaskCompletionSource FileFlushed { get; } = MemoryDisk.NewSignal();
 
     public int FolderFlushesHeld { get; private set; }

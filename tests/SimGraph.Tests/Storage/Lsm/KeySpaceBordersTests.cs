@@ -8,7 +8,7 @@ namespace SimGraph.Tests.Storage.Lsm;
 public sealed class KeySpaceBordersTests
 {
     [Fact]
-    public void Data_appended_between_keys_that_always_change_is_rarely_written_again()
+    public void Data_appended_between_frequently_updated_keys_is_rarely_rewritten()
     {
         LsmStatistics? statistics = null;
         RunResult result = Worlds.Run(1, async (world, _) => await world.AddMachine("m", new MachineOptions()).Boot(async (platform, _) =>

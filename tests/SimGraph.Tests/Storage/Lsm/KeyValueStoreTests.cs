@@ -21,7 +21,7 @@ public sealed class KeyValueStoreTests
     [Theory]
     [InlineData(null)]
     [InlineData("truncate")]
-    public async Task What_many_writers_were_told_is_there_after_power_loss_and_the_log_stays_short(string? starved)
+    public async Task Acknowledged_concurrent_writes_survive_power_loss_and_the_log_stays_short(string? starved)
     {
         var disk = new MemoryDisk();
         string?[] acknowledged = new string?[200];
@@ -55,7 +55,7 @@ public sealed class KeyValueStoreTests
     }
 
     [Fact]
-    public async Task Whatever_call_the_machine_dies_at_what_was_acknowledged_is_there_and_batches_are_whole()
+    public async Task A_crash_at_any_disk_call_preserves_acknowledged_writes_and_batch_atomicity()
     {
         for (long call = 1; ; call += 1 + (call / 12))
         {
@@ -137,7 +137,7 @@ public sealed class KeyValueStoreTests
     }
 
     [Fact]
-    public async Task A_log_that_is_not_the_trees_is_refused()
+    public async Task A_log_that_does_not_belong_to_the_tree_is_refused()
     {
         var disk = new MemoryDisk();
         await using (Opened store = await Opened.OpenAsync(disk))
@@ -156,7 +156,7 @@ public sealed class KeyValueStoreTests
         Assert.Equal(0, disk.OpenFiles);
     }
 
-    // A loaded machine stalls too, and is not a dead disk.
+    // Retries stalls while the disk is alive, because a heavily loaded test machine can cause them too.
     private static async Task WriteAsync(Opened store, WriteBatch batch, MemoryDisk disk)
     {
         while (true)
@@ -191,7 +191,7 @@ public sealed class KeyValueStoreTests
         }
     }
 
-    /// <summary>Like a busy thread pool at its worst: one task does not run before the stop.</summary>
+    /// <summary>Simulates worst-case thread pool starvation: one task does not run until it is asked to stop.</summary>
     private sealed class StarvingHost(ITaskHost host, string? starved) : ITaskHost
     {
         public TimeProvider Clock => host.Clock;

@@ -20,29 +20,29 @@ public sealed class LsmCrashProperties
     };
 
     [Fact]
-    public void Whatever_a_tree_does_every_crash_leaves_what_was_durable() =>
+    public void Every_crash_of_a_tree_preserves_durable_data() =>
         Check(6, StorageSize.Small, (worlds, plan) => new CrashExplorer(worlds, Limits, seed: 3).Explore(_ => new LsmWorkload(plan)));
 
     [Fact]
-    public void Whatever_a_tree_does_every_failure_of_the_disk_leaves_what_was_durable() =>
+    public void Every_disk_failure_of_a_tree_preserves_durable_data() =>
         Check(
             4, StorageSize.Small,
             (worlds, plan) => new FailureExplorer(worlds, Limits, seed: 3).Explore(() => new LsmWorkload(plan), new LsmWorkload(plan)));
 
     [Fact]
-    public void Whatever_a_tree_does_it_survives_many_lives() => Check(6, StorageSize.Medium, (worlds, plan) => Live(worlds, plan));
+    public void A_tree_survives_many_restarts() => Check(6, StorageSize.Medium, (worlds, plan) => ExploreRestarts(worlds, plan));
 
     [Fact]
-    public void Whatever_a_tree_does_it_notices_flipped_bits() =>
+    public void A_tree_detects_flipped_bits() =>
         Check(5, StorageSize.Small, (worlds, plan) => new RotExplorer(worlds, Limits, seed: 3).Explore(new LsmWorkload(plan)));
 
     [Fact]
-    public void Whatever_a_store_does_every_crash_leaves_what_was_acknowledged() =>
+    public void Every_crash_of_a_store_preserves_acknowledged_writes() =>
         Check(6, StorageSize.Small, (worlds, plan) => new CrashExplorer(worlds, Limits, seed: 3).Explore(_ => StoreOf(plan).Create()));
 
     [Fact]
-    public void Whatever_a_store_does_it_survives_many_lives() =>
-        Check(6, StorageSize.Medium, (worlds, plan) => Live(worlds, StoreOf(plan)));
+    public void A_store_survives_many_restarts() =>
+        Check(6, StorageSize.Medium, (worlds, plan) => ExploreRestarts(worlds, StoreOf(plan)));
 
     [Fact]
     public void Plans_shrink_to_the_one_change_that_matters()
@@ -67,7 +67,7 @@ public sealed class LsmCrashProperties
     }
 
     [Fact]
-    public void A_tree_that_lost_a_durable_batch_is_told_from_one_that_never_had_it()
+    public void A_tree_that_lost_a_durable_batch_is_distinguished_from_one_that_never_had_it()
     {
         PlannedChange[] changes = [new PlannedChange(PlannedChangeKind.Put, 1, 0, 3)];
         TreeContent after = TreeContent.Empty.After(changes, 4);
@@ -84,7 +84,7 @@ public sealed class LsmCrashProperties
     }
 
     [Fact]
-    public void A_store_may_hold_any_number_of_its_pending_writes_in_order_but_all_that_it_acknowledged()
+    public void A_store_may_hold_any_prefix_of_its_pending_writes_that_includes_the_acknowledged_ones()
     {
         static PlannedChange[] Put(int key) => [new PlannedChange(PlannedChangeKind.Put, key, 0, 2)];
         static KeyValuePair<string, byte[]>[] Held(TreeContent content) =>
@@ -110,7 +110,7 @@ public sealed class LsmCrashProperties
 
     private static KeyValuePlan StoreOf(LsmPlan plan) => new(plan, SegmentBytes: 1_000, InFlightMax: 4);
 
-    private static void Live(WorldSeries worlds, WorkloadPlan workload)
+    private static void ExploreRestarts(WorldSeries worlds, WorkloadPlan workload)
     {
         const int Lives = 6;
         new LivesExplorer(worlds, seed: 3)

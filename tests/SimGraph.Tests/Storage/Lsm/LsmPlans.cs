@@ -8,7 +8,7 @@ using SimGraph.Storage.Lsm;
 namespace SimGraph.Tests.Storage.Lsm;
 
 /// <summary>
-/// Makes up plans for a tree, and makes them smaller: fewer operations first, then fewer and simpler changes, then plainer options.
+/// Generates and shrinks plans for a tree. Shrinking removes operations first, then reduces their changes, then simplifies options.
 /// </summary>
 internal static class LsmPlans
 {

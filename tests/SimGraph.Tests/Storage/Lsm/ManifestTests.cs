@@ -1,5 +1,4 @@
-// Reads golden/manifest-v1.bin, a manifest that an earlier program wrote: it must stay readable. With UPDATE_GOLDEN=1 in the environment
-// the file is written anew; do that only together with a new format version, and under its name.
+// golden/manifest-v1.bin must stay readable. UPDATE_GOLDEN=1 regenerates it; do that only for a new format version, under a new file name.
 
 using FsCheck.Xunit;
 using SimGraph.Storage.Lsm;
@@ -53,25 +52,25 @@ public sealed class ManifestTests
     [Fact]
     public void A_torn_last_record_is_cut_and_damage_before_it_is_refused()
     {
-        byte[] whole = Sample;
-        AssertIsSample(RecoveredManifest.Parse("MANIFEST", whole, Levels));
-        byte[] two = Encode(DecodeAll(whole)[..2]);
-        for (int length = 0; length < whole.Length; length++)
+        byte[] intact = Sample;
+        AssertIsSample(RecoveredManifest.Parse("MANIFEST", intact, Levels));
+        byte[] two = Encode(DecodeAll(intact)[..2]);
+        for (int length = 0; length < intact.Length; length++)
         {
-            if (length < Encode(DecodeAll(whole)[..1]).Length)
+            if (length < Encode(DecodeAll(intact)[..1]).Length)
             {
-                Assert.Throws<LsmCorruptException>(() => RecoveredManifest.Parse("MANIFEST", whole.AsSpan(0, length), Levels));
+                Assert.Throws<LsmCorruptException>(() => RecoveredManifest.Parse("MANIFEST", intact.AsSpan(0, length), Levels));
             }
             else if (length >= two.Length)
             {
-                RecoveredManifest cut = RecoveredManifest.Parse("MANIFEST", whole.AsSpan(0, length), Levels);
+                RecoveredManifest cut = RecoveredManifest.Parse("MANIFEST", intact.AsSpan(0, length), Levels);
                 Assert.Equal((20UL, 2, length - two.Length), (cut.DurableSequence, cut.Version.Levels[0].Length, cut.BytesCut));
             }
         }
 
-        for (int at = 0; at < whole.Length; at++)
+        for (int at = 0; at < intact.Length; at++)
         {
-            byte[] damaged = [.. whole];
+            byte[] damaged = [.. intact];
             damaged[at] ^= 0x10;
             if (at < two.Length)
             {
@@ -79,7 +78,7 @@ public sealed class ManifestTests
             }
             else
             {
-                Assert.Equal(whole.Length - two.Length, RecoveredManifest.Parse("MANIFEST", damaged, Levels).BytesCut);
+                Assert.Equal(intact.Length - two.Length, RecoveredManifest.Parse("MANIFEST", damaged, Levels).BytesCut);
             }
         }
     }
@@ -100,7 +99,7 @@ public sealed class ManifestTests
     }
 
     [Property(MaxTest = 300)]
-    public void Damaged_bytes_are_refused_or_read_and_never_anything_else(byte[] noise, int at, byte with, int cut)
+    public void Damaged_bytes_either_parse_or_are_refused_as_corrupt(byte[] noise, int at, byte with, int cut)
     {
         byte[] bytes = Sample;
         bytes[(int)((uint)at % (uint)bytes.Length)] = with;
@@ -109,7 +108,7 @@ public sealed class ManifestTests
         AssertHarmless(noise);
         AssertHarmless([.. ManifestCodec.EncodeHead(1), .. noise]);
 
-        // A payload that arrives whole but says nonsense.
+        // Simulates a record with a valid checksum but a garbage payload.
         try
         {
             ManifestCodec.DecodeEdit(noise);

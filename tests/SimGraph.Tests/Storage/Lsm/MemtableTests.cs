@@ -90,7 +90,7 @@ public sealed class MemtableTests
     }
 
     [Fact]
-    public void Deletes_and_range_deletes_make_it_not_empty()
+    public void A_memtable_with_only_deletes_or_range_deletes_is_not_empty()
     {
         var batch = new WriteBatch();
         batch.Delete("a"u8);
@@ -106,7 +106,7 @@ public sealed class MemtableTests
     }
 
     [Fact]
-    public async Task Readers_see_whole_nodes_while_one_writer_adds()
+    public async Task Readers_see_only_complete_nodes_during_concurrent_writes()
     {
         var memtable = new Memtable();
         ulong visible = 0;

@@ -3,28 +3,28 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage.Lsm;
 
-/// <summary>A cursor next to the list that it must walk.</summary>
+/// <summary>Checks each move of a cursor against the list of pairs that it should return.</summary>
 internal sealed class OpenCursor(LsmCursor cursor, (string Key, string Value)[] expected) : IAsyncDisposable
 {
     private static readonly CancellationToken None = CancellationToken.None;
     private int _at = -1;
 
-    public async Task MoveAsync(int much)
+    public async Task MoveAsync(int amount)
     {
         if (_at < 0 || _at >= expected.Length)
         {
-            await SeekAsync(much);
+            await SeekAsync(amount);
         }
-        else if (much % 5 == 4)
+        else if (amount % 5 == 4)
         {
-            await SeekAsync(much / 2);
+            await SeekAsync(amount / 2);
         }
         else
         {
-            int steps = 1 + (much % 3);
+            int steps = 1 + (amount % 3);
             for (int i = 0; i < steps && _at >= 0 && _at < expected.Length; i++)
             {
-                await StepAsync(forward: much % 2 == 0);
+                await StepAsync(forward: amount % 2 == 0);
             }
         }
 
@@ -45,10 +45,10 @@ internal sealed class OpenCursor(LsmCursor cursor, (string Key, string Value)[] 
 
     public ValueTask DisposeAsync() => cursor.DisposeAsync();
 
-    private async Task SeekAsync(int much)
+    private async Task SeekAsync(int amount)
     {
-        string key = $"k{much * 2:D2}c";
-        switch (much % 4)
+        string key = $"k{amount * 2:D2}c";
+        switch (amount % 4)
         {
             case 0:
                 await cursor.MoveToFirstAsync(None);

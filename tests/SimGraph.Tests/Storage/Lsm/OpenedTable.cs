@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage.Lsm;
 
-/// <summary>A table on a disk in memory, written from a model and opened.</summary>
+/// <summary>A table that is written from a model to an in-memory disk and opened for reading.</summary>
 internal sealed class OpenedTable : IAsyncDisposable
 {
     public const string Path = "tree/table";

@@ -25,7 +25,7 @@ public sealed class TableDamageTests
         return disk.Get(OpenedTable.Path);
     }
 
-    // Opens and reads everything in every way. What comes out without an exception must be right.
+    // Opens the table and exercises every read path. Any data returned without an exception must be correct.
     private static async Task ReadAllAsync(byte[] bytes, TableModel? model, ulong number = OpenedTable.Number, long? length = null)
     {
         MemoryDisk disk = MemoryDisk.Holding(OpenedTable.Path, bytes);
@@ -77,49 +77,49 @@ public sealed class TableDamageTests
     }
 
     [Fact]
-    public async Task A_flipped_byte_is_noticed_wherever_it_is()
+    public async Task A_flipped_byte_is_detected_at_any_offset()
     {
         TableModel model = Sample();
-        byte[] whole = await BytesAsync(model);
-        await ReadAllAsync(whole, model);
-        for (int offset = 0; offset < whole.Length; offset++)
+        byte[] intact = await BytesAsync(model);
+        await ReadAllAsync(intact, model);
+        for (int offset = 0; offset < intact.Length; offset++)
         {
             foreach (byte flip in (byte[])[0x01, 0x80, 0xFF])
             {
-                byte[] damaged = [.. whole];
+                byte[] damaged = [.. intact];
                 damaged[offset] ^= flip;
                 LsmCorruptException refusal = await Assert.ThrowsAsync<LsmCorruptException>(() => ReadAllAsync(damaged, model));
                 Assert.Contains(OpenedTable.Path, refusal.Message, StringComparison.Ordinal);
-                Assert.InRange(refusal.Offset, 0, whole.Length);
+                Assert.InRange(refusal.Offset, 0, intact.Length);
             }
         }
     }
 
     [Fact]
-    public async Task A_table_cut_anywhere_is_not_opened_whatever_length_is_expected()
+    public async Task A_truncated_table_is_refused_for_any_expected_length()
     {
         TableModel model = Sample();
-        byte[] whole = await BytesAsync(model);
-        for (int length = 0; length < whole.Length; length++)
+        byte[] intact = await BytesAsync(model);
+        for (int length = 0; length < intact.Length; length++)
         {
-            byte[] cut = whole[..length];
-            await Assert.ThrowsAsync<LsmCorruptException>(() => ReadAllAsync(cut, model, length: whole.Length));
+            byte[] cut = intact[..length];
+            await Assert.ThrowsAsync<LsmCorruptException>(() => ReadAllAsync(cut, model, length: intact.Length));
             await Assert.ThrowsAsync<LsmCorruptException>(() => ReadAllAsync(cut, model, length: length));
 
-            // As a file system may leave it: the length is there, the bytes are not.
-            byte[] zeros = new byte[whole.Length];
+            // A file system may persist the length of a file but not its contents.
+            byte[] zeros = new byte[intact.Length];
             cut.CopyTo(zeros, 0);
-            if (!zeros.AsSpan().SequenceEqual(whole))
+            if (!zeros.AsSpan().SequenceEqual(intact))
             {
                 await Assert.ThrowsAsync<LsmCorruptException>(() => ReadAllAsync(zeros, model));
             }
         }
 
-        await Assert.ThrowsAsync<LsmCorruptException>(() => ReadAllAsync([.. whole, 0], model));
+        await Assert.ThrowsAsync<LsmCorruptException>(() => ReadAllAsync([.. intact, 0], model));
     }
 
     [Fact]
-    public async Task A_table_of_another_number_is_refused_and_so_is_a_block_or_filter_of_one()
+    public async Task A_table_block_or_filter_with_another_table_number_is_refused()
     {
         TableModel model = Sample();
         byte[] mine = await BytesAsync(model, 7);
@@ -128,7 +128,7 @@ public sealed class TableDamageTests
         LsmCorruptException refusal = await Assert.ThrowsAsync<LsmCorruptException>(() => ReadAllAsync(other, model, 7));
         Assert.Contains("table 8", refusal.Message, StringComparison.Ordinal);
 
-        // A write that went to the wrong file, at any place.
+        // Simulates a write misdirected to the wrong file, at every offset.
         for (int offset = 0; offset + 64 <= mine.Length; offset += 16)
         {
             byte[] mixed = [.. mine];
@@ -141,7 +141,7 @@ public sealed class TableDamageTests
     }
 
     [Fact]
-    public async Task A_whole_block_in_the_place_of_another_is_noticed()
+    public async Task A_valid_block_at_the_wrong_offset_is_detected()
     {
         var model = new TableModel(
             Enumerable.Range(0, 64).Select(number => new TableVersion([(byte)number], 9, EntryKind.Put, new byte[40])));
@@ -166,7 +166,7 @@ public sealed class TableDamageTests
     }
 
     [Fact]
-    public async Task Random_bytes_are_an_error_and_nothing_worse()
+    public async Task Random_bytes_are_refused_as_corrupt()
     {
         var random = new Random(5);
         for (int round = 0; round < 2000; round++)
@@ -177,18 +177,18 @@ public sealed class TableDamageTests
         }
     }
 
-    // Damage behind checksums that hold: what a defect of a writer, or somebody who means harm, would leave.
+    // A bug in the writer or deliberate tampering can leave damaged data with valid checksums.
     [Fact]
-    public async Task Bytes_that_make_no_sense_behind_checksums_that_hold_are_an_error_and_nothing_worse()
+    public async Task Garbage_with_valid_checksums_causes_at_most_a_corruption_error()
     {
-        byte[] whole = await BytesAsync(Sample());
+        byte[] intact = await BytesAsync(Sample());
         var random = new Random(6);
         int refused = 0;
         long before = GC.GetTotalAllocatedBytes();
         const int Rounds = 4000;
         for (int round = 0; round < Rounds; round++)
         {
-            byte[] bytes = [.. whole];
+            byte[] bytes = [.. intact];
             for (int change = random.Next(1, 4); change > 0; change--)
             {
                 bytes[random.Next(bytes.Length)] = random.Next(3) switch { 0 => 0xFF, 1 => 0, _ => (byte)random.Next(256) };
@@ -207,10 +207,10 @@ public sealed class TableDamageTests
 
         Assert.True(refused > Rounds / 2, $"{refused} of {Rounds} refused");
         long each = (GC.GetTotalAllocatedBytes() - before) / Rounds;
-        Assert.True(each < 4 << 20, $"{each} bytes for each");
+        Assert.True(each < 4 << 20, $"{each} bytes per round");
     }
 
-    // Makes all checksums right again, as far as the lengths still lead to the blocks.
+    // Recomputes the checksums of all blocks that the stored lengths can still locate.
     private static void Reseal(byte[] bytes)
     {
         Span<byte> footer = bytes.AsSpan(bytes.Length - TableFooter.Bytes);

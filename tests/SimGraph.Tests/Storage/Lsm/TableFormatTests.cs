@@ -1,5 +1,4 @@
-// Reads golden/table-v1.sst, a table that an earlier program wrote: it must stay readable. With UPDATE_GOLDEN=1 in the environment the
-// file is written anew; do that only together with a new format version, and under its name.
+// golden/table-v1.sst must stay readable. UPDATE_GOLDEN=1 regenerates it; do that only for a new format version, under a new file name.
 
 using SimGraph.Storage.Lsm;
 using SimGraph.Storage.Lsm.Tables;

@@ -2,7 +2,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Storage.Lsm;
 
-/// <summary>What a table must be equal to: a sorted list of versions, and a position in it that is -1 when there is none.</summary>
+/// <summary>The reference model of a table: a sorted list of versions and a cursor position, which is -1 when invalid.</summary>
 internal sealed class TableModel(IEnumerable<TableVersion> versions)
 {
     public IReadOnlyList<TableVersion> Versions { get; } = [.. new SortedSet<TableVersion>(versions)];

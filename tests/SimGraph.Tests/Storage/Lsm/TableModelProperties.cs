@@ -7,12 +7,12 @@ namespace SimGraph.Tests.Storage.Lsm;
 
 public sealed class TableModelProperties
 {
-    // Pieces that keys are made of: what is likely to go wrong lies at common prefixes, at empty keys and at the ends of the order.
-    private static readonly byte[][] Pieces =
+    // Building blocks for keys. Bugs are most likely around common prefixes, empty keys and the extremes of the sort order.
+    private static readonly byte[][] KeyParts =
         [[], [0], [0xFF], "a"u8.ToArray(), "b"u8.ToArray(), "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa"u8.ToArray(),
         "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaab"u8.ToArray(), [0xFF, 0xFF, 0]];
 
-    private static byte[] Key(byte seed) => [.. Pieces[seed & 7], .. Pieces[(seed >> 3) & 7], .. Pieces[seed >> 6]];
+    private static byte[] Key(byte seed) => [.. KeyParts[seed & 7], .. KeyParts[(seed >> 3) & 7], .. KeyParts[seed >> 6]];
 
     private static TableVersion Version(byte[] seeds)
     {
@@ -25,10 +25,10 @@ public sealed class TableModelProperties
             value % 5 == 0 ? [] : [.. Enumerable.Repeat(value, length)]);
     }
 
-    // Versions: three bytes each. Shape: block size, restart interval, compression, filter, cache. Script: two bytes for each step. Arrays
-    // of bytes shrink well.
+    // Each version takes three bytes and each script step two. The bits of shape select block size, restart interval, compression, filter
+    // and cache. Byte arrays shrink well.
     [Property(MaxTest = 300)]
-    public async Task Whatever_it_holds_and_wherever_a_cursor_goes_a_table_equals_a_sorted_list(byte[] versions, byte shape, byte[] script)
+    public async Task A_table_equals_a_sorted_list_for_any_content_and_cursor_moves(byte[] versions, byte shape, byte[] script)
     {
         var model = new TableModel([.. versions.Chunk(3).Where(seeds => seeds.Length == 3).Select(Version), Version([9, 3, 65])]);
         var options = new TableOptions

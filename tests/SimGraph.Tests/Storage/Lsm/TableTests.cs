@@ -23,7 +23,7 @@ public sealed class TableTests
     [InlineData(128, 3, true)]
     [InlineData(4096, 16, false)]
     [InlineData(4096, 16, true)]
-    public async Task What_was_written_is_read_in_both_directions(int blockBytes, int restartInterval, bool compress)
+    public async Task Written_entries_are_read_back_in_both_directions(int blockBytes, int restartInterval, bool compress)
     {
         TableModel model = Many(3000);
         var options = new TableOptions { BlockBytes = blockBytes, RestartInterval = restartInterval, Compress = compress };
@@ -38,7 +38,7 @@ public sealed class TableTests
     }
 
     [Fact]
-    public async Task The_newest_version_that_is_old_enough_is_found_even_where_the_versions_of_a_key_fill_several_blocks()
+    public async Task A_lookup_finds_the_newest_visible_version_even_if_the_versions_span_several_blocks()
     {
         var model = new TableModel([
             Put("a", 5, "a5"),
@@ -75,7 +75,7 @@ public sealed class TableTests
     }
 
     [Fact]
-    public async Task Keys_and_values_of_all_sizes_come_back()
+    public async Task Keys_and_values_of_all_sizes_round_trip()
     {
         byte[] longKey = Enumerable.Repeat((byte)'k', TableLimits.KeyBytesMax).ToArray();
         byte[] nearlyTheSame = [.. longKey];
@@ -105,7 +105,7 @@ public sealed class TableTests
     }
 
     [Fact]
-    public async Task The_summary_counts_what_is_there_and_covers_range_tombstones()
+    public async Task The_summary_counts_the_entries_and_covers_range_tombstones()
     {
         var model = new TableModel([Put("d", 10, "four"), Put("f", 12, "fives"), new TableVersion(Key("e"), 11, EntryKind.Delete, [])]);
         RangeTombstone[] tombstones = [new(Key("m"), Key("z"), 3), new(Key("b"), Key("c"), 40), new(Key("b"), Key("c"), 50)];
@@ -127,7 +127,7 @@ public sealed class TableTests
     }
 
     [Fact]
-    public async Task A_table_of_range_tombstones_alone_is_a_table()
+    public async Task A_table_with_only_range_tombstones_is_valid()
     {
         await using OpenedTable table = await OpenedTable.OfAsync(new TableModel([]), tombstones: [new(Key("b"), Key("c"), 9)]);
         Assert.Equal("b", Encoding.UTF8.GetString(table.Reader.Summary.SmallestKey.Span));
@@ -153,13 +153,13 @@ public sealed class TableTests
         Assert.Equal(keys.Length, FindAll(table.Reader, keys));
         long allocated = GC.GetAllocatedBytesForCurrentThread() - before;
 
-        // The smallest object takes 24 bytes. Less than one for each lookup is the rest of the thread's allocation buffer, which a
-        // collection that comes between counts as allocated.
+        // The smallest object takes 24 bytes. A total below that per lookup is noise: a garbage collection during the measurement counts
+        // the rest of the thread's allocation buffer as allocated.
         Assert.True(allocated < 24L * keys.Length, $"{allocated} bytes for {keys.Length} lookups");
     }
 
     [Fact]
-    public async Task A_value_stays_as_it_was_after_its_block_left_the_cache()
+    public async Task A_value_stays_valid_after_its_block_is_evicted()
     {
         TableModel model = Many(2000);
         await using OpenedTable table = await OpenedTable.OfAsync(model, SmallBlocks, cacheBytes: 2000);
@@ -188,7 +188,7 @@ public sealed class TableTests
     }
 
     [Fact]
-    public async Task A_read_that_fails_is_reported_and_may_be_tried_again()
+    public async Task A_failed_read_is_reported_and_can_be_retried()
     {
         TableModel model = Many(1000);
         await using OpenedTable table = await OpenedTable.OfAsync(model, SmallBlocks, cacheBytes: 0);
@@ -217,7 +217,7 @@ public sealed class TableTests
     }
 
     [Fact]
-    public async Task Whatever_disk_call_fails_while_writing_the_writer_says_so_and_leaves_no_handle()
+    public async Task The_writer_reports_every_failed_disk_call_and_leaks_no_handle()
     {
         TableModel model = Many(20_000);
         long calls = 0;
@@ -251,12 +251,12 @@ public sealed class TableTests
             }
         }
 
-        // Create, several writes, the flush.
+        // Writing the table takes a create, several writes and a flush.
         Assert.True(calls > 5, $"{calls} calls");
     }
 
     [Fact]
-    public async Task Versions_out_of_order_and_tables_of_nothing_are_refused()
+    public async Task Out_of_order_versions_and_empty_tables_are_refused()
     {
         var disk = new MemoryDisk();
         TableWriter writer = await TableWriter.CreateAsync(disk, OpenedTable.Path, 1, new TableOptions(), CancellationToken.None);

@@ -2,7 +2,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Storage.Lsm;
 
-/// <summary>One version of a key, ordered as tables order them: obviously.</summary>
+/// <summary>One version of a key, sorted as in a table: by ascending key, then by descending sequence.</summary>
 internal sealed record TableVersion(byte[] Key, ulong Sequence, EntryKind Kind, byte[] Value) : IComparable<TableVersion>
 {
     public int CompareTo(TableVersion? other)

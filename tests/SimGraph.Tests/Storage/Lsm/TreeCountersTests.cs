@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Storage.Lsm;
 public sealed class TreeCountersTests
 {
     [Fact]
-    public void A_stall_is_counted_where_its_length_belongs()
+    public void A_stall_is_counted_in_the_bucket_for_its_duration()
     {
         var counters = new TreeCounters();
         double[] milliseconds = [0, 0.999, 1, 1.999, 2, 4, 65_535, 65_536, 10_000_000];

@@ -16,7 +16,7 @@ public sealed class TreeFaultTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Whatever_call_the_machine_dies_at_a_restart_finds_everything(bool afterEffect)
+    public async Task A_restart_recovers_everything_after_a_crash_at_any_disk_call(bool afterEffect)
     {
         int opened = 0;
         long callMax = await CallMaxAsync();
@@ -24,7 +24,7 @@ public sealed class TreeFaultTests
         {
             var disk = new MemoryDisk { DieAt = call, DieAfterEffect = afterEffect };
             var model = new TreeModel();
-            bool completed = await LiveAsync(disk, model);
+            bool completed = await RunWorkloadAsync(disk, model);
             foreach (int coin in new[] { 0, 1, 2 })
             {
                 var chance = new Random((int)call);
@@ -47,14 +47,14 @@ public sealed class TreeFaultTests
     }
 
     [Fact]
-    public async Task Whatever_call_fails_once_the_tree_goes_on_or_refuses_and_loses_nothing()
+    public async Task After_any_single_disk_failure_the_tree_continues_or_refuses_and_loses_nothing()
     {
         long callMax = await CallMaxAsync();
         for (long call = 1; ; call += 1 + (call / 12))
         {
             var disk = new MemoryDisk { FailAt = call };
             var model = new TreeModel();
-            bool completed = await LiveAsync(disk, model);
+            bool completed = await RunWorkloadAsync(disk, model);
             disk.RestartProcess();
             await using (TreeLab lab = await TreeLab.OpenAsync(disk.LosePower(() => false), model))
             {
@@ -94,7 +94,7 @@ public sealed class TreeFaultTests
     }
 
     [Fact]
-    public async Task Who_asks_for_a_compaction_while_the_disk_refuses_the_edit_of_another_is_told()
+    public async Task A_compaction_request_fails_while_an_earlier_manifest_edit_keeps_failing()
     {
         var disk = new FaultyReads();
         await using TreeLab lab = await TreeLab.OpenAsync(
@@ -104,7 +104,7 @@ public sealed class TreeFaultTests
         disk.RefusesManifests = true;
         for (int i = 0; i < 3; i++)
         {
-            // From the second on the worker is already busy with the first one's edit, which it tries again and again.
+            // After the first request, the worker is still retrying the manifest edit of that request.
             LsmException failure = await Assert.ThrowsAsync<LsmException>(() => lab.Tree.CompactAsync(LsmRange.All, None));
             Assert.Contains("injected failure", failure.Message, StringComparison.Ordinal);
         }
@@ -115,10 +115,10 @@ public sealed class TreeFaultTests
     }
 
     /// <summary>
-    /// A flush of a folder that fails forgets every name that is not durable yet, also those that another has just made.
+    /// A failed folder flush loses every directory entry that is not durable yet, including those that another task just created.
     /// </summary>
     [Fact]
-    public async Task A_flush_of_the_folder_waits_for_the_one_before_and_does_not_succeed_behind_one_that_failed()
+    public async Task A_folder_flush_waits_for_the_previous_one_and_fails_if_that_failed()
     {
         var disk = new FaultyReads();
         await using TreeLab lab = await TreeLab.OpenAsync(
@@ -143,7 +143,7 @@ public sealed class TreeFaultTests
     }
 
     [Fact]
-    public async Task A_full_disk_stalls_writes_with_a_reason_and_they_go_on_when_space_returns()
+    public async Task A_full_disk_stalls_writes_with_a_reason_until_space_is_freed()
     {
         var disk = new FaultyReads();
         await using TreeLab lab = await TreeLab.OpenAsync(disk, null, Small with { StallLimit = TimeSpan.FromMilliseconds(500) });
@@ -187,7 +187,7 @@ public sealed class TreeFaultTests
     }
 
     [Fact]
-    public void Under_disk_faults_of_every_kind_a_restarted_tree_holds_what_its_log_says()
+    public void Under_disk_faults_of_every_kind_a_restarted_tree_matches_its_log()
     {
         for (ulong seed = 1; seed <= 20; seed++)
         {
@@ -202,9 +202,9 @@ public sealed class TreeFaultTests
                     },
                 });
                 var model = new TreeModel();
-                for (int life = 0; life < 12; life++)
+                for (int boot = 0; boot < 12; boot++)
                 {
-                    ProcessExit exit = await machine.Boot((platform, _) => LiveUnderFaultsAsync(platform, model, life)).Exited;
+                    ProcessExit exit = await machine.Boot((platform, _) => RunUnderFaultsAsync(platform, model, boot)).Exited;
                     Assert.Equal(ProcessExitKind.Returned, exit.Kind);
                     machine.PowerLoss();
                 }
@@ -213,7 +213,7 @@ public sealed class TreeFaultTests
         }
     }
 
-    private static async Task LiveUnderFaultsAsync(SimGraph.Runtime.IPlatform platform, TreeModel model, int life)
+    private static async Task RunUnderFaultsAsync(SimGraph.Runtime.IPlatform platform, TreeModel model, int boot)
     {
         try
         {
@@ -221,7 +221,7 @@ public sealed class TreeFaultTests
             await lab.AssertEqualsModelAsync();
             for (int i = 0; i < 40; i++)
             {
-                await StepAsync(lab, i + (life * 3));
+                await StepAsync(lab, i + (boot * 3));
             }
         }
         catch (Exception exception) when (exception is (LsmException and not LsmCorruptException) or DiskException)
@@ -229,16 +229,16 @@ public sealed class TreeFaultTests
         }
     }
 
-    // On a slow machine the short stall limit can end every life, so the calls of an undisturbed life bound the search.
+    // On a slow machine the short stall timeout can end every run, so the call count of a fault-free run bounds the search.
     private static async Task<long> CallMaxAsync()
     {
         var disk = new MemoryDisk();
-        Assert.True(await LiveAsync(disk, new TreeModel(), Patient));
+        Assert.True(await RunWorkloadAsync(disk, new TreeModel(), Patient));
         return 2 * disk.Calls;
     }
 
-    // A life with everything in it. False when the disk ended it.
-    private static async Task<bool> LiveAsync(MemoryDisk disk, TreeModel model, LsmOptions? options = null)
+    // Runs writes, range deletes, flushes and a compaction. Returns false if a failure ended the run early.
+    private static async Task<bool> RunWorkloadAsync(MemoryDisk disk, TreeModel model, LsmOptions? options = null)
     {
         try
         {

@@ -7,9 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage.Lsm;
 
-/// <summary>
-/// A tree next to its model. Everything done to one is done to the other; disposal stops the tree and checks that nothing is left.
-/// </summary>
+/// <summary>Applies every change to both a tree and its model. Disposal stops the tree and checks for leaked tasks and files.</summary>
 internal sealed class TreeLab : IAsyncDisposable
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -23,7 +21,7 @@ internal sealed class TreeLab : IAsyncDisposable
         Tree = tree;
     }
 
-    /// <summary>So small that a hundred keys fill several levels.</summary>
+    /// <summary>Sizes so small that a hundred keys fill several levels.</summary>
     public static LsmOptions Tiny { get; } = new()
     {
         MemtableBytes = 2 << 10,
@@ -50,7 +48,7 @@ internal sealed class TreeLab : IAsyncDisposable
     public static Task<TreeLab> OpenAsync(IDisk disk, TreeModel? model = null, LsmOptions? options = null) =>
         OpenAsync(new StoragePlatform(disk), model, options);
 
-    /// <summary>Opens the tree and replays what its tables do not hold.</summary>
+    /// <summary>Opens the tree and replays the batches that are not yet durable.</summary>
     public static async Task<TreeLab> OpenAsync(IPlatform platform, TreeModel? model = null, LsmOptions? options = null)
     {
         model ??= new TreeModel();
@@ -82,12 +80,12 @@ internal sealed class TreeLab : IAsyncDisposable
     {
         _batch.Clear();
         ulong sequence = Model.Apply(changes, _batch);
-        await PatientlyAsync(async () => await Tree.ApplyAsync(_batch, sequence, None));
+        await RetryStallsAsync(async () => await Tree.ApplyAsync(_batch, sequence, None));
     }
 
-    public Task FlushAsync() => PatientlyAsync(() => Tree.FlushAsync(None));
+    public Task FlushAsync() => RetryStallsAsync(() => Tree.FlushAsync(None));
 
-    public Task CompactAsync() => PatientlyAsync(() => Tree.CompactAsync(LsmRange.All, None));
+    public Task CompactAsync() => RetryStallsAsync(() => Tree.CompactAsync(LsmRange.All, None));
 
     public async Task<string?> GetAsync(string key, LsmSnapshot? at = null)
     {
@@ -95,7 +93,7 @@ internal sealed class TreeLab : IAsyncDisposable
         return value.Found ? TreeModel.Text(value.Value) : null;
     }
 
-    /// <summary>Compares single reads and scans both ways with the model.</summary>
+    /// <summary>Compares point reads, forward scans and backward scans with the model.</summary>
     public async Task AssertEqualsModelAsync(LsmSnapshot? at = null, ImmutableSortedDictionary<string, string>? state = null)
     {
         state ??= Model.Now;
@@ -145,7 +143,7 @@ internal sealed class TreeLab : IAsyncDisposable
         Assert.Empty(verification.Problems);
     }
 
-    /// <summary>Stops the tree; its model goes on with another one.</summary>
+    /// <summary>Stops the tree. The model can be reused to reopen it.</summary>
     public async ValueTask DisposeAsync()
     {
         await Tree.StopAsync();
@@ -155,8 +153,8 @@ internal sealed class TreeLab : IAsyncDisposable
         await Owner.StopAsync();
     }
 
-    // Stalls are short in tests of dead disks, and a loaded machine is not a dead disk.
-    private async Task PatientlyAsync(Func<Task> action)
+    // Crash tests use short stall timeouts, which a heavily loaded machine can also hit, so stalls are retried while the disk is alive.
+    private async Task RetryStallsAsync(Func<Task> action)
     {
         while (true)
         {

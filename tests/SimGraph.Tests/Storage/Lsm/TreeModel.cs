@@ -4,14 +4,13 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Storage.Lsm;
 
-/// <summary>What a tree must hold: an immutable sorted map for each sequence, and the batches that led there.</summary>
+/// <summary>The reference model of a tree: an immutable sorted map for each sequence, and the log of applied batches.</summary>
 internal sealed class TreeModel
 {
     private static readonly ImmutableSortedDictionary<string, string> Nothing = ImmutableSortedDictionary.Create<string, string>(
         StringComparer.Ordinal);
     private readonly List<(ulong Sequence, byte[] Batch)> _log = [];
 
-    /// <summary>The state after the last batch.</summary>
     public ImmutableSortedDictionary<string, string> Now { get; private set; } = Nothing;
 
     public ulong LastSequence { get; private set; }
@@ -22,7 +21,7 @@ internal sealed class TreeModel
 
     public static string Text(ReadOnlyMemory<byte> bytes) => Encoding.Latin1.GetString(bytes.Span);
 
-    /// <summary>Takes a batch over, under the next sequence.</summary>
+    /// <summary>Applies the changes, adds them to <paramref name="batch"/> and returns their sequence number.</summary>
     public ulong Apply(IReadOnlyList<TreeChange> changes, WriteBatch batch, ulong step = 1)
     {
         ImmutableSortedDictionary<string, string>.Builder next = Now.ToBuilder();
@@ -50,7 +49,6 @@ internal sealed class TreeModel
         return LastSequence;
     }
 
-    /// <summary>The pairs of a range.</summary>
     public static (string Key, string Value)[] In(ImmutableSortedDictionary<string, string> state, string? start, string? end) =>
         [.. state.Where(pair => (start is null || string.CompareOrdinal(pair.Key, start) >= 0)
             && (end is null || string.CompareOrdinal(pair.Key, end) < 0)).Select(pair => (pair.Key, pair.Value))];

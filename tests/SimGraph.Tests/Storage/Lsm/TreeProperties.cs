@@ -10,7 +10,7 @@ namespace SimGraph.Tests.Storage.Lsm;
 public sealed class TreeProperties
 {
     [Property(MaxTest = 60, StartSize = 20, EndSize = 150)]
-    public async Task Whatever_is_done_to_it_a_tree_equals_a_sorted_map_for_each_sequence(byte[] script)
+    public async Task A_tree_equals_a_sorted_map_at_each_sequence_for_any_script(byte[] script)
     {
         var disk = new MemoryDisk();
         StoragePlatform Restart(bool powerLoss)
@@ -19,12 +19,12 @@ public sealed class TreeProperties
             return new StoragePlatform(disk);
         }
 
-        await using var life = new TreeScript(Restart, TreeLab.Tiny);
-        await life.RunAsync(script);
+        await using var runner = new TreeScript(Restart, TreeLab.Tiny);
+        await runner.RunAsync(script);
     }
 
     [Fact]
-    public void On_the_simulated_disk_too()
+    public void A_tree_equals_a_sorted_map_on_the_simulated_disk()
     {
         for (ulong seed = 1; seed <= 25; seed++)
         {
@@ -35,8 +35,8 @@ public sealed class TreeProperties
                 Machine machine = world.AddMachine("m", new MachineOptions());
                 ProcessExit exit = await machine.Boot(async (platform, _) =>
                 {
-                    await using var life = new TreeScript(_ => platform, TreeLab.Tiny);
-                    await life.RunAsync(script);
+                    await using var runner = new TreeScript(_ => platform, TreeLab.Tiny);
+                    await runner.RunAsync(script);
                 }).Exited;
                 Assert.Equal(ProcessExitKind.Returned, exit.Kind);
             });

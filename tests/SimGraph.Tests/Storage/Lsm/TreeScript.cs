@@ -6,8 +6,8 @@ using Xunit;
 namespace SimGraph.Tests.Storage.Lsm;
 
 /// <summary>
-/// A life of a tree, told by bytes, which shrink well: a byte's low bits say what is done, its high bits how much. Snapshots and cursors
-/// stay open over flushes, compactions and writes, and are compared with the state that they were opened at.
+/// Runs a script of bytes, which shrinks well, against a tree. The low bits of a byte select the action, the high bits the amount.
+/// Snapshots and cursors stay open across flushes, compactions and writes, and are compared with the state at which they were opened.
 /// </summary>
 internal sealed class TreeScript(Func<bool, IPlatform> restart, LsmOptions options) : IAsyncDisposable
 {
@@ -15,7 +15,7 @@ internal sealed class TreeScript(Func<bool, IPlatform> restart, LsmOptions optio
     private readonly List<(LsmSnapshot Snapshot, ImmutableSortedDictionary<string, string> State)> _snapshots = [];
     private readonly List<OpenCursor> _cursors = [];
     private TreeLab? _lab;
-    private int _made;
+    private int _putCount;
 
     public TreeLab Lab => _lab!;
 
@@ -46,7 +46,7 @@ internal sealed class TreeScript(Func<bool, IPlatform> restart, LsmOptions optio
         await Lab.AssertIsSoundAsync();
         if (!script.Any(step => (step & 15) == 8))
         {
-            // Nothing but what is visible is left: no delete, no older version.
+            // Only visible entries remain: no tombstones and no older versions.
             Assert.Equal(Lab.Model.Now.Count, Lab.Tree.Statistics.Levels.Sum(level => level.Entries));
         }
     }
@@ -62,83 +62,83 @@ internal sealed class TreeScript(Func<bool, IPlatform> restart, LsmOptions optio
 
     private static string KeyOf(int number) => number % 7 == 0 ? $"k{number / 10:D2}" : $"k{number / 10:D2}{(char)('a' + (number % 10))}";
 
-    private async Task StepAsync(int what, int much)
+    private async Task StepAsync(int action, int amount)
     {
-        switch (what)
+        switch (action)
         {
             case 0:
             case 1:
-                await Lab.ApplyAsync([.. Enumerable.Range(0, 1 + much).Select(i => Put((much * 37) + (i * (what + 1)) + _made))]);
+                await Lab.ApplyAsync([.. Enumerable.Range(0, 1 + amount).Select(i => Put((amount * 37) + (i * (action + 1)) + _putCount))]);
                 break;
             case 2:
-                await Lab.ApplyAsync(Put(much * 11));
+                await Lab.ApplyAsync(Put(amount * 11));
                 break;
             case 3:
-                await Lab.DeleteAsync(KeyOf((much * 11) + (_made % 5)));
+                await Lab.DeleteAsync(KeyOf((amount * 11) + (_putCount % 5)));
                 break;
             case 4:
-                await Lab.DeleteRangeAsync(KeyOf(much * 10), KeyOf((much * 10) + 15 + (_made % 20)));
+                await Lab.DeleteRangeAsync(KeyOf(amount * 10), KeyOf((amount * 10) + 15 + (_putCount % 20)));
                 break;
             case 5:
                 await Lab.ApplyAsync(
-                    Put(much * 10), Put((much * 10) + 3), new TreeChange(KeyOf(much * 10), null, KeyOf((much * 10) + 20)),
-                    Put((much * 10) + 3),
-                    new TreeChange(KeyOf((much * 10) + 40)), Put((much * 10) + 40));
+                    Put(amount * 10), Put((amount * 10) + 3), new TreeChange(KeyOf(amount * 10), null, KeyOf((amount * 10) + 20)),
+                    Put((amount * 10) + 3),
+                    new TreeChange(KeyOf((amount * 10) + 40)), Put((amount * 10) + 40));
                 break;
             case 6:
                 await Lab.Tree.FlushAsync(None);
                 Assert.Equal(Lab.Model.LastSequence, Lab.Tree.DurableSequence);
                 break;
             case 7:
-                await Lab.Tree.CompactAsync(much < 8 ? LsmRange.All : TreeLab.RangeOf(KeyOf(much * 9), KeyOf((much * 9) + 30)), None);
+                await Lab.Tree.CompactAsync(amount < 8 ? LsmRange.All : TreeLab.RangeOf(KeyOf(amount * 9), KeyOf((amount * 9) + 30)), None);
                 break;
             case 8:
                 _snapshots.Add((Lab.Tree.TakeSnapshot(), Lab.Model.Now));
                 break;
             case 9 when _snapshots.Count > 0:
-                _snapshots[much % _snapshots.Count].Snapshot.Dispose();
-                _snapshots.RemoveAt(much % _snapshots.Count);
+                _snapshots[amount % _snapshots.Count].Snapshot.Dispose();
+                _snapshots.RemoveAt(amount % _snapshots.Count);
                 break;
             case 10 when _cursors.Count < 4:
-                await OpenCursorAsync(much);
+                await OpenCursorAsync(amount);
                 break;
             case 11 when _cursors.Count > 0:
-                await _cursors[much % _cursors.Count].MoveAsync(much);
+                await _cursors[amount % _cursors.Count].MoveAsync(amount);
                 break;
             case 12:
-                string start = KeyOf(much * 8);
-                await Lab.AssertScansAsync(Lab.Model.Now, null, start, much % 2 == 0 ? null : KeyOf((much * 8) + 20));
+                string start = KeyOf(amount * 8);
+                await Lab.AssertScansAsync(Lab.Model.Now, null, start, amount % 2 == 0 ? null : KeyOf((amount * 8) + 20));
                 break;
             case 13:
-                await ReopenAsync(powerLoss: much < 8);
+                await ReopenAsync(powerLoss: amount < 8);
                 break;
             case 14 when _snapshots.Count > 0:
-                (LsmSnapshot snapshot, ImmutableSortedDictionary<string, string> state) = _snapshots[much % _snapshots.Count];
+                (LsmSnapshot snapshot, ImmutableSortedDictionary<string, string> state) = _snapshots[amount % _snapshots.Count];
                 await Lab.AssertEqualsModelAsync(snapshot, state);
                 break;
             default:
-                await Lab.ApplyAsync(new TreeChange(KeyOf(much * 13), new string('x', 20 * much)));
+                await Lab.ApplyAsync(new TreeChange(KeyOf(amount * 13), new string('x', 20 * amount)));
                 break;
         }
     }
 
-    private async Task OpenCursorAsync(int much)
+    private async Task OpenCursorAsync(int amount)
     {
-        string? start = much % 3 == 0 ? null : KeyOf(much * 4);
-        string? end = much % 2 == 0 ? null : KeyOf((much * 4) + 70);
-        (LsmSnapshot Snapshot, ImmutableSortedDictionary<string, string> State)? at = _snapshots.Count > 0 && much % 4 == 0 ? _snapshots[0]
+        string? start = amount % 3 == 0 ? null : KeyOf(amount * 4);
+        string? end = amount % 2 == 0 ? null : KeyOf((amount * 4) + 70);
+        (LsmSnapshot Snapshot, ImmutableSortedDictionary<string, string> State)? at = _snapshots.Count > 0 && amount % 4 == 0 ? _snapshots[0]
             : null;
         LsmCursor cursor = Lab.Tree.OpenCursor(TreeLab.RangeOf(start, end), at?.Snapshot);
         var open = new OpenCursor(cursor, TreeModel.In(at?.State ?? Lab.Model.Now, start, end));
         _cursors.Add(open);
-        if (much > 5)
+        if (amount > 5)
         {
-            // Otherwise it is opened at its first move, with other files around.
-            await open.MoveAsync(much);
+            // Other cursors are first positioned by a later step, when the files may have changed.
+            await open.MoveAsync(amount);
         }
     }
 
-    private TreeChange Put(int number) => new(KeyOf(number % 300), $"value {++_made} {new string('v', _made % 23)}");
+    private TreeChange Put(int number) => new(KeyOf(number % 300), $"value {++_putCount} {new string('v', _putCount % 23)}");
 
     private async Task ReopenAsync(bool powerLoss)
     {

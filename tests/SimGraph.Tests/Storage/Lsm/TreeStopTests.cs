@@ -9,7 +9,7 @@ public sealed class TreeStopTests
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public async Task Stopping_while_it_flushes_and_a_write_is_stalled_leaves_nothing_and_says_so()
+    public async Task Stopping_during_a_flush_and_a_stalled_write_fails_pending_calls_and_leaks_nothing()
     {
         var disk = new MemoryDisk();
         var model = new TreeModel();
@@ -51,7 +51,7 @@ public sealed class TreeStopTests
     }
 
     [Fact]
-    public async Task Stopping_at_any_moment_of_reads_writes_and_compactions_leaves_nothing()
+    public async Task Stopping_during_concurrent_reads_writes_and_compactions_leaks_nothing()
     {
         for (int round = 0; round < 25; round++)
         {

@@ -8,11 +8,11 @@ public sealed class TreeTests
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public async Task A_cursor_that_turns_forward_passes_a_key_at_which_a_range_delete_ends_the_table_before()
+    public async Task A_cursor_that_turns_forward_moves_past_a_key_where_the_previous_table_ends_with_a_range_delete()
     {
         await using TreeLab lab = await TreeLab.OpenAsync(new MemoryDisk());
 
-        // The snapshot keeps the range delete, of which each table gets its part.
+        // The snapshot keeps the range delete alive, so compaction splits it across the tables.
         await lab.PutAsync("a", "first");
         using LsmSnapshot snapshot = lab.Tree.TakeSnapshot();
         await lab.DeleteRangeAsync("a", "z");
@@ -67,14 +67,14 @@ public sealed class TreeTests
             Assert.Equal(2UL, lab.Tree.DurableSequence);
         }
 
-        // Nothing is replayed: the tables alone must say it.
+        // Nothing is replayed, so the delete must be in the tables.
         await using TreeLab again = await TreeLab.OpenAsync(disk.LosePower(() => false), model);
         Assert.Null(await again.GetAsync("k"));
         await again.AssertEqualsModelAsync();
     }
 
     [Fact]
-    public async Task Of_several_level_zero_tables_the_newest_answers_reads_and_scans()
+    public async Task The_newest_of_several_level_zero_tables_wins_in_reads_and_scans()
     {
         var disk = new MemoryDisk();
         await using TreeLab lab = await TreeLab.OpenAsync(
@@ -131,7 +131,7 @@ public sealed class TreeTests
     }
 
     [Fact]
-    public async Task Files_that_nothing_refers_to_are_removed_at_open_and_deleted_tables_go_at_once()
+    public async Task Unreferenced_files_are_removed_at_open_and_their_numbers_are_not_reused()
     {
         var disk = new MemoryDisk();
         var model = new TreeModel();
@@ -151,7 +151,7 @@ public sealed class TreeTests
     }
 
     [Fact]
-    public async Task A_cursor_keeps_its_tables_and_their_files_go_when_it_is_disposed()
+    public async Task A_cursor_keeps_its_table_files_until_it_is_disposed()
     {
         var disk = new MemoryDisk();
         await using TreeLab lab = await TreeLab.OpenAsync(disk);
@@ -210,7 +210,7 @@ public sealed class TreeTests
     }
 
     [Fact]
-    public async Task Reads_and_writes_of_what_is_in_memory_end_at_once()
+    public async Task In_memory_reads_and_writes_complete_synchronously()
     {
         await using TreeLab lab = await TreeLab.OpenAsync(new MemoryDisk());
         var batch = new WriteBatch();
@@ -253,7 +253,7 @@ public sealed class TreeTests
 
         Measure();
 
-        // What remains are the chunks of the memtable. Without optimisation, each asynchronous method has an object of its own besides.
+        // Only the memtable's chunks are allocated. In debug builds, each async method also allocates its state machine.
         const long PerPair =
 #if DEBUG
             1500;
@@ -265,7 +265,7 @@ public sealed class TreeTests
 
     private static async Task UntilAsync(TreeLab lab, Func<bool> condition)
     {
-        // Each change of the tree is a reason to look again; the last one is the deletion itself.
+        // Polls, because the file is deleted in the background.
         for (int i = 0; i < 10_000 && !condition(); i++)
         {
             await lab.GetAsync("a");

@@ -11,7 +11,7 @@ public sealed class VarintTests
 
     [Theory]
     [MemberData(nameof(Edges))]
-    public void A_number_comes_back_and_no_part_of_it_is_one(ulong value)
+    public void A_number_round_trips_and_truncated_encodings_are_refused(ulong value)
     {
         byte[] bytes = new byte[Varint.BytesMax64];
         int length = Varint.Write(bytes, value);
@@ -34,7 +34,7 @@ public sealed class VarintTests
     [InlineData("FF 80 00")]
     [InlineData("FF FF FF FF FF FF FF FF FF 02")]
     [InlineData("FF FF FF FF FF FF FF FF FF 81 00")]
-    public void Longer_forms_and_larger_numbers_are_refused(string bytes)
+    public void Overlong_encodings_and_overflows_are_refused(string bytes)
     {
         int position = 0;
         Assert.False(

@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Storage.Lsm;
 public sealed class WriteBatchTests
 {
     [Fact]
-    public void The_last_change_of_a_key_wins_and_a_deleted_range_forgets_only_what_came_before()
+    public void The_last_change_of_a_key_wins_and_a_range_delete_removes_only_earlier_changes()
     {
         var batch = new WriteBatch();
         batch.Put("b"u8, "1"u8);
@@ -16,15 +16,15 @@ public sealed class WriteBatchTests
         batch.Put("b"u8, "2"u8);
         batch.DeleteRange("c"u8, "e"u8);
         batch.Put("c"u8, "3"u8);
-        Assert.Equal(("2", false), Said(batch, "b"));
-        Assert.Equal(("3", false), Said(batch, "c"));
-        Assert.Equal(("", true), Said(batch, "d"));
-        Assert.Null(Said(batch, "e"));
+        Assert.Equal(("2", false), Lookup(batch, "b"));
+        Assert.Equal(("3", false), Lookup(batch, "c"));
+        Assert.Equal(("", true), Lookup(batch, "d"));
+        Assert.Null(Lookup(batch, "e"));
         Assert.Equal(["b=2", "c=3"], Changes(batch));
         Assert.Equal(3, batch.Count);
         batch.Clear();
         Assert.Equal((0, 0L), (batch.Count, batch.Bytes));
-        Assert.Null(Said(batch, "b"));
+        Assert.Null(Lookup(batch, "b"));
     }
 
     [Fact]
@@ -41,7 +41,7 @@ public sealed class WriteBatchTests
     }
 
     [Property(MaxTest = 200)]
-    public void Whatever_is_collected_equals_a_dictionary_and_survives_its_canonical_bytes(byte[] script)
+    public void A_batch_equals_a_dictionary_and_round_trips_through_its_encoding(byte[] script)
     {
         var batch = new WriteBatch();
         var model = new SortedDictionary<string, string?>(StringComparer.Ordinal);
@@ -88,13 +88,13 @@ public sealed class WriteBatchTests
                     range => string.CompareOrdinal(key, range.Start) >= 0 && string.CompareOrdinal(key, range.End) < 0);
                 (string, bool)? expected = model.TryGetValue(key, out string? value) ? (value ?? "", value is null) : inRange ? ("", true)
                     : null;
-                Assert.Equal(expected, Said(each, key));
+                Assert.Equal(expected, Lookup(each, key));
             }
         }
     }
 
     [Property(MaxTest = 300)]
-    public void Damaged_bytes_are_refused_or_are_another_batch_and_never_anything_else(byte[] noise, int at, byte with)
+    public void Damaged_bytes_are_refused_or_decode_canonically(byte[] noise, int at, byte with)
     {
         var batch = new WriteBatch();
         batch.Put("key"u8, "value"u8);
@@ -125,7 +125,7 @@ public sealed class WriteBatchTests
         Assert.Equal(bytes, batch.Encode());
     }
 
-    private static (string Value, bool Deleted)? Said(WriteBatch batch, string key) =>
+    private static (string Value, bool Deleted)? Lookup(WriteBatch batch, string key) =>
         batch.TryGet(TreeModel.Bytes(key), out ReadOnlyMemory<byte> value, out bool deleted) ? (TreeModel.Text(value), deleted) : null;
 
     private static string[] Changes(WriteBatch batch) =>

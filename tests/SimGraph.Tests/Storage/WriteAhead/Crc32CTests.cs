@@ -9,10 +9,10 @@ public sealed class Crc32CTests
     private const uint ReversedPolynomial = 0x82F6_3B78;
 
     [Fact]
-    public void It_is_the_castagnoli_checksum() => Assert.Equal(0xE306_9283u, Crc32C.Compute(Encoding.ASCII.GetBytes("123456789")));
+    public void The_checksum_matches_the_Castagnoli_check_value() => Assert.Equal(0xE306_9283u, Crc32C.Compute(Encoding.ASCII.GetBytes("123456789")));
 
     [Fact]
-    public void Of_any_length_and_behind_any_seed_it_equals_the_bit_by_bit_definition()
+    public void The_checksum_equals_the_bit_by_bit_definition_for_any_length_and_seed()
     {
         byte[] bytes = new byte[20_000];
         new Random(1).NextBytes(bytes);
@@ -25,7 +25,7 @@ public sealed class Crc32CTests
     }
 
     [Fact]
-    public void The_checksum_of_two_parts_is_that_of_the_whole()
+    public void The_checksum_can_be_computed_incrementally()
     {
         byte[] bytes = new byte[9_000];
         new Random(2).NextBytes(bytes);

@@ -8,7 +8,7 @@ public sealed class LogAppendNextTests
     private static CancellationToken None => CancellationToken.None;
 
     [Fact]
-    public async Task Each_append_returns_its_own_index_and_the_indexes_go_on_after_a_restart()
+    public async Task Each_append_returns_its_own_index_and_indexes_continue_after_a_restart()
     {
         var disk = new MemoryDisk();
         ulong expected = 0;
@@ -28,7 +28,7 @@ public sealed class LogAppendNextTests
     }
 
     [Fact]
-    public async Task Of_many_writers_each_finds_its_own_bytes_at_its_index()
+    public async Task Each_concurrent_writer_finds_its_payload_at_the_returned_index()
     {
         const int Writers = 8;
         const int Each = 40;
@@ -71,7 +71,7 @@ public sealed class LogAppendNextTests
     }
 
     [Fact]
-    public async Task After_stop_it_is_refused()
+    public async Task An_append_after_stop_is_refused()
     {
         var disk = new MemoryDisk();
         await using OpenedLog log = await OpenedLog.OpenAsync(disk);

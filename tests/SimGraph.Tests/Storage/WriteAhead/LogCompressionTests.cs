@@ -10,7 +10,7 @@ public sealed class LogCompressionTests
     private static WriteAheadLogOptions Packed { get; } = new() { PreallocatedBytes = 0, CompressedBytesMin = 64 };
 
     [Fact]
-    public async Task What_packs_well_is_packed_and_comes_back_as_it_was()
+    public async Task Compressible_payloads_are_compressed_and_round_trip()
     {
         var random = new Random(3);
         byte[] noise = new byte[5000];
@@ -35,7 +35,7 @@ public sealed class LogCompressionTests
     }
 
     [Fact]
-    public async Task A_packed_log_with_any_torn_tail_opens_and_goes_on()
+    public async Task A_compressed_log_with_any_torn_tail_opens_and_accepts_appends()
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, Packed))
@@ -44,10 +44,10 @@ public sealed class LogCompressionTests
             await log.AppendAsync(LogSample.Entry(2, 1, string.Concat(Enumerable.Range(0, 100))));
         }
 
-        byte[] whole = disk.Get(First);
-        for (int bytes = 40; bytes < whole.Length; bytes++)
+        byte[] intact = disk.Get(First);
+        for (int bytes = 40; bytes < intact.Length; bytes++)
         {
-            MemoryDisk torn = MemoryDisk.Holding(First, whole[..bytes]);
+            MemoryDisk torn = MemoryDisk.Holding(First, intact[..bytes]);
             int kept;
             await using (OpenedLog log = await OpenedLog.OpenAsync(torn, Packed))
             {

@@ -1,5 +1,5 @@
-// What is on disk must stay readable. The golden files were written by the version they name; UPDATE_GOLDEN=1 writes that of the present
-// version anew.
+// Existing logs must stay readable. Each golden file was written by the format version in its name; UPDATE_GOLDEN=1 regenerates the file of
+// the current version.
 
 using System.Buffers.Binary;
 using SimGraph.Storage;
@@ -15,11 +15,11 @@ public sealed class LogFormatTests
 
     private static WriteAheadLogOptions Everything { get; } = new() { PreallocatedBytes = 8192, CompressedBytesMin = 16 };
 
-    private static LogModel LifeModel => LogSample.Life.Aggregate(LogModel.Empty, (model, batch) => model.After(batch));
+    private static LogModel SampleModel => LogSample.Life.Aggregate(LogModel.Empty, (model, batch) => model.After(batch));
 
     private static string Golden(string name) => Path.Join(RepositoryFiles.Golden, name);
 
-    private static async Task<MemoryDisk> LiveAsync(WriteAheadLogOptions options)
+    private static async Task<MemoryDisk> WriteSampleAsync(WriteAheadLogOptions options)
     {
         var disk = new MemoryDisk();
         await using OpenedLog log = await OpenedLog.OpenAsync(disk, options);
@@ -39,7 +39,7 @@ public sealed class LogFormatTests
         WriteAheadLogOptions options = LogSample.SmallSegmentsOf(zeros) with { SegmentBytesMax = 2000 };
         MemoryDisk disk = MemoryDisk.Holding(
             First, await File.ReadAllBytesAsync(Golden("wal-v1.log"), TestContext.Current.CancellationToken));
-        LogModel model = LifeModel;
+        LogModel model = SampleModel;
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, options))
         {
             Assert.Equal(model.Describe(), LogModel.Of(log.Recovered).Describe());
@@ -65,20 +65,20 @@ public sealed class LogFormatTests
         string path = Golden("wal-v2.log");
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
         {
-            await File.WriteAllBytesAsync(path, (await LiveAsync(Everything)).Get(First), TestContext.Current.CancellationToken);
+            await File.WriteAllBytesAsync(path, (await WriteSampleAsync(Everything)).Get(First), TestContext.Current.CancellationToken);
         }
 
         byte[] golden = await File.ReadAllBytesAsync(path, TestContext.Current.CancellationToken);
         Assert.Equal(8192 + 40, golden.Length);
         await using OpenedLog log = await OpenedLog.OpenAsync(MemoryDisk.Holding(First, golden), LogSample.NoZeros);
-        Assert.Equal(LifeModel.Describe(), LogModel.Of(log.Recovered).Describe());
+        Assert.Equal(SampleModel.Describe(), LogModel.Of(log.Recovered).Describe());
         Assert.Equal(0, log.Recovered.BytesCut);
     }
 
     [Fact]
-    public async Task A_later_version_and_unknown_flags_are_refused_with_what_is_known()
+    public async Task An_unknown_version_or_flag_is_refused_with_a_reason()
     {
-        byte[] file = (await LiveAsync(Everything)).Get(First);
+        byte[] file = (await WriteSampleAsync(Everything)).Get(First);
         await AssertRefusedAsync(WithHeader(file, 8, 3), "format version 3 is unknown, this program reads versions 1 to 2");
         await AssertRefusedAsync(WithHeader(file, 8, 0), "format version 0 is unknown");
         await AssertRefusedAsync(WithHeader(file, 32, 2), "flags");
@@ -86,9 +86,9 @@ public sealed class LogFormatTests
     }
 
     [Fact]
-    public async Task A_record_of_an_encoding_that_its_version_or_its_kind_does_not_have_is_refused()
+    public async Task A_record_whose_encoding_is_invalid_for_its_version_or_kind_is_refused()
     {
-        byte[] state = (await LiveAsync(Everything)).Get(First);
+        byte[] state = (await WriteSampleAsync(Everything)).Get(First);
         state[40 + 38] = 1;
         await AssertRefusedAsync(WithRecord(state, 40), "unknown encoding 1");
         state[40 + 38] = 7;
@@ -103,7 +103,7 @@ public sealed class LogFormatTests
     [InlineData(-1)]
     [InlineData(299)]
     [InlineData(301)]
-    public async Task The_length_that_a_packed_payload_names_is_never_trusted(int length)
+    public async Task The_declared_length_of_a_compressed_payload_is_never_trusted(int length)
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, Everything))
@@ -117,11 +117,11 @@ public sealed class LogFormatTests
         Assert.InRange(allocated, 1, 2 << 20);
     }
 
-    // Plain damage stops at the checksums. Here they are made right again, so that what is behind them is tried too.
+    // Checksums catch ordinary damage. This test recomputes them to exercise the validation that follows.
     [Fact]
-    public async Task Whatever_the_fields_say_under_right_checksums_the_log_opens_or_is_refused_and_nothing_else()
+    public async Task A_log_with_damaged_fields_and_valid_checksums_opens_or_is_refused_as_corrupt()
     {
-        byte[] golden = (await LiveAsync(Everything)).Get(First);
+        byte[] golden = (await WriteSampleAsync(Everything)).Get(First);
         var random = new Random(11);
         List<int> records = [.. Records(golden)];
         int refused = 0;
@@ -151,9 +151,9 @@ public sealed class LogFormatTests
     }
 
     [Fact]
-    public async Task Random_bytes_and_mutated_segments_open_or_are_refused_and_nothing_else()
+    public async Task Random_bytes_and_mutated_segments_open_or_are_refused_as_corrupt()
     {
-        byte[] golden = (await LiveAsync(Everything)).Get(First);
+        byte[] golden = (await WriteSampleAsync(Everything)).Get(First);
         var random = new Random(12);
         int refused = 0;
         for (int round = 0; round < 3000; round++)

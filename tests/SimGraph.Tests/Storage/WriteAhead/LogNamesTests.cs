@@ -9,16 +9,16 @@ using Xunit;
 
 namespace SimGraph.Tests.Storage.WriteAhead;
 
-/// <summary>A failed flush of a folder forgets names for good, while everybody goes on seeing them until the power fails.</summary>
+/// <summary>A failed folder flush permanently loses directory changes, although they stay visible until the power fails.</summary>
 public sealed class LogNamesTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public void What_is_appended_to_a_segment_whose_name_was_forgotten_survives_power_loss() => RunLives(
+    public void Appends_to_a_segment_whose_name_was_lost_survive_power_loss() => RunWithRestarts(
         async (log, fail, last) =>
         {
-            // The next segment's name is the next that is made.
+            // The next directory change is the creation of the next segment.
             fail();
             await AppendAsync(log, last + 1, last + 20);
         },
@@ -29,7 +29,7 @@ public sealed class LogNamesTests
         });
 
     [Fact]
-    public void A_segment_that_is_there_again_although_it_was_deleted_is_no_damage() => RunLives(
+    public void A_deleted_segment_that_reappears_is_not_corruption() => RunWithRestarts(
         async (log, fail, last) =>
         {
             await log.AppendAsync(LogSample.Batch(null, new LogPosition(last, 1)), None);
@@ -47,9 +47,10 @@ public sealed class LogNamesTests
         });
 
     /// <summary>
-    /// Fills a log; then a life that a flush of the folder ends; then one that goes on with what it sees, and the power fails.
+    /// Fills a log, runs <paramref name="failing"/> until a folder flush fails, and runs <paramref name="after"/> in a new process. Then
+    /// cuts the power and checks the last index.
     /// </summary>
-    private static void RunLives(Func<WriteAheadLog, Action, ulong, Task> failing, Func<WriteAheadLog, ulong, Task<ulong>> after)
+    private static void RunWithRestarts(Func<WriteAheadLog, Action, ulong, Task> failing, Func<WriteAheadLog, ulong, Task<ulong>> after)
     {
         for (ulong seed = 1; seed <= 20; seed++)
         {
@@ -57,18 +58,18 @@ public sealed class LogNamesTests
             {
                 Machine machine = world.AddMachine("m", new MachineOptions());
                 ulong last = 0;
-                await LiveAsync(machine, async log => await AppendAsync(log, 1, last = 30));
-                await LiveAsync(machine, async log =>
+                await RunProcessAsync(machine, async log => await AppendAsync(log, 1, last = 30));
+                await RunProcessAsync(machine, async log =>
                 {
                     await Assert.ThrowsAsync<WriteAheadLogException>(
                         () => failing(log, () => machine.Disk.FailNext(DiskFaultKind.FailedDirectoryFlush), last));
                 });
-                await LiveAsync(machine, async log =>
+                await RunProcessAsync(machine, async log =>
                 {
                     last = await after(log, LastOf(log));
                 });
                 machine.PowerLoss();
-                await LiveAsync(machine, log =>
+                await RunProcessAsync(machine, log =>
                 {
                     Assert.Equal(last, LastOf(log));
                     return Task.CompletedTask;
@@ -78,13 +79,13 @@ public sealed class LogNamesTests
         }
     }
 
-    private static async Task LiveAsync(Machine machine, Func<WriteAheadLog, Task> life)
+    private static async Task RunProcessAsync(Machine machine, Func<WriteAheadLog, Task> body)
     {
         ProcessExit exit = await machine.Boot(async (platform, _) =>
         {
             var owner = new TaskScope(platform.Tasks, "test");
             WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, owner, LogSample.SmallSegments, None);
-            await life(log);
+            await body(log);
             await log.StopAsync();
             await owner.StopAsync();
         }).Exited;

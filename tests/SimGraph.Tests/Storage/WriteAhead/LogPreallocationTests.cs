@@ -14,7 +14,7 @@ public sealed class LogPreallocationTests
     private static WriteAheadLogOptions Zeros { get; } = new() { PreallocatedBytes = Step };
 
     [Fact]
-    public async Task Small_batches_go_into_zeros_and_change_the_length_once_a_step()
+    public async Task Small_batches_fill_preallocated_space_and_the_file_grows_once_per_step()
     {
         var disk = new MemoryDisk();
         await using OpenedLog log = await OpenedLog.OpenAsync(disk, Zeros);
@@ -44,7 +44,7 @@ public sealed class LogPreallocationTests
     }
 
     [Fact]
-    public async Task Zeros_behind_the_end_are_no_damage_and_are_used_again()
+    public async Task Preallocated_zeros_are_not_corruption_and_are_reused()
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, Zeros))
@@ -69,7 +69,7 @@ public sealed class LogPreallocationTests
     }
 
     [Fact]
-    public async Task Whatever_stands_in_the_zeros_is_cut_and_costs_no_record()
+    public async Task Garbage_in_the_preallocated_space_is_truncated_without_losing_a_record()
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, Zeros))
@@ -115,12 +115,12 @@ public sealed class LogPreallocationTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_disk_without_room_for_zeros_but_with_room_for_the_batch_is_no_failure(bool onCreation)
+    public async Task A_disk_with_room_for_the_batch_but_not_for_preallocation_causes_no_failure(bool onCreation)
     {
         var disk = new MemoryDisk { FailsWith = DiskError.Full };
         if (onCreation)
         {
-            // Folder, list, open, head, zeros.
+            // The calls are: create the folder, list it, open the file, write the header, write the zeros.
             disk.FailAt = 5;
         }
 

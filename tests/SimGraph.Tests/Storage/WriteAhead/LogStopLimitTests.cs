@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Storage.WriteAhead;
 public sealed class LogStopLimitTests
 {
     [Fact]
-    public async Task Stop_gives_up_on_a_disk_that_does_not_answer_after_its_own_limit_and_can_be_asked_again()
+    public async Task Stop_times_out_on_a_hung_disk_and_can_be_retried()
     {
         var disk = new MemoryDisk();
         await using OpenedLog log = await OpenedLog.OpenAsync(
@@ -29,7 +29,7 @@ public sealed class LogStopLimitTests
     }
 
     [Fact]
-    public void The_limit_is_below_what_a_replica_waits_by_default()
+    public void The_default_stop_timeout_is_shorter_than_that_of_a_replica()
     {
         var self = new NodeId(1);
         var replica = new ReplicaOptions { Self = self, Members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty };
