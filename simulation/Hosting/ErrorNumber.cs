@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting;
 
-/// <summary>Errors of Linux, by their numbers.</summary>
+/// <summary>Linux errno values.</summary>
 internal static class ErrorNumber
 {
     public const int NoSuchFile = 2;

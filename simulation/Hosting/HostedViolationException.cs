@@ -4,21 +4,21 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting;
 
 /// <summary>
-/// A run of hosted programs did not hold. The message says what happened and what the programs printed, and has the command that runs the
-/// seed again.
+/// Thrown when a run of hosted programs fails. The message includes the events, the output of the programs, and the command that reproduces
+/// the run.
 /// </summary>
 public sealed class HostedViolationException : Exception
 {
     internal HostedViolationException(Violation violation, ulong seed, IReadOnlyList<string> summary, string output, string command)
         : base(MessageOf(violation, summary, output, command)) => (Seed, Violation, Output) = (seed, violation.Name, output);
 
-    /// <summary>Names the run.</summary>
+    /// <summary>The seed of the failed run.</summary>
     public ulong Seed { get; }
 
-    /// <summary>Its kind, such as <c>hosted.exit-code</c>.</summary>
+    /// <summary>The name of the violation, such as <c>hosted.exit-code</c>.</summary>
     public string Violation { get; }
 
-    /// <summary>What the programs printed.</summary>
+    /// <summary>The output of the programs.</summary>
     public string Output { get; }
 
     private static string MessageOf(Violation violation, IReadOnlyList<string> summary, string output, string command)

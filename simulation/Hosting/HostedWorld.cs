@@ -1,4 +1,4 @@
-// For tests: the same runs as of the command, with an exception in place of an exit code.
+// The API for tests. It executes the same runs as the command line, but reports a failure as an exception instead of an exit code.
 
 using System.Globalization;
 using System.Text;
@@ -12,24 +12,24 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting;
 
-/// <summary>Machines that run .NET programs as they were built. A run ends with the program of the machine that was added last.</summary>
+/// <summary>Simulated machines that run unmodified .NET programs. A run ends when the program of the last added machine exits.</summary>
 public sealed class HostedWorld
 {
     private readonly List<string> _machines = [];
     private readonly List<string> _unreliable = [];
 
-    /// <summary>What goes wrong in the network and with clocks: one of <see cref="Profiles"/>.</summary>
+    /// <summary>The network and clock faults to inject: one of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
     /// <summary>
-    /// Whether all programs are told to stop at the end of a run, and must leave nothing when they return from <c>Main</c>: no thread,
-    /// timer, socket or file, and no task that waits for time.
+    /// Whether all programs are signaled to stop at the end of a run, and must not leak any thread, timer, socket, file or sleeping task
+    /// when they return from <c>Main</c>.
     /// </summary>
     public bool ChecksLeaks { get; init; }
 
     /// <summary>
-    /// Whether threads are also switched at locks, interlocked operations and accesses to fields, in assemblies that have their symbols
-    /// (<c>.pdb</c>) beside them.
+    /// Whether threads are also switched at locks, interlocked operations and field accesses. Applies to assemblies whose symbols
+    /// (<c>.pdb</c>) are in the same folder.
     /// </summary>
     public bool FindsRaces { get; init; }
 
@@ -41,24 +41,24 @@ public sealed class HostedWorld
 
     /// <summary>
     /// Native libraries (<c>e_sqlite3</c>) and unsupported calls (<c>libc!getuid</c>) that reach the real system instead of ending the run.
-    /// Their effects are real and suffer no faults, and a seed may no longer repeat.
+    /// Their effects are real, no faults are injected into them, and a seed may no longer be reproducible.
     /// </summary>
     public IReadOnlyList<string> AllowedCalls { get; init; } = [];
 
-    /// <summary>Real time that a run may take. 1 min.</summary>
+    /// <summary>The real time that a run may take. Defaults to 1 minute.</summary>
     public TimeSpan RunLimit { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Runs at a time; as many as there are cores if 0.</summary>
+    /// <summary>The number of concurrent runs; 0 means one per core.</summary>
     public int Jobs { get; init; }
 
-    /// <summary>For tests of the simulator, which have one.</summary>
+    /// <summary>Lets the simulator's own tests supply an existing runtime.</summary>
     internal PrivateRuntime? Runtime { get; init; }
 
-    /// <summary>Adds a machine, which starts a second after the one before.</summary>
-    /// <param name="name">Also its host name.</param>
-    /// <param name="program">What it runs.</param>
+    /// <summary>Adds a machine, which starts one second after the previous one.</summary>
+    /// <param name="name">The name of the machine, which is also its host name.</param>
+    /// <param name="program">The program that the machine runs.</param>
     /// <param name="isUnreliable">
-    /// Whether it crashes, loses its power, is told to stop, hangs or is cut off at any moment, and comes back.
+    /// Whether the machine may crash, lose power, be signaled to stop, hang or be partitioned at any time, and then recover.
     /// </param>
     public HostedWorld Add(string name, HostedProgram program, bool isUnreliable = false)
     {
@@ -77,7 +77,7 @@ public sealed class HostedWorld
 
     /// <summary>Runs seeds until one fails.</summary>
     /// <exception cref="HostedViolationException">
-    /// A program threw or ended with an exit code other than 0, nothing could go on, or a seed took two courses.
+    /// A program threw or exited with a nonzero code, the run deadlocked, or two runs of the same seed diverged.
     /// </exception>
     public async Task ExploreAsync(long seeds, ulong fromSeed = 1, CancellationToken cancellationToken = default)
     {
@@ -95,14 +95,14 @@ public sealed class HostedWorld
         cancellationToken.ThrowIfCancellationRequested();
         if (report.Violations is [var found, ..])
         {
-            // Once more, for what happened. A violation that does not come back is reported as it was found.
+            // Reruns the seed to collect its events. A violation that does not recur is reported as it was first found.
             await RunAsync(found.FirstSeed, cancellationToken);
             throw new HostedViolationException(found.First, found.FirstSeed, [], string.Empty, CommandOf(scenario, found.FirstSeed));
         }
     }
 
     /// <summary>Runs one seed, and returns what the programs printed, each line with its virtual time and machine.</summary>
-    /// <exception cref="HostedViolationException">As of <see cref="ExploreAsync"/>.</exception>
+    /// <exception cref="HostedViolationException">The run failed, for one of the reasons listed for <see cref="ExploreAsync"/>.</exception>
     public async Task<string> RunAsync(ulong seed, CancellationToken cancellationToken = default)
     {
         var output = new StringBuilder();

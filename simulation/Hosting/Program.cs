@@ -7,7 +7,7 @@ using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
-// Ended programs leave native memory and pinned buffers, so a warm process must be replaced in time.
+// Ended programs leak native memory and pinned buffers, so a warm process is replaced once it reaches this size.
 const long MemoryBytesMax = 1L << 30;
 
 var parent = new ParentChannel();
@@ -31,10 +31,9 @@ while (parent.ReadRequest() is { } request)
     parent.SendResult(result, isLast: !continues);
 }
 
-// Threads of hosted programs wait for ever, so the process cannot end in order.
+// Threads of hosted programs stay blocked forever, so the process cannot shut down normally.
 Native.Exit(0);
 
-/// <summary>The end of the process.</summary>
 internal static partial class Native
 {
     [LibraryImport("libc", EntryPoint = "_exit")]

@@ -6,11 +6,11 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Files;
 
 /// <summary>
-/// What a process has open. Its numbers are far above real ones, which it may use too: to read its own program, for instance.
+/// The open descriptors of a process. Their numbers are far above those of real descriptors, which the process may also use, for instance
+/// to read its own assemblies.
 /// </summary>
 internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
 {
-    /// <summary>Number of standard error.</summary>
     public const int StandardError = 2;
 
     private const int StandardOutput = 1;
@@ -21,15 +21,14 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
     private readonly ConsoleStream _error = new(machine, output, isError: true);
     private nint _next = First;
 
-    /// <summary>Whether each open descriptor remembers the stack that opened it: slow.</summary>
+    /// <summary>Whether each open descriptor records the stack that opened it. This is slow.</summary>
     public bool KeepsOrigins { get; init; }
 
-    /// <summary>Null for that of the simulator.</summary>
+    /// <summary>Null means the simulator's working folder.</summary>
     public string? WorkingFolder { get; set; }
 
     public EventPort Events { get; } = new();
 
-    /// <summary>Which ports its sockets are bound to.</summary>
     public BoundPorts Ports { get; } = new();
 
     /// <summary>Bound Unix sockets, by inode or abstract name.</summary>
@@ -37,7 +36,7 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
 
     public List<FileWatcher> Watchers { get; } = [];
 
-    /// <summary>The number of the event port; each process has one, and asks for it once.</summary>
+    /// <summary>The descriptor of the event port. Each process has one port, and requests it once.</summary>
     public static nint EventPortNumber => First - 1;
 
     public nint Add(object descriptor)
@@ -51,7 +50,7 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
         return _next++;
     }
 
-    /// <summary>What is open, for people, with the stack that opened it.</summary>
+    /// <summary>Describes each open descriptor for a report, with the stack that opened it.</summary>
     public IEnumerable<(string What, string? Origin)> Describe() =>
         from open in _open
         let what = open.Value switch
@@ -72,7 +71,7 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
 
     public HostedFile? File(nint number) => _open.GetValueOrDefault(number) as HostedFile;
 
-    /// <summary>The stream of the console that a number stands for; null for none.</summary>
+    /// <summary>Returns null if the descriptor is not a console stream.</summary>
     public ConsoleStream? Console(nint number) => number switch
     {
         StandardOutput => _output,
@@ -80,7 +79,7 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
         _ => _open.GetValueOrDefault(number) as ConsoleStream,
     };
 
-    /// <summary>Whether it is standard input, or a copy of it, which is kept as <see cref="Stream.Null"/>.</summary>
+    /// <summary>Whether the descriptor is standard input or a duplicate of it, which is stored as <see cref="Stream.Null"/>.</summary>
     public bool IsInput(nint number) => number == 0 || _open.GetValueOrDefault(number) == Stream.Null;
 
     public void FlushConsole()

@@ -1,5 +1,4 @@
-// Calls of hosted programs that block until the disk has answered. The machine's kernel makes them, as a task of its own; the thread of
-// the program waits.
+// Blocking disk calls of hosted programs. The machine's kernel executes each call as a separate task while the program's thread waits.
 
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Threads;
@@ -8,14 +7,14 @@ using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Files;
 
-/// <summary>The disk of a process's machine. Each call answers with the error of Linux, or 0.</summary>
+/// <summary>Accesses the disk of a process's machine. Each call returns a Linux errno, or 0.</summary>
 internal sealed class DiskCalls(HostedProcess process, ThreadControl threads)
 {
-    /// <param name="path">On the simulated disk.</param>
-    /// <param name="mode">How.</param>
-    /// <param name="isTruncated">Whether it is to be empty.</param>
-    /// <param name="createsFolder">Whether its folder exists in the real file system alone.</param>
-    /// <param name="file">What was opened.</param>
+    /// <param name="path">The path on the simulated disk.</param>
+    /// <param name="mode">Whether to open or create the file.</param>
+    /// <param name="isTruncated">Whether to truncate the file.</param>
+    /// <param name="createsFolder">Whether to create the parent folder, which so far exists only in the real file system.</param>
+    /// <param name="file">The opened file.</param>
     public int Open(string path, FileOpenMode mode, bool isTruncated, bool createsFolder, out IFile? file)
     {
         IFile? opened = null;
@@ -36,7 +35,7 @@ internal sealed class DiskCalls(HostedProcess process, ThreadControl threads)
         return error;
     }
 
-    /// <summary>Without a target, it removes the folder.</summary>
+    /// <summary>Moves a folder, or removes it if the target is null.</summary>
     public int MoveFolder(string source, string? target) =>
         Wait((disk, token) => ((ProcessDisk)disk).MoveDirectoryAsync(source, target, token));
 
@@ -50,7 +49,7 @@ internal sealed class DiskCalls(HostedProcess process, ThreadControl threads)
         return error;
     }
 
-    /// <summary>Lets the kernel use the disk, and waits for it.</summary>
+    /// <summary>Runs the action as a kernel task, and blocks until it ends.</summary>
     public int Wait(Func<IDisk, CancellationToken, ValueTask> action)
     {
         int error = 0;

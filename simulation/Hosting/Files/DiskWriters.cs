@@ -3,8 +3,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Files;
 
 /// <summary>
-/// Two processes share a disk only when a service is started twice. One may then take over from the other, but they must not write in
-/// turns. The damage itself may take thousands of writes to show.
+/// Detects interleaved writes to one disk. Two processes share a disk only when a service is started twice. One may take over from the
+/// other, but they must not write alternately. The resulting corruption could take thousands of writes to show.
 /// </summary>
 internal sealed class DiskWriters
 {

@@ -2,14 +2,14 @@ using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting.Files;
 
-/// <summary>Advisory locks, as <c>flock</c> has them: one owner, or any number that share.</summary>
+/// <summary>Advisory locks with <c>flock</c> semantics: one exclusive owner, or any number of shared owners.</summary>
 internal sealed class FileLocks
 {
     private const int Exclusive = 2;
     private const int Unlock = 8;
     private readonly List<Held> _held = [];
 
-    /// <summary>Takes or releases a lock; false if another owner has one that excludes it.</summary>
+    /// <summary>Takes or releases a lock. Returns false if another owner holds a conflicting lock.</summary>
     public bool TryChange(HostedProcess process, HostedFile file, int operation)
     {
         Release(file);

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Files;
 
-/// <summary>The views that a process has of simulated files.</summary>
+/// <summary>A process's memory-mapped views of simulated files.</summary>
 internal sealed class FileMappings(Machine machine)
 {
     private readonly List<MappedFile> _files = [];
@@ -10,7 +10,7 @@ internal sealed class FileMappings(Machine machine)
 
     public IReadOnlyList<View> Views => _views;
 
-    /// <summary>The address of a new view, which keeps the file open; 0 if there is no memory.</summary>
+    /// <summary>Maps a view, which keeps the file open. Returns its address, or 0 if out of memory.</summary>
     public nint Map(HostedFile file, long offset, long length, int protection, int flags)
     {
         if (_files.Find(other => other.Inode == file.Inode) is not { } mapped)
@@ -30,7 +30,7 @@ internal sealed class FileMappings(Machine machine)
         return address;
     }
 
-    // From the end: a finalizer may have unmapped an older view at the same address.
+    // Searches from the end: a finalizer may have unmapped an older view at the same address.
     public View? Find(nint address) => _views.FindLast(view => address >= view.Address && address < view.Address + view.Length);
 
     public void Remove(View view)
@@ -40,13 +40,13 @@ internal sealed class FileMappings(Machine machine)
         FreeIfUnused(view.Memory);
     }
 
-    /// <summary>Before each step of the process.</summary>
+    /// <summary>Called before each step of the process.</summary>
     public void Load() => _files.ForEach(static file => file.Load());
 
-    /// <summary>After each step of the process.</summary>
+    /// <summary>Called after each step of the process.</summary>
     public void Store() => _files.ForEach(static file => file.Store());
 
-    /// <summary>After the end of the process.</summary>
+    /// <summary>Called after the process has ended.</summary>
     public void Free()
     {
         _files.ForEach(static file => file.Free());

@@ -17,7 +17,7 @@ internal sealed class FileWatcher
 
     public bool HasEvents => _events.Count > 0;
 
-    /// <summary>The first folder that is watched; null for none.</summary>
+    /// <summary>The first watched folder, or null if there is none.</summary>
     public string? Folder => _watches.Keys.FirstOrDefault();
 
     public int Add(string folder, FileChanges mask)

@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Files;
 
-/// <summary>What a program has yet to read of a folder.</summary>
+/// <summary>The entries of an open folder that the program has not read yet.</summary>
 internal sealed class FolderListing(List<string> entries, nint nameBuffer)
 {
     private int _next;

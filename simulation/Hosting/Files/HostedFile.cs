@@ -3,10 +3,10 @@ using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Files;
 
-/// <summary>An open file, or a folder, of the machine's simulated disk.</summary>
-/// <param name="path">On the simulated disk.</param>
+/// <summary>An open file or folder on the machine's simulated disk.</summary>
+/// <param name="path">The path on the simulated disk.</param>
 /// <param name="file">Null for a folder.</param>
-/// <param name="inode">The file whatever its name is by now; null for a folder.</param>
+/// <param name="inode">Identifies the file across renames; null for a folder.</param>
 internal sealed class HostedFile(string path, IFile? file, DiskInode? inode)
 {
     public string Path => path;
@@ -15,7 +15,7 @@ internal sealed class HostedFile(string path, IFile? file, DiskInode? inode)
 
     public DiskInode? Inode => inode;
 
-    /// <summary>Its descriptor and its mapped views. The last of them closes the file.</summary>
+    /// <summary>Counts the descriptor and the mapped views. Releasing the last reference closes the file.</summary>
     public int References { get; set; } = 1;
 
     /// <summary>O_SYNC: each write is flushed.</summary>
@@ -24,8 +24,8 @@ internal sealed class HostedFile(string path, IFile? file, DiskInode? inode)
     public long Position { get; set; }
 
     /// <summary>
-    /// Whether a flush has made its name durable. .NET cannot flush a folder, and ext4, XFS and Btrfs write the name of a new file with
-    /// it.
+    /// Whether a flush has made the directory entry durable. .NET cannot flush a folder, and ext4, XFS and Btrfs persist the entry of a new
+    /// file when the file is flushed.
     /// </summary>
     public bool HasDurableName { get; set; }
 }

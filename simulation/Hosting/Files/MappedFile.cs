@@ -3,8 +3,8 @@ using SimGraph.Simulation.Disk;
 namespace SimGraph.Hosting.Files;
 
 /// <summary>
-/// The memory behind all views of one file. Stores make no system call, so they are found by comparison after each step, and become
-/// unflushed writes. The file itself changes only between steps, so the two sides never conflict.
+/// The memory that backs all views of one file. Stores make no system call, so they are detected by comparison after each step, and become
+/// unflushed writes. The file itself changes only between steps, so memory and file never conflict.
 /// </summary>
 internal sealed class MappedFile(SimulatedDisk disk, DiskInode inode, string path)
 {
@@ -17,7 +17,7 @@ internal sealed class MappedFile(SimulatedDisk disk, DiskInode inode, string pat
 
     public DiskInode Inode => inode;
 
-    /// <summary>The address of a new view; 0 if there is no memory.</summary>
+    /// <summary>Returns the address of a new view, or 0 if out of memory.</summary>
     public nint Map(long offset, long length, int protection, int flags)
     {
         if (offset + length > _memory.Length)

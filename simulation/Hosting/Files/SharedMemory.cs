@@ -29,11 +29,11 @@ internal sealed unsafe partial class SharedMemory
         return true;
     }
 
-    /// <summary>A view that the caller unmaps; 0 if there is no memory.</summary>
+    /// <summary>Returns the address of a view that the caller must unmap, or 0 if out of memory.</summary>
     public nint Map(long offset, long length, int protection, int flags) =>
         Map(0, length, protection, flags, _descriptor, offset) is var address and not -1 ? address : 0;
 
-    /// <summary>Frees the pages, also those of views that a crashed program has left.</summary>
+    /// <summary>Frees the pages, including those of views that a crashed program left mapped.</summary>
     public void Free()
     {
         Unmap();

@@ -3,7 +3,8 @@ using Mono.Cecil;
 namespace SimGraph.Hosting.Patching;
 
 /// <summary>
-/// What crosses the border between the framework and a handler: sizes of arguments, and the fields of the structures that they point to.
+/// Compares the binary signatures of a framework call and its handler: the sizes of arguments, and the fields of the structures that they
+/// point to.
 /// </summary>
 internal static class CallShape
 {
@@ -11,22 +12,22 @@ internal static class CallShape
 
     public static string OfHandler(MethodDefinition handler) => string.Join(", ", Shapes(handler, handler.Parameters.Count - 1));
 
-    /// <summary>In words, or null if the handler can answer the call.</summary>
+    /// <summary>Describes the mismatch, or returns null if the handler matches the call.</summary>
     public static string? Difference(MethodDefinition call, MethodDefinition handler)
     {
-        string[] here = Shapes(call, call.Parameters.Count);
-        string[] there = Shapes(handler, handler.Parameters.Count - 1);
+        string[] callShapes = Shapes(call, call.Parameters.Count);
+        string[] handlerShapes = Shapes(handler, handler.Parameters.Count - 1);
 
-        return here.Length == there.Length && here.Zip(there).All(pair => Fits(pair.First, pair.Second)) ? null
+        return callShapes.Length == handlerShapes.Length && callShapes.Zip(handlerShapes).All(pair => Fits(pair.First, pair.Second)) ? null
             : $"{call.PInvokeInfo.EntryPoint} of {call.Module.Name} has ({string.Join(", ", here)}), "
                 + $"and its handler ({string.Join(", ", there)})";
     }
 
-    /// <summary>A handler need not know the fields of what it only passes on.</summary>
+    /// <summary>A handler need not declare the fields of a structure that it only passes on.</summary>
     private static bool Fits(string argument, string handled)
         => argument == handled || (handled == Pointer && argument.StartsWith(Pointer, StringComparison.Ordinal));
 
-    /// <summary>The type that is returned comes first.</summary>
+    /// <summary>The return type comes first.</summary>
     private static string[] Shapes(MethodDefinition method, int parameters)
     {
         IEnumerable<TypeReference> arguments = method.Parameters.Take(parameters).Select(parameter => parameter.ParameterType);

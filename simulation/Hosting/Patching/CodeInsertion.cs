@@ -26,7 +26,9 @@ internal static class CodeInsertion
         }
     }
 
-    /// <summary>Code that calls the simulator with the object that <paramref name="subject"/> loads, and ignores the answer.</summary>
+    /// <summary>
+    /// Creates code that calls the simulator with the object that <paramref name="subject"/> loads, and discards the result.
+    /// </summary>
     public static Instruction[] Notify(this ILProcessor il, HookType hook, ThreadCall call, params Instruction[] subject)
     {
         ModuleDefinition module = il.Body.Method.Module;

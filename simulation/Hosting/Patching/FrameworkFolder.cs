@@ -8,13 +8,12 @@ internal sealed class FrameworkFolder(string path) : IDisposable
 {
     private readonly IAssemblyResolver _resolver = Resolve(path);
 
-    /// <summary>The names of its files.</summary>
     public string[] Assemblies
         => [.. Directory.GetFiles(path, "*.dll").Select(file => Path.GetFileName(file)).Order(StringComparer.Ordinal)];
 
     public static IAssemblyResolver Resolve(params string[] folders)
     {
-        // It would look in the current folder too.
+        // By default the resolver also searches the current folder.
         var resolver = new DefaultAssemblyResolver();
         foreach (string folder in resolver.GetSearchDirectories())
         {
@@ -46,7 +45,7 @@ internal sealed class FrameworkFolder(string path) : IDisposable
     {
         DropPrecompiledCode(module);
 
-        // A new file, since the old one may be a link.
+        // Writes a new file, since the old one may be a link.
         string replaced = Path.Join(path, file);
         string written = replaced + ".new";
         module.Write(written);

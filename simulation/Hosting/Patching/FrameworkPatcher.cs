@@ -2,16 +2,16 @@ using Mono.Cecil;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Patches a copy of the shared framework, so that its calls into the operating system ask the simulator first.</summary>
+/// <summary>Patches a copy of the shared framework, so that the simulator intercepts its system calls.</summary>
 internal static class FrameworkPatcher
 {
-    /// <summary>Part of the name of a private runtime: raise it with each change of what is patched in.</summary>
+    /// <summary>Part of a private runtime's cache key. Increment it whenever the patches change.</summary>
     public const int Format = 4;
 
     private const string CoreFile = "System.Private.CoreLib.dll";
     private const string Marker = "Native_";
 
-    /// <summary>Changes all or, if something does not fit, nothing. Returns the paths of changed files.</summary>
+    /// <summary>Applies all patches, or none if any of them does not fit. Returns the paths of the changed files.</summary>
     public static IReadOnlyList<string> Patch(string folder, HandlerList handlers, CancellationToken cancellation)
     {
         using var framework = new FrameworkFolder(folder);
@@ -42,7 +42,7 @@ internal static class FrameworkPatcher
         return [.. changed.Select(pair => framework.Replace(pair.Value, pair.Key))];
     }
 
-    /// <summary>An assembly that calls the framework's native libraries, or null.</summary>
+    /// <summary>Returns null unless the assembly calls the framework's native libraries.</summary>
     private static ModuleDefinition? ReadCaller(FrameworkFolder framework, string file)
     {
         ModuleDefinition module = framework.Read(file);
@@ -55,7 +55,7 @@ internal static class FrameworkPatcher
         return null;
     }
 
-    /// <summary>Others are the runtime itself, whose calls can end with the same names.</summary>
+    /// <summary>Excludes calls into the runtime itself, whose entry points can have the same suffixes.</summary>
     private static bool IsNativeLibrary(ModuleReference library) => library.Name.StartsWith("libSystem.", StringComparison.Ordinal);
 
     private static bool IsNativeCall(MethodDefinition method)

@@ -2,7 +2,7 @@ using Mono.Cecil;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>The methods that answer system calls, as they are compiled: names and signatures decide what is patched in.</summary>
+/// <summary>The compiled system call handlers. Their names and signatures determine what is patched.</summary>
 internal sealed class HandlerList : IDisposable
 {
     private readonly ModuleDefinition _module;
@@ -17,10 +17,10 @@ internal sealed class HandlerList : IDisposable
 
     public IReadOnlyCollection<string> Names => _byName.Keys;
 
-    /// <summary>One line for each handler, which is different when its calls would be.</summary>
+    /// <summary>One line per handler, which changes whenever the handler's binary signature changes.</summary>
     public IEnumerable<string> Signatures => _byName.Values.Select(handler => $"{handler.Name}({CallShape.OfHandler(handler)})");
 
-    /// <param name="type">The class whose public static methods they are.</param>
+    /// <param name="type">The class whose public static methods are the handlers.</param>
     /// <param name="framework">The folder of the shared framework.</param>
     public static HandlerList Read(Type type, string framework)
     {

@@ -3,8 +3,8 @@ using System.Collections.Frozen;
 namespace SimGraph.Hosting.Patching;
 
 /// <summary>
-/// The calls <c>SystemNative_…</c> that stay within the process, or read what does not change during a run. They are real where they have
-/// no handler.
+/// The <c>SystemNative_…</c> calls that stay within the process, or read only values that are constant during a run. Unless they have a
+/// handler, they reach the real system.
 /// </summary>
 internal static class HarmlessCalls
 {
@@ -13,7 +13,7 @@ internal static class HarmlessCalls
         // Memory.
         "AlignedAlloc", "AlignedFree", "AlignedRealloc", "Calloc", "Free", "Malloc", "Realloc", "MAdvise",
 
-        // Errors and texts.
+        // Error codes and strings.
         "ConvertErrorPalToPlatform", "ConvertErrorPlatformToPal", "GetErrNo", "SetErrNo", "StrErrorR", "SNPrintF_1I", "SNPrintF_1S",
 
         // The environment and the system.
@@ -26,7 +26,7 @@ internal static class HarmlessCalls
         "LowLevelMonitor_Release", "LowLevelMonitor_Signal_Release", "LowLevelMonitor_TimedWait", "LowLevelMonitor_Wait",
         "SchedGetAffinity", "SchedGetCpu", "TryGetUInt32OSThreadId",
 
-        // Numbers and structures: addresses of sockets, buffers, what the platform supports.
+        // Constants and structures: socket addresses, buffers and platform capabilities.
         "CanGetHiddenFlag", "CreateSocketEventBuffer", "FcntlCanGetSetPipeSz", "FreeSocketEventBuffer", "GetAddressFamily",
         "GetControlMessageBufferSize", "GetDomainSocketSizes", "GetIPv4Address", "GetIPv6Address", "GetMaximumAddressSize",
         "GetPlatformSignalNumber", "GetPort",

@@ -3,8 +3,8 @@ using Mono.Cecil;
 namespace SimGraph.Hosting.Patching;
 
 /// <summary>
-/// The class <c>System.SimulatorHook</c> that System.Private.CoreLib gets: public static fields, through which the simulator tells patched
-/// methods whom to ask.
+/// The class <c>System.SimulatorHook</c> that is added to System.Private.CoreLib. The simulator stores function pointers in its public
+/// static fields, and patched methods call them.
 /// </summary>
 internal sealed class HookType
 {
@@ -40,14 +40,14 @@ internal sealed class HookType
         _fields = core.GetType(FullName).Fields.ToDictionary(field => field.Name);
     }
 
-    /// <summary>The one that a patched core library has.</summary>
+    /// <summary>Reads the hook type of an already patched core library.</summary>
     public static HookType Of(ModuleDefinition core) => new(core);
 
     public bool Has(string name) => _fields.ContainsKey(name);
 
     public FieldDefinition this[string name] => _fields[name];
 
-    /// <summary>The field of a function pointer, for code of any assembly.</summary>
+    /// <summary>Returns a reference to a function pointer field that is valid in the given module.</summary>
     public FieldReference Pointer(string name, ModuleDefinition module)
     {
         if (module == _core)

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>The installation of .NET that runs this process: what a private runtime is copied from.</summary>
+/// <summary>The .NET installation that runs this process. Private runtimes are copied from it.</summary>
 internal sealed class InstalledRuntime
 {
     private const string Core = "Microsoft.NETCore.App";
@@ -17,10 +17,10 @@ internal sealed class InstalledRuntime
 
     public string Root { get; }
 
-    /// <summary>Of the shared framework, as its folder is named.</summary>
+    /// <summary>The version of the shared framework, which is also its folder name.</summary>
     public string Version { get; }
 
-    /// <summary>Of the newest ASP.NET Core that runs on it, if there is one.</summary>
+    /// <summary>The newest compatible ASP.NET Core version, or null if none is installed.</summary>
     public string? WebVersion { get; }
 
     /// <summary>The folder of the shared framework, relative to the root.</summary>

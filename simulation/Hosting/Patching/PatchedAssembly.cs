@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>An assembly that is loaded instead of a file.</summary>
-/// <param name="Code">The assembly.</param>
-/// <param name="Symbols">Its line numbers; null if it has none.</param>
+/// <summary>An in-memory assembly that is loaded instead of the file.</summary>
+/// <param name="Code">The assembly image.</param>
+/// <param name="Symbols">The portable PDB, or null.</param>
 internal sealed record PatchedAssembly(byte[] Code, byte[]? Symbols);

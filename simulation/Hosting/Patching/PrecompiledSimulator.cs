@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Patching;
 /// <summary>A precompiled copy of the simulator's assemblies inside a private runtime. Without it, every run compiles them.</summary>
 internal static class PrecompiledSimulator
 {
-    /// <summary>The path of the program to start: of the copy, or of the original if there can be no copy.</summary>
+    /// <summary>Returns the path of the precompiled copy, or of the original if no copy can be made.</summary>
     public static string Ensure(PrivateRuntime runtime, CancellationToken cancellation)
     {
         Assembly simulator = typeof(PrecompiledSimulator).Assembly;

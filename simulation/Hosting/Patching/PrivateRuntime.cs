@@ -4,8 +4,8 @@ using System.Text;
 namespace SimGraph.Hosting.Patching;
 
 /// <summary>
-/// A copy of the installed .NET runtime whose framework asks the simulator before it calls the operating system. It is created once for
-/// each version of the runtime and of what is patched in, and kept in the user's cache folder.
+/// A copy of the installed .NET runtime, patched so that the simulator intercepts its system calls. It is created once for each runtime
+/// version and set of patches, and kept in the user's cache folder.
 /// </summary>
 internal sealed class PrivateRuntime
 {
@@ -16,21 +16,21 @@ internal sealed class PrivateRuntime
         Version = version;
     }
 
-    /// <summary>The path of its program <c>dotnet</c>.</summary>
+    /// <summary>The path of the <c>dotnet</c> executable.</summary>
     public string Dotnet { get; }
 
-    /// <summary>Of the shared framework.</summary>
+    /// <summary>The version of the shared framework.</summary>
     public string Version { get; }
 
-    /// <summary>What precompiled it; null if nothing did.</summary>
+    /// <summary>Null if the runtime is not precompiled.</summary>
     public ReadyToRunCompiler? Compiler { get; }
 
-    /// <summary>Finds the one for the installed runtime, or creates it.</summary>
-    /// <param name="progress">Is told what takes long, line by line.</param>
-    /// <param name="cancellation">Leaves nothing behind.</param>
+    /// <summary>Finds or creates the private runtime that matches the installed runtime.</summary>
+    /// <param name="progress">Receives progress messages about slow steps.</param>
+    /// <param name="cancellation">Cancels the creation and removes any partial result.</param>
     /// <param name="cache">Where private runtimes are kept; the user's cache folder if null.</param>
     /// <param name="precompile">Whether patched assemblies get precompiled code: slower to create, faster to start.</param>
-    /// <exception cref="PrivateRuntimeException">There is none for this version or machine.</exception>
+    /// <exception cref="PrivateRuntimeException">No private runtime can be created for this version or machine.</exception>
     public static PrivateRuntime Ensure(
         Action<string> progress, CancellationToken cancellation, string? cache = null, bool precompile = true)
     {
@@ -62,7 +62,7 @@ internal sealed class PrivateRuntime
         return new PrivateRuntime(folder, installed.Version, compiler);
     }
 
-    /// <summary>Holds whatever makes two private runtimes different.</summary>
+    /// <summary>The folder name, which includes a hash of everything that distinguishes private runtimes.</summary>
     private static string Name(InstalledRuntime installed, HandlerList handlers, ReadyToRunCompiler? compiler)
     {
         string build = $"{FrameworkPatcher.Format} {typeof(object).Module.ModuleVersionId} {installed.WebVersion} {compiler?.Version}";

@@ -1,6 +1,6 @@
-// P/Invokes of a program's own assemblies go around the framework. Those into the C library that have a handler are answered like the
-// framework's; all others are refused when they are called, as nobody knows what a native library does. The files of the program stay as
-// they are.
+// P/Invokes in a program's own assemblies bypass the framework. Calls into the C library that have a handler are intercepted like those of
+// the framework. All others are refused when called, because the effects of a native library are unknown. The program's files are not
+// modified.
 
 using System.Globalization;
 using System.Reflection.Metadata;
@@ -23,8 +23,8 @@ internal sealed class ProgramPatcher
     private readonly string[] _frameworks;
     private readonly bool _findsRaces;
 
-    /// <param name="findsRaces">Whether code that has its symbols beside it gets <see cref="SwitchPoints"/>.</param>
-    /// <param name="frameworks">Folders of the private runtime's frameworks, first the one with the core library.</param>
+    /// <param name="findsRaces">Whether to insert <see cref="SwitchPoints"/> into assemblies that have a symbol file.</param>
+    /// <param name="frameworks">The framework folders of the private runtime. The first contains the core library.</param>
     public ProgramPatcher(bool findsRaces, params string[] frameworks)
     {
         _findsRaces = findsRaces;
@@ -34,7 +34,7 @@ internal sealed class ProgramPatcher
     /// <summary>Read on first use: most programs need no patch.</summary>
     public HookType Hook => field ??= HookType.Of(ModuleDefinition.ReadModule(Path.Join(_frameworks[0], "System.Private.CoreLib.dll")));
 
-    /// <summary>The assemblies of a folder that are patched, by their paths.</summary>
+    /// <summary>Returns the assemblies that needed a patch, keyed by path.</summary>
     public IReadOnlyDictionary<string, PatchedAssembly> PatchFolder(string folder)
     {
         var patched = new Dictionary<string, PatchedAssembly>(StringComparer.Ordinal);
@@ -54,7 +54,7 @@ internal sealed class ProgramPatcher
         return patched;
     }
 
-    // Packages come without symbols, as a rule: what has them is the program's own.
+    // Packages rarely ship symbols, so an assembly that has them is taken to be the program's own code.
     private bool GetsSwitchPoints(string path) => _findsRaces && File.Exists(Path.ChangeExtension(path, ".pdb"));
 
     private static bool CallsNativeCode(string path)
@@ -73,7 +73,7 @@ internal sealed class ProgramPatcher
 
     private PatchedAssembly Patch(string path)
     {
-        // To write the default value of a parameter takes the parameter's type, which may be an enumeration of another assembly.
+        // Writing a parameter's default value requires its type, which may be an enum in another assembly.
         using IAssemblyResolver resolver = FrameworkFolder.Resolve([Path.GetDirectoryName(path)!, .. _frameworks]);
         bool getsSwitchPoints = GetsSwitchPoints(path);
         var reading = new ReaderParameters

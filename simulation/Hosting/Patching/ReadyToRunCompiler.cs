@@ -6,12 +6,12 @@ using System.Runtime.InteropServices;
 namespace SimGraph.Hosting.Patching;
 
 /// <summary>
-/// The compiler crossgen2, which gives patched assemblies precompiled code again. NuGet brings it for each project that is published with
+/// Runs crossgen2 to restore the precompiled code of patched assemblies. NuGet downloads it for any project that is published with
 /// <c>PublishReadyToRun</c>.
 /// </summary>
 internal sealed class ReadyToRunCompiler
 {
-    private const int AtOnce = 2;
+    private const int Parallelism = 2;
     private static readonly string Architecture = RuntimeInformation.ProcessArchitecture.ToString().ToLowerInvariant();
     private readonly string _program;
 
@@ -25,7 +25,7 @@ internal sealed class ReadyToRunCompiler
 
     public string Version { get; }
 
-    /// <summary>The newest in the user's package folder that writes code for this runtime, or null.</summary>
+    /// <summary>Finds the newest compiler in the user's package folder that targets this runtime, or returns null.</summary>
     public static ReadyToRunCompiler? Find(string runtimeVersion)
     {
         string packages = Environment.GetEnvironmentVariable("NUGET_PACKAGES")
@@ -38,12 +38,12 @@ internal sealed class ReadyToRunCompiler
             .MaxBy(compiler => System.Version.TryParse(compiler.Version, out Version? version) ? version : new Version());
     }
 
-    /// <summary>An assembly that cannot be compiled stays as it is, and is named in <paramref name="progress"/>.</summary>
+    /// <summary>An assembly that fails to compile is left unchanged and reported to <paramref name="progress"/>.</summary>
     public void Compile(IReadOnlyList<string> assemblies, string[] arguments, Action<string> progress, CancellationToken cancellation)
     {
-        // The largest first, since it takes longer than all others together.
+        // Starts with the largest assembly, which takes longer than all the others together.
         string[] order = [.. assemblies.OrderByDescending(file => new FileInfo(file).Length)];
-        var options = new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation };
+        var options = new ParallelOptions { MaxDegreeOfParallelism = Parallelism, CancellationToken = cancellation };
         var failures = new ConcurrentQueue<string>();
         Parallel.ForEach(Partitioner.Create(order, EnumerablePartitionerOptions.NoBuffering), options, file =>
         {
@@ -58,7 +58,7 @@ internal sealed class ReadyToRunCompiler
         }
     }
 
-    /// <summary>Returns what went wrong, or null.</summary>
+    /// <summary>Returns an error message, or null on success.</summary>
     private string? Compile(string file, string[] arguments, CancellationToken cancellation)
     {
         string compiled = file + ".compiled";
@@ -94,13 +94,13 @@ internal sealed class ReadyToRunCompiler
         Array.ForEach(arguments, start.ArgumentList.Add);
         using Process process = Process.Start(start)!;
         using CancellationTokenRegistration kill = cancellation.Register(process.Kill);
-        var said = new ConcurrentQueue<string>();
-        process.OutputDataReceived += (_, line) => said.Enqueue(line.Data ?? "");
-        process.ErrorDataReceived += (_, line) => said.Enqueue(line.Data ?? "");
+        var outputLines = new ConcurrentQueue<string>();
+        process.OutputDataReceived += (_, line) => outputLines.Enqueue(line.Data ?? "");
+        process.ErrorDataReceived += (_, line) => outputLines.Enqueue(line.Data ?? "");
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         process.WaitForExit();
         cancellation.ThrowIfCancellationRequested();
-        return process.ExitCode == 0 ? null : said.FirstOrDefault(line => line.Length > 0) ?? $"exit code {process.ExitCode}";
+        return process.ExitCode == 0 ? null : outputLines.FirstOrDefault(line => line.Length > 0) ?? $"exit code {process.ExitCode}";
     }
 }

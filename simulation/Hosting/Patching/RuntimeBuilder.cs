@@ -1,6 +1,8 @@
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Creates a private runtime in a temporary folder, and gives it its name at the end. So what has the name is complete.</summary>
+/// <summary>
+/// Builds a private runtime in a temporary folder and then renames it, so a folder with the final name is always complete.
+/// </summary>
 internal sealed class RuntimeBuilder(
     InstalledRuntime installed, HandlerList handlers, ReadyToRunCompiler? compiler, Action<string> progress)
 {
@@ -16,7 +18,6 @@ internal sealed class RuntimeBuilder(
         }
     });
 
-    /// <summary>Fills a temporary folder, and then renames it.</summary>
     public static void CreateAtomically(string folder, Action<string> fill)
     {
         string temporary = RuntimeCache.Temporary(folder);
@@ -35,7 +36,7 @@ internal sealed class RuntimeBuilder(
         }
     }
 
-    /// <summary>Another process may have been faster: its runtime is the same.</summary>
+    /// <summary>Another process may have won the race, which is harmless: its runtime is identical.</summary>
     private static void Publish(string temporary, string folder)
     {
         try
@@ -47,7 +48,7 @@ internal sealed class RuntimeBuilder(
         }
     }
 
-    /// <summary>No links: the runtime would follow them to the unpatched framework, and updates of the installation break them.</summary>
+    /// <summary>Avoids links: the runtime would follow them to the unpatched framework, and an update of .NET would break them.</summary>
     private void Copy(string to, CancellationToken cancellation)
     {
         File.Copy(Path.Join(installed.Root, "dotnet"), Path.Join(to, "dotnet"));

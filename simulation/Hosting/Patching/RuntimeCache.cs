@@ -2,32 +2,32 @@ using System.Text.RegularExpressions;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>The folder that holds private runtimes, about 100 MB each: the ones that were used last.</summary>
+/// <summary>The cache folder, which keeps the most recently used private runtimes (about 100 MB each).</summary>
 internal static partial class RuntimeCache
 {
     private const int Kept = 6;
     private const string TemporaryPrefix = ".private-runtime-";
 
     /// <summary>Longer than it takes to create a runtime, or to remove one.</summary>
-    private static readonly TimeSpan TemporaryLife = TimeSpan.FromDays(1);
+    private static readonly TimeSpan TemporaryAgeMax = TimeSpan.FromDays(1);
 
     public static string OfUser()
     {
-        // The standard says that a relative path is to be ignored.
+        // The XDG specification requires a relative path to be ignored.
         string? configured = Environment.GetEnvironmentVariable("XDG_CACHE_HOME");
         string root = Path.IsPathRooted(configured) ? configured
             : Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache");
         return Path.Join(root, "simgraph");
     }
 
-    /// <summary>A new path next to a runtime.</summary>
+    /// <summary>Returns a unique temporary path in the same folder as the runtime.</summary>
     public static string Temporary(string runtime) =>
         Path.Join(Path.GetDirectoryName(runtime), TemporaryPrefix + Path.GetRandomFileName());
 
-    /// <summary>The time of the last change says when a runtime was last used.</summary>
+    /// <summary>The modification time of the folder records its last use.</summary>
     public static void MarkAsUsed(string runtime) => Try(() => Directory.SetLastWriteTimeUtc(runtime, DateTime.UtcNow));
 
-    /// <summary>Removes runtimes that were not used for long, and what a crash has left.</summary>
+    /// <summary>Removes the least recently used runtimes, and temporary folders left by a crash.</summary>
     public static void RemoveOld(string cache)
     {
         DirectoryInfo[] folders = new DirectoryInfo(cache).GetDirectories();
@@ -36,13 +36,13 @@ internal static partial class RuntimeCache
         {
             Try(() =>
             {
-                // First its name, since a runtime with a name is complete.
+                // Renames first, because a folder with a runtime's name must be complete.
                 old.MoveTo(Temporary(old.FullName));
                 old.Delete(recursive: true);
             });
         }
 
-        DateTime abandoned = DateTime.UtcNow - TemporaryLife;
+        DateTime abandoned = DateTime.UtcNow - TemporaryAgeMax;
         IEnumerable<DirectoryInfo> temporary = folders.Where(folder => folder.Name.StartsWith(TemporaryPrefix, StringComparison.Ordinal));
         foreach (DirectoryInfo left in temporary.Where(folder => folder.LastWriteTimeUtc < abandoned))
         {
@@ -50,7 +50,7 @@ internal static partial class RuntimeCache
         }
     }
 
-    /// <summary>Another process may do the same, and a runtime of another user can be used but not changed.</summary>
+    /// <summary>Ignores I/O errors: another process may make the same change, and another user's runtime is read-only.</summary>
     private static void Try(Action change)
     {
         try

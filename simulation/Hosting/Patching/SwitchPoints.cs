@@ -1,6 +1,6 @@
-// Threads of hosted programs are switched where they wait. A data race needs a switch between two accesses, so these ask the simulator
-// before each access that another thread could see. A class constructor is left out with all that it calls: the runtime holds a lock of
-// its own meanwhile, on which another thread would wait unseen.
+// Threads of hosted programs are normally switched only where they block. A data race needs a switch between two accesses, so a switch
+// point calls the simulator before each access that another thread could observe. No switch happens in a static constructor or its callees:
+// the runtime holds an internal lock there, and the simulator could not see another thread block on it.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -17,7 +17,6 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook)
         "System.Threading.Interlocked", "System.Threading.Lock", "System.Threading.Monitor", "System.Threading.Volatile",
     };
 
-    /// <summary>Inserts them into all methods.</summary>
     public void Insert()
     {
         foreach (MethodDefinition method in module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
@@ -36,7 +35,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook)
                     il.Precede(end, Call(il, ThreadCall.EndInitializer));
                 }
 
-                // Not by a jump back to the first instruction.
+                // Inserted this way so that a jump back to the first instruction does not repeat the call.
                 Instruction first = method.Body.Instructions[0];
                 foreach (Instruction inserted in Call(il, ThreadCall.BeginInitializer))
                 {

@@ -4,12 +4,12 @@ using Mono.Cecil.Rocks;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Turns P/Invokes into methods that ask the simulator first. The P/Invoke itself moves to a method of its own.</summary>
+/// <summary>Replaces P/Invokes with stubs that call the simulator first. The original P/Invoke moves to a separate method.</summary>
 internal sealed class SystemCallStubs(HookType hook)
 {
     public const string RealSuffix = "$real";
 
-    /// <summary>The handler answers, or leaves it to the operating system.</summary>
+    /// <summary>The stub calls the handler, which either returns a result or defers to the operating system.</summary>
     public void AskHandler(MethodDefinition call, string handler)
     {
         MethodDefinition real = MoveAway(call);
@@ -37,11 +37,11 @@ internal sealed class SystemCallStubs(HookType hook)
         CallReal(call, real, il);
     }
 
-    /// <summary>The simulator has no answer, and may end the run instead of letting the call through.</summary>
+    /// <summary>For calls without a handler: the stub lets the simulator end the run instead of allowing the call.</summary>
     public void AskRefuse(MethodDefinition call) => AskRefuse(call, call.PInvokeInfo.EntryPoint);
 
     /// <param name="call">The P/Invoke.</param>
-    /// <param name="entryPoint">What the simulator is told.</param>
+    /// <param name="entryPoint">The name reported to the simulator.</param>
     public void AskRefuse(MethodDefinition call, string entryPoint)
     {
         MethodDefinition real = MoveAway(call);
@@ -63,7 +63,7 @@ internal sealed class SystemCallStubs(HookType hook)
     /// <summary>The runtime draws the seed of string hashes before the simulator can set a field.</summary>
     private static bool IsSeed(string handler) => handler.EndsWith("SecureRandomBytes", StringComparison.Ordinal);
 
-    /// <summary>The P/Invoke gets a new name, and its old one a body that can be written.</summary>
+    /// <summary>Moves the P/Invoke to a new method, and gives the original method an empty IL body.</summary>
     private static MethodDefinition MoveAway(MethodDefinition call)
     {
         var real = new MethodDefinition(call.Name + RealSuffix, call.Attributes, call.ReturnType)
@@ -80,7 +80,7 @@ internal sealed class SystemCallStubs(HookType hook)
             });
         }
 
-        // They say how the operating system is called.
+        // These attributes describe the native call, so they move with it.
         foreach (CustomAttribute attribute in call.CustomAttributes)
         {
             real.CustomAttributes.Add(attribute);

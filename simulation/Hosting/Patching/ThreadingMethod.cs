@@ -3,12 +3,14 @@ using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>A method of System.Private.CoreLib that starts, blocks or wakes a thread, or concerns its whole process.</summary>
-/// <param name="Call">What it asks the simulator.</param>
-/// <param name="Type">Its class.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Argument">Which argument the simulator is given, where 0 is the instance; null if there is none.</param>
-/// <param name="Parameters">The names of their types, where the method has overloads.</param>
+/// <summary>A method of System.Private.CoreLib that starts, blocks or wakes a thread, or affects the entire process.</summary>
+/// <param name="Call">The call that the patched method makes to the simulator.</param>
+/// <param name="Type">The full name of the declaring type.</param>
+/// <param name="Name">The method name.</param>
+/// <param name="Argument">
+/// The index of the argument passed to the simulator (0 is <c>this</c> in an instance method); null for none.
+/// </param>
+/// <param name="Parameters">The parameter type names, if needed to select an overload.</param>
 internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name, int? Argument, params string[] Parameters)
 {
     public static readonly ThreadingMethod[] All =
@@ -41,7 +43,7 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.OpenMutex, "System.Threading.Mutex", "OpenExistingWorker", 0),
     ];
 
-    /// <summary>Null if this version of the framework does not have it.</summary>
+    /// <summary>Returns null if this version of the framework lacks the method.</summary>
     public MethodDefinition? Find(ModuleDefinition core)
     {
         IEnumerable<MethodDefinition> methods = core.GetType(Type)?.Methods ?? [];

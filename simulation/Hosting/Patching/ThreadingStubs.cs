@@ -5,7 +5,9 @@ using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Lets methods of System.Private.CoreLib ask the simulator while it is active, instead of the runtime and its threads.</summary>
+/// <summary>
+/// Patches threading methods of System.Private.CoreLib to call the simulator, while it is active, instead of the runtime.
+/// </summary>
 internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
 {
     private static readonly ThreadingMethod ProcessorNumber = new(default, "System.Threading.Thread", "GetCurrentProcessorId", null);
@@ -15,7 +17,7 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
     private static readonly ThreadingMethod SignalAndWait =
         new(default, "System.Threading.WaitHandle", "SignalAndWait", null, "WaitHandle", "WaitHandle", "Int32");
 
-    /// <summary>Patches all of them, or returns those that this version of the framework does not have.</summary>
+    /// <summary>Patches all methods. If this version of the framework lacks any, patches none and returns the missing ones.</summary>
     public IReadOnlyList<ThreadingMethod> Apply()
     {
         ThreadingMethod[] all = [.. ThreadingMethod.All, ProcessorNumber, Finalizers, WaitOne, SignalAndWait];
@@ -44,14 +46,14 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
             il.Create(OpCodes.Ret),
         ]);
 
-        // A collection comes at no fixed moment, and so would finalizers.
+        // Garbage collections happen at unpredictable times, so finalizers are disabled.
         InsertFirst(Finalizers.Find(core)!, il => [il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Ret)]);
 
         SplitSignalAndWait(SignalAndWait.Find(core)!);
         return [];
     }
 
-    /// <summary>With a timeout, it becomes <c>SignalAndWait(signal, awaited, 0) || awaited.WaitOne(timeout)</c>.</summary>
+    /// <summary>Rewrites a call with a nonzero timeout to <c>SignalAndWait(signal, awaited, 0) || awaited.WaitOne(timeout)</c>.</summary>
     private void SplitSignalAndWait(MethodDefinition method)
     {
         Instruction first = method.Body.Instructions[0], end = Instruction.Create(OpCodes.Ret);
@@ -64,12 +66,12 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         ]);
     }
 
-    /// <summary>The answer is returned instead of running the method, unless it is negative.</summary>
+    /// <summary>Calls the simulator on entry. A non-negative result is returned instead of running the method.</summary>
     private void AskFirst(MethodDefinition method, ThreadingMethod patch)
     {
         if (method.ReturnType.MetadataType is not (MetadataType.Void or MetadataType.Boolean or MetadataType.Int32))
         {
-            // No answer fits its result, so it only notifies the simulator.
+            // An integer result cannot be converted to the return type, so the method only notifies the simulator.
             InsertFirst(method, il => [.. Ask(il, method, patch), il.Create(OpCodes.Pop)]);
             return;
         }
@@ -91,7 +93,9 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         ]);
     }
 
-    /// <summary>Each return becomes the question, so that jumps to it ask too.</summary>
+    /// <summary>
+    /// Calls the simulator before each return. The call overwrites the return instruction, so jumps to it make the call too.
+    /// </summary>
     private void AskLast(MethodDefinition method, ThreadingMethod patch)
     {
         method.Body.SimplifyMacros();
@@ -102,8 +106,8 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
             end.Operand = hook[HookType.IsActive];
             Instruction last = end;
             Instruction ret = il.Create(OpCodes.Ret);
-            Instruction[] question = [il.Create(OpCodes.Brfalse, ret), .. Ask(il, method, patch), il.Create(OpCodes.Pop), ret];
-            foreach (Instruction next in question)
+            Instruction[] epilogue = [il.Create(OpCodes.Brfalse, ret), .. Ask(il, method, patch), il.Create(OpCodes.Pop), ret];
+            foreach (Instruction next in epilogue)
             {
                 il.InsertAfter(last, next);
                 last = next;
@@ -113,7 +117,7 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         method.Body.OptimizeMacros();
     }
 
-    /// <summary>These instructions run first while the simulator is active.</summary>
+    /// <summary>Inserts a prologue that runs only while the simulator is active.</summary>
     private void InsertFirst(MethodDefinition method, Func<ILProcessor, IEnumerable<Instruction>> instructions)
     {
         method.Body.SimplifyMacros();
@@ -142,7 +146,7 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         ];
     }
 
-    /// <summary>Leaves the answer on the stack.</summary>
+    /// <summary>Emits the call to the simulator, which leaves its result on the stack.</summary>
     private IEnumerable<Instruction> Ask(ILProcessor il, MethodDefinition method, ThreadingMethod patch)
     {
         var site = new CallSite(core.TypeSystem.Int32);

@@ -2,10 +2,10 @@ using System.Text;
 
 namespace SimGraph.Hosting.Processes;
 
-/// <summary>The text form of a command: <c>NAME=PROGRAM ARGUMENT...</c>, with quotes around arguments that hold spaces.</summary>
+/// <summary>The text form of a command: <c>NAME=PROGRAM ARGUMENT...</c>, with quotes around arguments that contain spaces.</summary>
 internal static class HostedCommandText
 {
-    /// <exception cref="FormatException">Not of that form, or the program does not exist.</exception>
+    /// <exception cref="FormatException">The text is malformed, or the program does not exist.</exception>
     public static HostedCommand Parse(string text)
     {
         int equals = text.IndexOf('=', StringComparison.Ordinal);
@@ -29,11 +29,10 @@ internal static class HostedCommandText
         return new HostedCommand(text[..equals], program, words[1..]);
     }
 
-    /// <summary>The text of a command.</summary>
     public static string Format(HostedCommand command) =>
         $"{command.Machine}={string.Join(' ', command.Arguments.Prepend(command.Program).Select(Quote))}";
 
-    // A quote in one word stands between quotes of the other kind.
+    // An embedded single quote is wrapped in double quotes, as in a shell.
     private static string Quote(string word) =>
         word.Length > 0 && !word.Any(static letter => char.IsWhiteSpace(letter) || letter is '\'' or '"') ? word
         : $"'{word.Replace("'", "'\"'\"'", StringComparison.Ordinal)}'";

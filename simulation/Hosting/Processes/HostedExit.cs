@@ -1,10 +1,10 @@
 namespace SimGraph.Hosting.Processes;
 
 /// <summary>How a hosted program ended.</summary>
-/// <param name="Code">What <c>Main</c> returned, or <c>Environment.Exit</c> was given; 134 after an exception that nobody caught.</param>
-/// <param name="Failure">That exception; null otherwise.</param>
+/// <param name="Code">The value returned by <c>Main</c> or passed to <c>Environment.Exit</c>; 134 after an unhandled exception.</param>
+/// <param name="Failure">The unhandled exception, or null.</param>
 internal sealed record HostedExit(int Code, Exception? Failure)
 {
-    /// <summary>What the program left, if that was asked for.</summary>
+    /// <summary>The resources that the program leaked. Empty unless leak checks are enabled.</summary>
     public IReadOnlyList<string> Leftovers { get; init; } = [];
 }

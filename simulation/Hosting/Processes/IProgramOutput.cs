@@ -1,11 +1,11 @@
 namespace SimGraph.Hosting.Processes;
 
-/// <summary>Gets what hosted programs print.</summary>
+/// <summary>Receives the console output of hosted programs.</summary>
 internal interface IProgramOutput
 {
-    /// <param name="time">Since the run began.</param>
-    /// <param name="machine">Where.</param>
-    /// <param name="isError">Whether to standard error.</param>
+    /// <param name="time">Virtual time since the start of the run.</param>
+    /// <param name="machine">The name of the machine.</param>
+    /// <param name="isError">Whether the text was written to standard error.</param>
     /// <param name="text">One or more lines, without the last line break.</param>
     void Write(TimeSpan time, string machine, bool isError, string text);
 }

@@ -1,5 +1,5 @@
-// The assemblies of one process, the framework's included: statics, socket threads, consoles and connection pools then belong to it alone,
-// and end with it.
+// Each process loads its own copies of all assemblies, including the framework. Its statics, socket threads, consoles and connection pools
+// are therefore private, and end with it.
 
 using System.Diagnostics;
 using System.Reflection;
@@ -9,7 +9,7 @@ using SimGraph.Hosting.Reuse;
 
 namespace SimGraph.Hosting.Processes;
 
-/// <summary>Copies of all assemblies but System.Private.CoreLib.</summary>
+/// <summary>Loads private copies of all assemblies except System.Private.CoreLib.</summary>
 internal sealed class ProcessAssemblies : AssemblyLoadContext
 {
     private static readonly string Framework = Path.GetDirectoryName(typeof(object).Assembly.Location)!;
@@ -22,9 +22,9 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
     private readonly HashSet<string> _newer;
     private readonly ReusableAssemblies? _reusable;
 
-    /// <param name="program">Path of the assembly that has <c>Main</c>.</param>
-    /// <param name="number">Unique in the operating system process.</param>
-    /// <param name="patched">Those of its assemblies that are not taken from their files.</param>
+    /// <param name="program">The path of the assembly that contains <c>Main</c>.</param>
+    /// <param name="number">Unique within the operating system process.</param>
+    /// <param name="patched">Patched assemblies to load instead of their files, keyed by path.</param>
     /// <param name="reusable">Null if the assemblies serve one process only.</param>
     public ProcessAssemblies(
         string program, int number, IReadOnlyDictionary<string, PatchedAssembly> patched, ReusableAssemblies? reusable)
@@ -41,7 +41,7 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
         _newer = [.. own.Where(IsNewerThanFramework).Select(static path => Path.GetFileName(path))];
     }
 
-    /// <summary>Folders of the frameworks of the private runtime, first the one with the core library.</summary>
+    /// <summary>The framework folders of the private runtime. The first contains the core library.</summary>
     public static string[] Frameworks { get; } = FindFrameworks();
 
     /// <summary>Null if the assemblies cannot be reused.</summary>
@@ -49,7 +49,7 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
 
     public Assembly? Entry { get; private set; }
 
-    /// <summary>Null if <c>Main</c> returns nothing.</summary>
+    /// <summary>Returns the exit code, or null if <c>Main</c> returns void.</summary>
     public int? RunEntryPoint(string[] arguments)
     {
         Assembly program = Entry ??= SystemCalls.Unsimulated(() => LoadProgram(_program));
@@ -65,7 +65,7 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
             return null;
         }
 
-        // The runtime may load an assembly between a system call and the question for its error.
+        // The runtime may load an assembly between a system call and the read of its errno.
         return SystemCalls.Unsimulated(() => PathOf(assemblyName) is { } path ? LoadProgram(path) : null);
     }
 
@@ -99,7 +99,7 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
     private string? FrameworkFileOf(string file) =>
         _frameworks.Select(folder => Path.Combine(folder, file)).FirstOrDefault(File.Exists);
 
-    // As the host of .NET decides: a package of the program replaces the framework's assembly if it is of a later version.
+    // Follows the rule of the .NET host: a package of the program replaces the framework's assembly if its version is higher.
     private bool IsNewerThanFramework(string path)
     {
         if (FrameworkFileOf(Path.GetFileName(path)) is not { } other)
@@ -131,7 +131,7 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
         return [Framework, .. Directory.Exists(web) ? Directory.GetDirectories(web).Order(StringComparer.Ordinal).Reverse() : []];
     }
 
-    // The runtime uses precompiled code once for each path of a file, so each process loads the framework by a path of its own.
+    // The runtime uses precompiled code only once per file path, so each process loads the framework through its own link.
     private static string LinkOf(int number)
     {
         string link = Path.Combine(Path.GetDirectoryName(SharedFrameworks)!, "links", $"{number}");
@@ -144,7 +144,7 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
             }
             catch (IOException) when (Directory.Exists(link))
             {
-                // Another run was faster.
+                // Another run created the link first.
             }
         }
 

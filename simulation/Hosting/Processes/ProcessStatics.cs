@@ -3,7 +3,7 @@ using System.Runtime.Loader;
 
 namespace SimGraph.Hosting.Processes;
 
-/// <summary>State of a process that lies in System.Private.CoreLib, which all hosted processes share.</summary>
+/// <summary>Per-process state that lives in System.Private.CoreLib, which all hosted processes share.</summary>
 internal static class ProcessStatics
 {
     private const BindingFlags Private = BindingFlags.Static | BindingFlags.Instance | BindingFlags.NonPublic;

@@ -5,7 +5,9 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Processes;
 
-/// <summary>Gives each hosted process its assemblies: new copies or, if warm, those of an ended process with statics reset.</summary>
+/// <summary>
+/// Provides each hosted process with assemblies: new copies or, in warm mode, those of an ended process with their statics reset.
+/// </summary>
 internal sealed class ProgramLoader
 {
     private readonly ProgramPatcher _patcher;
@@ -36,7 +38,7 @@ internal sealed class ProgramLoader
         return assemblies;
     }
 
-    /// <summary>No process of the last run will execute again.</summary>
+    /// <summary>Call only when no process of the finished run can execute again.</summary>
     public void EndRun()
     {
         _copies.ForEach(static copy => copy.User = null);

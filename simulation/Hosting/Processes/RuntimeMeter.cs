@@ -6,7 +6,6 @@ namespace SimGraph.Hosting.Processes;
 /// <summary>The meter <c>System.Runtime</c> reports real memory and CPU time, so a run that sends its values cannot be repeated.</summary>
 internal static class RuntimeMeter
 {
-    /// <summary>Disposes the meter of one process.</summary>
     public static void Disable(AssemblyLoadContext assemblies)
     {
         const BindingFlags Static = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;

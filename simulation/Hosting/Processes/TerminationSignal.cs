@@ -4,13 +4,13 @@ using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Processes;
 
-/// <summary>SIGTERM, as a process manager sends it before it kills.</summary>
+/// <summary>Simulates the SIGTERM that a process manager sends before it kills a process.</summary>
 internal static class TerminationSignal
 {
-    /// <summary>Of a process that did not cancel it.</summary>
+    /// <summary>The exit code of a process that did not cancel the signal.</summary>
     public const int ExitCode = 143;
 
-    /// <summary>Calls the handlers that the process has registered; unless one cancels the signal, it ends.</summary>
+    /// <summary>Calls the registered handlers. The process exits unless a handler cancels the signal.</summary>
     public static void Send(HostedProcess process)
     {
         List<Action<PosixSignalContext>> handlers = [.. CoreLibrary.HandlersOf(PosixSignal.SIGTERM).Where(handler =>

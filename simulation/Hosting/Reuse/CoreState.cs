@@ -5,8 +5,8 @@ using System.Reflection;
 namespace SimGraph.Hosting.Reuse;
 
 /// <summary>
-/// Settings, counters and events that programs change in System.Private.CoreLib, as they were before the first run. That assembly also
-/// serves the simulator, so its static fields cannot all be reset.
+/// A snapshot, taken before the first run, of the settings, counters and events that programs change in System.Private.CoreLib. The
+/// simulator also uses that assembly, so its static fields cannot all be reset.
 /// </summary>
 internal sealed class CoreState
 {

@@ -3,13 +3,13 @@ using System.Runtime.CompilerServices;
 
 namespace SimGraph.Hosting.Reuse;
 
-/// <summary>A private runtime runs no finalizers, so the objects that wait for one would keep all earlier runs in memory.</summary>
+/// <summary>A private runtime runs no finalizers, so objects awaiting finalization would keep all earlier runs in memory.</summary>
 internal static unsafe class FinalizerQueue
 {
     private static readonly nint TakeNext =
         typeof(GC).GetMethod("GetNextFinalizeableObject", BindingFlags.Static | BindingFlags.NonPublic)!.MethodHandle.GetFunctionPointer();
 
-    /// <summary>Empties it between two runs. Only finalizers that free resources of the runtime itself are called.</summary>
+    /// <summary>Empties the queue between runs. Calls only the finalizers that free resources of the runtime itself.</summary>
     public static void Drain()
     {
         object? target = null;

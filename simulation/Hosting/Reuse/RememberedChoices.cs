@@ -2,9 +2,9 @@ using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Hosting.Reuse;
 
-/// <summary>Lets a run be repeated although its source of choices has state: the source is asked only once for each position.</summary>
-/// <param name="inner">The source.</param>
-/// <param name="answers">Shared by the repetitions, each of which has an object of its own.</param>
+/// <summary>Makes a run repeatable with a stateful choice source, by querying the source only once per position.</summary>
+/// <param name="inner">The stateful source.</param>
+/// <param name="answers">The recorded choices, shared by all repetitions. Each repetition needs its own instance of this class.</param>
 internal sealed class RememberedChoices(IChoiceSource inner, List<uint> answers) : IChoiceSource
 {
     private int _position;
@@ -16,7 +16,7 @@ internal sealed class RememberedChoices(IChoiceSource inner, List<uint> answers)
             answers.Add(inner.Next(site, machine, ordinal, bound));
         }
 
-        // A repetition that diverges may ask with another bound. Its hash shows the difference.
+        // A repetition that diverges may pass a different bound. Its hash reveals the divergence.
         return answers[_position++] % bound;
     }
 }

@@ -4,9 +4,9 @@ using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Reuse;
 
-/// <summary>Assemblies that <see cref="StaticsRewriter"/> has changed, each created when it is first loaded.</summary>
-/// <param name="patcher">Has the hook of the runtime.</param>
-/// <param name="frameworks">Folders of the private runtime's frameworks, first the one with the core library.</param>
+/// <summary>Caches the assemblies rewritten by <see cref="StaticsRewriter"/>. Each is rewritten on first load.</summary>
+/// <param name="patcher">Provides the hook type of the runtime.</param>
+/// <param name="frameworks">The framework folders of the private runtime. The first contains the core library.</param>
 internal sealed class ReusableAssemblies(ProgramPatcher patcher, string[] frameworks)
 {
     private readonly string _cache = Path.GetFullPath(Path.Join(frameworks[0], "../../..", $"reusable-{StaticsRewriter.Format}"));
@@ -27,9 +27,9 @@ internal sealed class ReusableAssemblies(ProgramPatcher patcher, string[] framew
         return cached;
     }
 
-    /// <param name="path">Of an assembly of a program.</param>
-    /// <param name="patched">What replaces that file, if anything.</param>
-    /// <param name="folder">Of the program.</param>
+    /// <param name="path">The path of one of the program's assemblies.</param>
+    /// <param name="patched">The patched replacement for that file, or null.</param>
+    /// <param name="folder">The folder of the program.</param>
     public PatchedAssembly OfProgram(string path, PatchedAssembly? patched, string folder)
     {
         if (!_programs.TryGetValue(path, out PatchedAssembly? rewritten))

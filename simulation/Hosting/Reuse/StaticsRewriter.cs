@@ -16,14 +16,14 @@ namespace SimGraph.Hosting.Reuse;
 /// <summary>Makes the static fields of an assembly resettable.</summary>
 internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
 {
-    /// <summary>Part of the name of the cache: raise it with each change of the generated code.</summary>
+    /// <summary>Part of the cache folder's name. Increment it whenever the generated code changes.</summary>
     public const int Format = 1;
 
     public const string Reset = "$Reset";
     public const string ResetThread = "$ResetThread";
     private const string Ensure = "$Ensure";
 
-    // Their statics are constants and caches, which are expensive to fill again. For the core library, see CoreState.
+    // The statics of these assemblies are constants and caches that are expensive to refill. For the core library, see CoreState.
     private static readonly HashSet<string> Unchanged = new(StringComparer.Ordinal)
     {
         "System.Private.CoreLib", "System.Collections", "System.Collections.Concurrent", "System.Collections.Immutable", "System.Linq",
@@ -35,7 +35,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
 
     public static bool Applies(string assembly) => !Unchanged.Contains(assembly);
 
-    /// <summary>False if nothing had to change.</summary>
+    /// <summary>Returns false if the module needed no change.</summary>
     /// <exception cref="NotSupportedException">The assembly has a module initializer.</exception>
     public bool Rewrite()
     {
@@ -135,7 +135,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
             AddReset(type, group.Key ? ResetThread : Reset, group);
         }
 
-        // Reflection over public methods should find it as rarely as possible.
+        // Public only when necessary, so that reflection over public methods rarely finds the added method.
         bool isVisible = fields.Any(static field => !field.IsPrivate && !field.IsAssembly);
         ILProcessor il = AddMethod(type, Ensure, isVisible ? MethodAttributes.Public : MethodAttributes.Assembly);
         Instruction end = il.Create(OpCodes.Ret);

@@ -5,7 +5,7 @@ using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Reuse;
 
-/// <summary>The types of one copy of a program's assemblies whose static fields have been used.</summary>
+/// <summary>Tracks which types have used their static fields, in one copy of a program's assemblies.</summary>
 internal sealed unsafe class UsedStatics
 {
     private readonly HashSet<nint> _types = [];
@@ -32,7 +32,7 @@ internal sealed unsafe class UsedStatics
         _workers.Clear();
     }
 
-    /// <summary>Called on a pool worker before each work item: it may have thread-static values of the previous process.</summary>
+    /// <summary>Called on a pool worker before each work item, to clear thread-static values left by the previous process.</summary>
     public void Enter(HostedThread worker)
     {
         if (!_workers.Contains(worker))

@@ -1,6 +1,6 @@
-// What a seed does is defined by its run in a new process. A warm process cannot reset everything, such as thread ids and the hash codes
-// of objects. So the failure that a campaign reports for each check, and samples of all other runs, are compared with new processes. One
-// difference ends all reuse.
+// The reference behavior of a seed is its run in a new process. A warm process cannot reset everything, such as thread ids and object hash
+// codes. So the failure that a campaign reports for each check, and a sample of all other runs, are repeated in new processes and compared.
+// A single difference disables reuse.
 
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Running;
@@ -8,8 +8,8 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Reuse;
 
-/// <summary>Processes that execute many runs of one campaign: at most one for each thread that calls.</summary>
-/// <param name="report">Is told once if reuse ends.</param>
+/// <summary>A pool of processes that each execute many runs of one campaign. It holds at most one process per calling thread.</summary>
+/// <param name="report">Called once if reuse is disabled.</param>
 internal sealed class WarmPool(Action<string> report) : IDisposable
 {
     /// <summary>A few early runs are compared, and later one in this many.</summary>
@@ -31,7 +31,7 @@ internal sealed class WarmPool(Action<string> report) : IDisposable
             return result;
         }
 
-        // The campaign repeats a seed, and will report a difference as nondeterminism. That is wrong if new processes agree.
+        // The campaign is repeating a seed, and would report the difference as nondeterminism. That is wrong if new processes agree.
         Diverge(result);
         RunResult fresh = launcher.RunOnce(request, run);
         return fresh.Violation is not null ? fresh : Agree(fresh, launcher.RunOnce(request, run)) ? previous : result;

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>Lets the clocks of a machine drift, and its wall clock jump in both directions.</summary>
+/// <summary>Makes the clocks of a machine drift, and its wall clock jump in both directions.</summary>
 internal static class ClockFaults
 {
     private const uint DriftPartsPerMillionMax = 10_000;

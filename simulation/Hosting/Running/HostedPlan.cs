@@ -4,25 +4,27 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>What a run of hosted programs is made from.</summary>
+/// <summary>The configuration of a run of hosted programs.</summary>
 internal sealed record HostedPlan
 {
-    /// <summary>The machines and their programs, as <see cref="Processes.HostedCommandText"/>. A run ends with the last one.</summary>
+    /// <summary>
+    /// The machines and their programs, as <see cref="Processes.HostedCommandText"/>. A run ends when the last listed program exits.
+    /// </summary>
     [KeptInShrinking]
     public IReadOnlyList<string> Machines { get; init; } = [];
 
-    /// <summary>Real time that a run may take: a program that computes for ever never comes to a step.</summary>
+    /// <summary>The real time that a run may take. Needed because a program in an endless computation never completes a step.</summary>
     [KeptInShrinking]
     public TimeSpan RunLimit { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Names of the machines that fail and come back.</summary>
+    /// <summary>Names of the machines that fail and recover.</summary>
     public IReadOnlyList<string> Unreliable { get; init; } = [];
 
-    /// <summary>Whether all programs are told to stop at the end, and must leave nothing.</summary>
+    /// <summary>Whether all programs are signaled to stop at the end of the run, and checked for leaks.</summary>
     [KeptInShrinking]
     public bool ChecksLeaks { get; init; }
 
-    /// <summary>Names of the machines that <see cref="ChecksLeaks"/> only stops.</summary>
+    /// <summary>Names of the machines that <see cref="ChecksLeaks"/> stops but does not check.</summary>
     [KeptInShrinking]
     public IReadOnlyList<string> MayLeak { get; init; } = [];
 
@@ -34,7 +36,7 @@ internal sealed record HostedPlan
     [KeptInShrinking]
     public IReadOnlyList<string> AllowedCalls { get; init; } = [];
 
-    /// <summary>Whether threads are also switched between accesses to what they share.</summary>
+    /// <summary>Whether threads are also switched between accesses to shared state.</summary>
     [KeptInShrinking]
     public bool FindsRaces { get; init; }
 
@@ -44,6 +46,5 @@ internal sealed record HostedPlan
     /// <summary>Null if programs are not restarted when they end.</summary>
     public ServicePlan? Services { get; init; }
 
-    /// <summary>What happens in the network.</summary>
     public NetworkFaultOptions Network { get; init; } = NetworkFaultOptions.None;
 }

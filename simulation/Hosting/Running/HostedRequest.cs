@@ -1,8 +1,8 @@
 namespace SimGraph.Hosting.Running;
 
-/// <summary>What the process of a run is to do.</summary>
-/// <param name="Seed">Answers the run's choices, unless <see cref="AsksForChoices"/> is set.</param>
-/// <param name="Plan">What to run.</param>
+/// <summary>Asks a child process to execute one run.</summary>
+/// <param name="Seed">Determines the run's choices, unless <see cref="AsksForChoices"/> is set.</param>
+/// <param name="Plan">The configuration of the run.</param>
 internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
 {
     public long StopAtStep { get; init; } = long.MaxValue;
@@ -12,7 +12,7 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
 
     public bool SendsEvents { get; init; }
 
-    /// <summary>Whether the parent process answers each choice.</summary>
+    /// <summary>Whether the parent process supplies each choice.</summary>
     public bool AsksForChoices { get; init; }
 
     /// <summary>Whether the process keeps its assemblies for more runs.</summary>

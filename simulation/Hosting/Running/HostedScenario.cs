@@ -1,5 +1,5 @@
-// Hosted programs are a scenario like any other, so campaigns, recordings, replays, shrinking, event logs and pictures are those of all
-// scenarios. Only the world is in another process.
+// Hosted programs are an ordinary scenario, so they get the same campaigns, recordings, replays, shrinking, event logs and diagrams. The
+// only difference is that the world runs in a child process.
 
 using System.Globalization;
 using SimGraph.Hosting.Patching;
@@ -13,29 +13,29 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>Runs of .NET programs as they were built.</summary>
-/// <param name="plan">What to run. The profile of a request sets the faults of network and clocks.</param>
+/// <summary>The scenario that runs unmodified .NET programs.</summary>
+/// <param name="plan">The base configuration. The profile of each request sets the network and clock faults.</param>
 internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IPlannedScenario
 {
     public const string ScenarioName = "host";
 
-    /// <summary>Lines of the programs that are part of the message of a violation.</summary>
+    /// <summary>The maximum number of output lines included in a violation message.</summary>
     private const int PrintedMax = 20;
 
     private readonly Lock _gate = new();
     private RunLauncher? _launcher;
 
-    /// <summary>The private runtime, if there is one already.</summary>
+    /// <summary>An existing private runtime; null to find or create one.</summary>
     public PrivateRuntime? Runtime { get; init; }
 
-    /// <summary>Is given each line that a program prints, on any thread. Without it, a violation has the last ones.</summary>
+    /// <summary>Receives each line of program output, on any thread. If null, the last lines are added to the violation message.</summary>
     public Action<string>? Print { get; init; }
 
     /// <summary>Executes the runs of a campaign, or the variants of a failure, if set. The caller disposes it.</summary>
     public WarmPool? Warm { get; set; }
 
     /// <summary>
-    /// Whether the choice source of a request answers the choices, at the cost of a round trip for each. Otherwise the seed does, and so a
+    /// Whether choices come from the request's choice source, at the cost of one round trip each. Otherwise they come from the seed, so a
     /// recording stays usable when the programs change.
     /// </summary>
     public bool ForwardsChoices { get; set; }
@@ -50,11 +50,11 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
 
     BuildIdentity IScenario.Build => ProgramIdentity.Of(plan.Machines);
 
-    /// <summary>The machine whose output is given to <see cref="Judge"/>; null for none.</summary>
+    /// <summary>The machine whose output is passed to <see cref="Judge"/>, or null.</summary>
     protected virtual string? HistoryMachine => null;
 
-    /// <summary>The scenario of a recorded run.</summary>
-    /// <exception cref="FormatException">Its programs are not there, or the plan is of another kind.</exception>
+    /// <summary>Creates the scenario from a recorded plan.</summary>
+    /// <exception cref="FormatException">A program does not exist, or the plan belongs to another scenario.</exception>
     public static HostedScenario Of(string plan, PrivateRuntime? runtime = null, Action<string>? print = null)
     {
         var recorded = (HostedPlan)PlanText.Read(plan, typeof(HostedPlan));
@@ -66,7 +66,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         return new HostedScenario(recorded) { Runtime = runtime, Print = print };
     }
 
-    /// <summary>The options of <c>simgraph host</c> that name the same machines.</summary>
+    /// <summary>Returns the <c>simgraph host</c> options that reproduce this plan.</summary>
     public virtual string ToOptions() => string.Join(
         ' ',
         [
@@ -80,8 +80,8 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         ]);
 
     /// <summary>Creates the private runtime, if there is none yet.</summary>
-    /// <exception cref="PrivateRuntimeException">There can be none on this machine.</exception>
-    /// <exception cref="FormatException">The programs cannot share one.</exception>
+    /// <exception cref="PrivateRuntimeException">No private runtime can be created on this machine.</exception>
+    /// <exception cref="FormatException">The programs need conflicting runtime settings.</exception>
     public void Prepare(CancellationToken cancellation) => GetLauncher(cancellation);
 
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
@@ -154,7 +154,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         },
     };
 
-    // For a shell.
+    // Quotes an argument for a POSIX shell.
     private static string Quote(string text) =>
         $"\"{string.Concat(text.Select(static letter => letter is '"' or '\\' or '$' or '`' ? $"\\{letter}" : $"{letter}"))}\"";
 

@@ -9,8 +9,8 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Hosting.Running;
 
 /// <summary>
-/// Standard input and output of the process of a run; <see cref="RunProcess"/> is the other end. A line is output of a program, or a
-/// message: a mark, its kind, its content and another mark. Uses the C library, because calls of the framework would be simulated.
+/// The child's end of the standard input and output pipes; <see cref="RunProcess"/> is the parent's end. Each line is either program output
+/// or a message: a mark, the kind, the content and another mark. Uses the C library, because framework calls would be simulated.
 /// </summary>
 internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSource
 {
@@ -25,12 +25,12 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     private readonly byte[] _received = new byte[BlockLength];
     private bool _buffersOutput;
 
-    /// <summary>Null when the parent has no more.</summary>
+    /// <summary>Returns null when the parent has no more requests.</summary>
     public HostedRequest? ReadRequest()
     {
         HostedRequest? request = ReadLine() is { } line ? RecordCodec.Decode<HostedRequest>(line) : null;
 
-        // The last lines of a run that is killed matter, but such a warm run is repeated anyway.
+        // Buffering loses the last lines of a killed run. That is acceptable for a warm run, which is then repeated anyway.
         _buffersOutput = request is { IsWarm: true };
         return request;
     }

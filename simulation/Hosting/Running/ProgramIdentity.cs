@@ -5,10 +5,10 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>The build of hosted programs: the module version of every assembly that lies beside them.</summary>
+/// <summary>Identifies the build of hosted programs by the module version of every assembly in their folders.</summary>
 internal static class ProgramIdentity
 {
-    /// <summary>The build of the simulator and of the programs.</summary>
+    /// <summary>The result covers both the simulator and the programs.</summary>
     public static BuildIdentity Of(IEnumerable<string> machines)
     {
         var modules = new SortedDictionary<string, Guid>(StringComparer.Ordinal);

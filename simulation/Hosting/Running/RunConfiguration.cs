@@ -1,5 +1,5 @@
-// Settings of the runtime hold for a whole operating system process, so all machines of a run share them. They are those of the programs,
-// as their publishers chose them, but for the few that would make a run depend on more than its seed.
+// Runtime settings apply to an entire operating system process, so all machines of a run share them. They are merged from the programs' own
+// settings, except for the few that would make a run depend on more than its seed.
 
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -7,7 +7,6 @@ using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>The runtime configuration of a run.</summary>
 internal static class RunConfiguration
 {
     private static readonly KeyValuePair<string, JsonNode?>[] Fixed =
@@ -17,8 +16,8 @@ internal static class RunConfiguration
         new("System.Diagnostics.Tracing.EventSource.IsSupported", false),
     ];
 
-    /// <summary>Writes it to a file that stays as long as the process.</summary>
-    /// <exception cref="FormatException">Two programs ask for different things.</exception>
+    /// <summary>Writes the configuration to a temporary file that is deleted when this process exits, and returns its path.</summary>
+    /// <exception cref="FormatException">Two programs need conflicting settings.</exception>
     public static string Write(IEnumerable<HostedCommand> commands)
     {
         var properties = new SortedDictionary<string, JsonNode?>(StringComparer.Ordinal);

@@ -7,18 +7,18 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Running;
 
 /// <summary>Starts processes for runs on the private runtime.</summary>
-/// <param name="runtime">Made for this version of the simulator.</param>
-/// <param name="machines">Commands, in their text form.</param>
+/// <param name="runtime">A private runtime that matches this version of the simulator.</param>
+/// <param name="machines">The commands, in text form.</param>
 /// <param name="cancellation">Cancels the preparation.</param>
 internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> machines, CancellationToken cancellation)
 {
-    // Each hosted process needs one for itself, and the simulator has the first.
+    // Each hosted process needs its own processor, and the first is reserved for the simulator.
     private const int SpareProcessors = 9;
 
     private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
     private readonly string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
 
-    /// <summary>Gives a run a new process.</summary>
+    /// <summary>Executes a run in a new process.</summary>
     public RunResult RunOnce(HostedRequest request, Func<RunProcess, HostedRequest, RunResult> run)
     {
         using RunProcess process = Start(request);
@@ -38,7 +38,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         info.Environment["DOTNET_PROCESSOR_COUNT"] =
             (request.Plan.Machines.Count + SpareProcessors).ToString(CultureInfo.InvariantCulture);
 
-        // What the runtime does by itself must not depend on how fast the machine is.
+        // The runtime's own behavior must not depend on the speed of the machine.
         info.Environment["DOTNET_TieredPGO"] = "0";
         info.Environment["DOTNET_EnableDiagnostics"] = request.IsDebugged ? "1" : "0";
 

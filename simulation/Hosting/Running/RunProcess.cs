@@ -7,7 +7,7 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>A child process that executes runs, one at a time. Its end of the pipes is <see cref="ParentChannel"/>.</summary>
+/// <summary>A child process that executes runs, one at a time. The child's end of the pipes is <see cref="ParentChannel"/>.</summary>
 internal sealed class RunProcess : IDisposable
 {
     private const int ErrorLinesMax = 40;
@@ -29,13 +29,14 @@ internal sealed class RunProcess : IDisposable
         _process.BeginErrorReadLine();
     }
 
-    /// <summary>Whether it can execute another run.</summary>
     public bool AcceptsMore { get; private set; }
 
     /// <summary>Executes a run.</summary>
-    /// <param name="request">Which.</param>
-    /// <param name="caller">Gets the events and answers the choices that the request asks for. Its token kills the process.</param>
-    /// <param name="print">Is given each line that a program prints.</param>
+    /// <param name="request">The run to execute.</param>
+    /// <param name="caller">
+    /// Receives events and supplies choices, if the request enables them. Cancelling its token kills the process.
+    /// </param>
+    /// <param name="print">Receives each line of program output.</param>
     public RunResult Run(HostedRequest request, ScenarioRequest caller, Action<string> print)
     {
         AcceptsMore = false;
@@ -64,7 +65,7 @@ internal sealed class RunProcess : IDisposable
 
         // Also waits for the end of standard error, where the runtime reports a crash.
         _process.WaitForExit();
-        string ended = string.Join('\n', _errors.Prepend("the process of the run ended before it could say why"));
+        string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
         Violation failure = ending.IsCancellationRequested ? Stuck(request.Plan.RunLimit)
             : Violation(ViolationClass.Harness, "hosted.process-ended", ended);
         return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure);
@@ -82,11 +83,11 @@ internal sealed class RunProcess : IDisposable
 
     private void Kill(object? sender, EventArgs e) => _process.Kill();
 
-    private void Answer(string[] question, IChoiceSource choices)
+    private void Answer(string[] fields, IChoiceSource choices)
     {
         CultureInfo culture = CultureInfo.InvariantCulture;
-        var site = new ChoiceSite(question[3], index: 0);
-        Send(choices.Next(site, int.Parse(question[0], culture), ulong.Parse(question[1], culture), uint.Parse(question[2], culture))
+        var site = new ChoiceSite(fields[3], index: 0);
+        Send(choices.Next(site, int.Parse(fields[0], culture), ulong.Parse(fields[1], culture), uint.Parse(fields[2], culture))
             .ToString(culture));
     }
 
@@ -109,7 +110,7 @@ internal sealed class RunProcess : IDisposable
 
     private static Violation Violation(ViolationClass kind, string name, string message) => new(kind, name, message, 0, TimeSpan.Zero);
 
-    /// <summary>Of a run whose process did not come to its end.</summary>
+    /// <summary>Creates the result for a run whose process died before reporting one.</summary>
     private static RunResult ResultOf(ulong seed, Violation? violation) => new()
     {
         Seed = seed,

@@ -10,8 +10,8 @@ internal static class SimulatorHook
 {
     private const string TypeName = "System.SimulatorHook";
 
-    /// <summary>From here on the runtime asks before it makes a system call, or blocks a thread.</summary>
-    /// <exception cref="InvalidOperationException">This runtime is the installed one.</exception>
+    /// <summary>After this call, the simulator intercepts system calls and blocking thread operations.</summary>
+    /// <exception cref="InvalidOperationException">This process does not run on a private runtime.</exception>
     public static ThreadControl Install(World world)
     {
         Type hook = typeof(object).Assembly.GetType(TypeName)
@@ -26,13 +26,13 @@ internal static class SimulatorHook
             return threads;
         }
 
-        // These draw seeds for the whole process, which are constants only until the handlers are set. Later they would come from the
-        // random numbers of the first program that needs a hash code, and only in the first run of a warm process.
+        // These types draw process-wide seeds, which are constant only until the handlers are installed. Initialized later, they would
+        // consume random numbers of the first program that needs a hash code, and only in the first run of a warm process.
         RuntimeHelpers.RunClassConstructor(typeof(HashCode).TypeHandle);
         RuntimeHelpers.RunClassConstructor(typeof(object).Assembly.GetType("System.Marvin", throwOnError: true)!.TypeHandle);
         foreach (MethodInfo call in typeof(SystemCalls).GetMethods(BindingFlags.Static | BindingFlags.Public | BindingFlags.DeclaredOnly))
         {
-            // Compiled now: in the middle of a call, compiling would make calls of its own.
+            // Compiles the handler now, because compiling it during a call would trigger nested system calls.
             RuntimeHelpers.PrepareMethod(call.MethodHandle);
             hook.GetField(call.Name)?.SetValue(null, call.MethodHandle.GetFunctionPointer());
         }

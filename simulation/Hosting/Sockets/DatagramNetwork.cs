@@ -13,7 +13,7 @@ internal sealed class DatagramNetwork(World world)
     private readonly List<UdpSocket> _bound = [];
     private int _inFlight;
 
-    /// <summary>Port 0 takes a free one. False if the address is in use.</summary>
+    /// <summary>Port 0 selects a free port. Returns false if the address is in use.</summary>
     public bool TryBind(UdpSocket socket, uint address, int port)
     {
         _bound.RemoveAll(static other => !other.Process.IsAlive);
@@ -39,7 +39,7 @@ internal sealed class DatagramNetwork(World world)
 
     public void Release(UdpSocket socket) => _bound.Remove(socket);
 
-    /// <summary>A datagram to an address that no machine has is lost.</summary>
+    /// <summary>A datagram to an unknown address is silently dropped.</summary>
     public void Send(UdpSocket sender, Datagram datagram)
     {
         Machine from = sender.Process.Machine;
@@ -67,7 +67,7 @@ internal sealed class DatagramNetwork(World world)
                 Schedule(link, bytes, 0, arrive);
                 break;
             case NetworkFault.Segmentation:
-                // A datagram cannot arrive in pieces. This rate stands for the faults that TCP hides from its users.
+                // A datagram cannot be segmented, so this fault rate is used for delay and duplication, which TCP would hide.
                 bool isDuplicated = faults.Amount(from, 2) == 1;
                 CountFault(isDuplicated ? "network.datagram.duplicate" : "network.datagram.delay", from);
                 Schedule(link, bytes, faults.Duration(from, TimeSpan.Zero, faults.Options.StallMin), arrive);

@@ -1,6 +1,8 @@
 namespace SimGraph.Hosting.Sockets;
 
-/// <summary>Where the framework's thread for sockets waits. Edge-triggered, as epoll is used.</summary>
+/// <summary>
+/// The event queue on which the framework's socket thread waits. It is edge-triggered, matching the framework's use of epoll.
+/// </summary>
 internal sealed class EventPort
 {
     private readonly Queue<(nint Data, SocketEvents Events)> _pending = new();

@@ -2,7 +2,7 @@ using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting.Sockets;
 
-/// <summary>What all sockets have: readiness, blocking mode and a pending error. Only the running thread uses it.</summary>
+/// <summary>State common to all sockets: readiness, blocking mode and a pending error. Only the running thread accesses it.</summary>
 internal abstract class HostedSocket(HostedProcess process, bool isV6)
 {
     public HostedProcess Process => process;
@@ -11,7 +11,7 @@ internal abstract class HostedSocket(HostedProcess process, bool isV6)
 
     public bool IsNonBlocking { get; set; }
 
-    /// <summary>Of blocking calls, in milliseconds.</summary>
+    /// <summary>The timeout of blocking receives, in milliseconds.</summary>
     public int ReceiveTimeout { get; set; } = Timeout.Infinite;
 
     /// <summary>The integer options that the program has set, so that it can read them back.</summary>
@@ -29,10 +29,10 @@ internal abstract class HostedSocket(HostedProcess process, bool isV6)
 
     public bool IsClosed { get; protected set; }
 
-    /// <summary>The error of the next call; 0 for none.</summary>
+    /// <summary>The errno that the next call reports, or 0.</summary>
     public int Error { get; protected set; }
 
-    /// <summary>What the event port reports with an event of this socket; null while it is not watched.</summary>
+    /// <summary>The user data that the event port reports with this socket's events; null while the socket is not registered.</summary>
     public nint? Watch { get; set; }
 
     public abstract int Available { get; }
@@ -41,10 +41,10 @@ internal abstract class HostedSocket(HostedProcess process, bool isV6)
 
     public abstract bool CanWrite { get; }
 
-    /// <summary>What the socket is ready for now, for whoever begins to watch it.</summary>
+    /// <summary>The current readiness, which is reported when the socket is registered with the event port.</summary>
     public SocketEvents Ready => (CanRead ? SocketEvents.Read : SocketEvents.None) | (CanWrite ? SocketEvents.Write : SocketEvents.None);
 
-    /// <summary>Takes the error, which is reported once.</summary>
+    /// <summary>Returns and clears the pending error.</summary>
     public int TakeError()
     {
         int error = Error;
@@ -68,6 +68,6 @@ internal abstract class HostedSocket(HostedProcess process, bool isV6)
     /// <summary>Shuts down the receiving direction.</summary>
     public abstract void EndReading();
 
-    /// <summary>What the program has written is still sent.</summary>
+    /// <summary>Data that the program has already written is still sent.</summary>
     public abstract void Close();
 }

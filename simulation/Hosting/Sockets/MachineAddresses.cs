@@ -3,9 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Sockets;
 
-/// <summary>
-/// Machines have names in the simulator. Hosted programs see IPv4 addresses: 10.0.0.1 is the first machine of the world.
-/// </summary>
+/// <summary>Maps the simulator's machine names to the IPv4 addresses that hosted programs see. The first machine is 10.0.0.1.</summary>
 internal static class MachineAddresses
 {
     public const uint Loopback = 0x7F000001;
@@ -30,7 +28,7 @@ internal static class MachineAddresses
         }
     }
 
-    /// <summary>The address of a name; null if nobody has it.</summary>
+    /// <summary>Resolves a host name, or returns null if it is unknown.</summary>
     public static uint? Of(World world, string name)
     {
         if (name == "localhost")
@@ -49,7 +47,7 @@ internal static class MachineAddresses
         return null;
     }
 
-    /// <summary>Where an address leads from a machine; null if nobody has it.</summary>
+    /// <summary>Resolves an address as seen from a machine, or returns null if no machine has it.</summary>
     public static NetworkAddress? Find(Machine from, uint address, int port)
     {
         if (IsLoopback(address) || address == 0)

@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Sockets;
 
-/// <summary>Bytes that a socket holds until somebody takes them.</summary>
+/// <summary>A FIFO byte buffer of a socket.</summary>
 internal sealed class ReceivedBytes
 {
     private readonly Queue<byte[]> _chunks = new();
@@ -14,7 +14,7 @@ internal sealed class ReceivedBytes
         Length += bytes.Length;
     }
 
-    /// <summary>Takes as much as fits; leaves it there for a look.</summary>
+    /// <summary>Copies as many bytes as fit, and removes them unless <paramref name="peeks"/> is set.</summary>
     public int Take(Span<byte> target, bool peeks = false)
     {
         int done = 0;

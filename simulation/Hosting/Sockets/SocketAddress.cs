@@ -4,8 +4,8 @@ using System.Text;
 namespace SimGraph.Hosting.Sockets;
 
 /// <summary>
-/// A <c>sockaddr</c> of Linux: family and port, then IPv4 at byte 4, or IPv6 at byte 8. IPv6 sockets carry the addresses of machines in
-/// the form <c>::ffff:a.b.c.d</c>, and know <c>::</c> and <c>::1</c>.
+/// Reads and writes a Linux <c>sockaddr</c>: family and port, then an IPv4 address at byte 4 or an IPv6 address at byte 8. IPv6 sockets use
+/// machine addresses in the form <c>::ffff:a.b.c.d</c>, and also accept <c>::</c> and <c>::1</c>.
 /// </summary>
 internal static unsafe class SocketAddress
 {
@@ -42,9 +42,9 @@ internal static unsafe class SocketAddress
         }
 
         string name = ofPeer ? unix.Peer!.Name : unix.Name;
-        byte[] whole = [FamilyUnix, 0, .. Encoding.UTF8.GetBytes(name is [] or ['\0', ..] ? name : name + '\0')];
-        *length = Math.Min(*length, whole.Length);
-        whole.AsSpan(0, *length).CopyTo(new Span<byte>(bytes, *length));
+        byte[] encoded = [FamilyUnix, 0, .. Encoding.UTF8.GetBytes(name is [] or ['\0', ..] ? name : name + '\0')];
+        *length = Math.Min(*length, encoded.Length);
+        encoded.AsSpan(0, *length).CopyTo(new Span<byte>(bytes, *length));
     }
 
     public static void Write(bool isV6, uint address, int port, byte* bytes, int* length)

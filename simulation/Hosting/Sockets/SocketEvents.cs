@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Sockets;
 
-/// <summary>What the framework's event port tells of a socket; its own numbers.</summary>
+/// <summary>Socket events of the event port. The values match those of the framework.</summary>
 [Flags]
 internal enum SocketEvents
 {

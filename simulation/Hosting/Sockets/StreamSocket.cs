@@ -17,6 +17,6 @@ internal abstract class StreamSocket(HostedProcess process, bool isV6) : HostedS
 
     public abstract int Receive(Span<byte> target, bool peeks);
 
-    /// <summary>Takes as many bytes as there is room for.</summary>
+    /// <summary>Buffers as many bytes as fit, and returns their count.</summary>
     public abstract int Send(ReadOnlySpan<byte> bytes);
 }

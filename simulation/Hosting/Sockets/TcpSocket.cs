@@ -1,5 +1,5 @@
-// A TCP socket of a hosted program, over a connection of the simulated network. Calls of the program read and fill buffers; tasks of the
-// machine's kernel move the bytes. So all faults of the network reach the program, as errors that Linux has for them.
+// The program's calls only read and fill buffers; kernel tasks move the bytes over a connection of the simulated network. So every network
+// fault reaches the program, as the corresponding Linux error.
 
 using SimGraph.Hosting.Processes;
 using SimGraph.Runtime.Concurrency;
@@ -8,7 +8,7 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Sockets;
 
-/// <summary>One socket. Used by who holds the baton only.</summary>
+/// <summary>A TCP socket of a hosted program. Only the running thread accesses it.</summary>
 internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket(process, isV6)
 {
     private const int BufferBytes = 64 * 1024;
@@ -38,7 +38,6 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
     public override string ToString() => IsListening ? $"listening socket of port {LocalPort}"
         : $"socket of port {LocalPort}, connected to port {RemotePort}";
 
-    /// <summary>Accepts connections from now on.</summary>
     public void Listen(IListener listener)
     {
         _listener = listener;
@@ -46,7 +45,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
         Process.Kernel.Run("accept", AcceptAsync);
     }
 
-    /// <summary>Another socket gets the connections to its port.</summary>
+    /// <summary>Marks the socket as listening, although another socket receives the connections to its port.</summary>
     public void ListenForNobody() => _backlog = new Queue<StreamSocket>();
 
     public override bool TryAccept(out StreamSocket? accepted)
@@ -55,7 +54,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
         return _backlog?.TryDequeue(out accepted) == true;
     }
 
-    /// <summary>Begins to connect; <see cref="IsConnecting"/> tells when that is over.</summary>
+    /// <summary>Starts connecting. <see cref="IsConnecting"/> becomes false when the attempt ends.</summary>
     public void Connect(uint address, int port, NetworkAddress target)
     {
         RemoteAddress = address;
@@ -136,7 +135,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
             }
             catch (NetworkException)
             {
-                // As accept(2) has it: the next one may succeed.
+                // As with accept(2), the next attempt may succeed.
                 continue;
             }
 
@@ -187,7 +186,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
         _stopReading = null;
         if (IsClosed && _received.Length > 0)
         {
-            // Bytes that nobody will read: the peer hears of it by a reset.
+            // Closing with unread data resets the connection.
             connection.Abort();
         }
 
@@ -257,7 +256,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
         }
     }
 
-    // The network draws its faults when a call begins. Connections within a machine get none: libraries use them to wake their threads.
+    // The network draws its faults when a call begins. Local connections get none, because libraries use them to wake their threads.
     private T Begin<T>(Func<T> call)
     {
         if (!MachineAddresses.IsLoopback(RemoteAddress) && RemoteAddress != MachineAddresses.Of(Process.Machine))

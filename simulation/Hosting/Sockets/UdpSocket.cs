@@ -41,7 +41,7 @@ internal sealed class UdpSocket(HostedProcess process, bool isV6) : HostedSocket
         && (LocalAddress == 0 || LocalAddress == datagram.Target)
         && (!IsConnected || (RemoteAddress == datagram.Source && RemotePort == datagram.SourcePort));
 
-    /// <summary>False if the buffer is full.</summary>
+    /// <summary>Returns false if the buffer is full.</summary>
     public bool TryDeliver(Datagram datagram)
     {
         if (_used >= BufferBytes)
@@ -65,7 +65,7 @@ internal sealed class UdpSocket(HostedProcess process, bool isV6) : HostedSocket
         return next;
     }
 
-    /// <summary>The peer has answered with the ICMP message "port unreachable".</summary>
+    /// <summary>Simulates an ICMP "port unreachable" reply from the peer.</summary>
     public void ReportRefusal()
     {
         Error = ErrorNumber.ConnectionRefused;

@@ -2,7 +2,7 @@ using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting.Sockets;
 
-/// <summary>A Unix domain stream socket. It writes into the buffer of its peer, so no fault of the network reaches it.</summary>
+/// <summary>A Unix domain stream socket. It writes directly into its peer's buffer, so network faults do not affect it.</summary>
 internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, isV6: false)
 {
     // The defaults of Linux: net.core.wmem_default and net.core.somaxconn.
@@ -15,7 +15,7 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
     private object? _key;
     private bool _hasEnded;
 
-    /// <summary>False for other types. The framework creates one to detect support, so only their use is refused.</summary>
+    /// <summary>False for other socket types. The framework creates such a socket to detect support, so only using it is refused.</summary>
     public bool IsStream { get; init; } = true;
 
     /// <summary>A path, an abstract name (which begins with a zero), or empty.</summary>
@@ -37,8 +37,8 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
 
     public override string ToString() => $"Unix socket {(Name.Length > 0 ? Name : Peer?.Name)}".Replace('\0', '@');
 
-    /// <param name="name">Its address.</param>
-    /// <param name="key">The inode of its file, or its abstract name.</param>
+    /// <param name="name">The address to bind to.</param>
+    /// <param name="key">The inode of the socket file, or the abstract name.</param>
     public bool TryBind(string name, object key)
     {
         if (!Process.Descriptors.UnixSockets.TryAdd(key, this))

@@ -10,7 +10,7 @@ internal static unsafe partial class SystemCalls
 {
     private const int LongestName = 1024;
 
-    /// <summary>What <c>stat</c> tells.</summary>
+    /// <summary>The result of <c>stat</c>.</summary>
     public struct FileStatus
     {
         public int Flags;
@@ -32,7 +32,7 @@ internal static unsafe partial class SystemCalls
         public uint UserFlags;
     }
 
-    /// <summary>What <c>readdir</c> tells. The name is valid until the next call.</summary>
+    /// <summary>The result of <c>readdir</c>. The name is valid until the next call.</summary>
     public struct DirectoryEntry
     {
         public byte* Name;
@@ -69,7 +69,7 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        // The disk creates missing parents too. Only the outermost new folder can be in one that is watched.
+        // The disk also creates missing parents. Only the outermost new folder can have a watched parent.
         string outermost = place;
         while (Path.GetDirectoryName(outermost) is { } parent && !Exists(parent))
         {
@@ -150,7 +150,7 @@ internal static unsafe partial class SystemCalls
 
     public static int ReadDir(nint listing, DirectoryEntry* entry, ref bool real)
     {
-        // The framework then asks lstat, which knows both file systems.
+        // Makes the framework call lstat, which covers both file systems.
         const int UnknownType = 0;
         if (Caller?.Descriptors.Listing(listing) is not { } found)
         {
@@ -206,7 +206,7 @@ internal static unsafe partial class SystemCalls
 
     private static bool Exists(string place) => MachineFiles.Exists(Caller!.Machine, place) || IsReal($"/{place}");
 
-    /// <summary>The place of a path that is on the simulated disk; null if the real file system is to answer.</summary>
+    /// <summary>Returns the path on the simulated disk, or null if the real file system handles the call.</summary>
     private static string? Here(byte* path, ref bool real)
     {
         if (Caller is { } process
@@ -220,7 +220,9 @@ internal static unsafe partial class SystemCalls
         return null;
     }
 
-    /// <summary>The place of a path that is to be changed: never on the real file system.</summary>
+    /// <summary>
+    /// Returns the simulated path for a call that modifies it, or null for the simulator's own calls. Programs never modify real files.
+    /// </summary>
     private static string? Changed(byte* path, ref bool real)
     {
         real = Caller is null;
@@ -236,7 +238,7 @@ internal static unsafe partial class SystemCalls
         const int FolderMode = 0x41FF;
         const int FileMode = 0x81B6;
 
-        // The disk model keeps no other times: they are the beginning of the run.
+        // The disk model records only the write time. The other times are the start of the run.
         DateTimeOffset written = file?.WrittenAt ?? World.Epoch;
         long time = World.Epoch.ToUnixTimeSeconds();
         *status = new FileStatus

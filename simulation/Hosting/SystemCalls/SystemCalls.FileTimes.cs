@@ -3,7 +3,7 @@ using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting;
 
-/// <summary>A simulated file has only the time of its last write, and a folder has none.</summary>
+/// <summary>A simulated file has only a last-write time, and a folder has no times.</summary>
 internal static unsafe partial class SystemCalls
 {
     public static int UTimensat(byte* path, TimeSpecification* times, ref bool real) => Changed(path, ref real) is not { } place ? 0

@@ -17,7 +17,7 @@ internal static unsafe partial class SystemCalls
 
         if (File(descriptor, ref real) is not { } file)
         {
-            // Nobody types: the end of the input.
+            // Standard input is always at end of file.
             real = Caller?.Descriptors.IsInput(descriptor) != true;
             return 0;
         }

@@ -22,26 +22,26 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        string asked = Marshal.PtrToStringUTF8((nint)path)!;
-        bool isHere = MachineFiles.Exists(process.Machine, MachineFiles.PathOf(asked));
-        if (!isHere && IsReal(asked))
+        string requested = Marshal.PtrToStringUTF8((nint)path)!;
+        bool isHere = MachineFiles.Exists(process.Machine, MachineFiles.PathOf(requested));
+        if (!isHere && IsReal(requested))
         {
-            bool isDevice = asked.StartsWith("/dev/", StringComparison.Ordinal) && !asked.StartsWith("/dev/shm", StringComparison.Ordinal);
-            if (isDevice && asked is not ("/dev/null" or "/dev/zero"))
+            bool isDevice = requested.StartsWith("/dev/", StringComparison.Ordinal) && !requested.StartsWith("/dev/shm", StringComparison.Ordinal);
+            if (isDevice && requested is not ("/dev/null" or "/dev/zero"))
             {
-                Refuse($"open:{asked}");
+                Refuse($"open:{requested}");
             }
 
             real = (flags & AccessMode) == 0 || isDevice;
             return real ? 0 : Fail(ErrorNumber.ReadOnlyFileSystem);
         }
 
-        return OpenSimulated(process, asked, flags);
+        return OpenSimulated(process, requested, flags);
     }
 
-    private static nint OpenSimulated(HostedProcess process, string asked, int flags)
+    private static nint OpenSimulated(HostedProcess process, string requested, int flags)
     {
-        string place = MachineFiles.PathOf(asked);
+        string place = MachineFiles.PathOf(requested);
         bool isHere = MachineFiles.Exists(process.Machine, place);
         if (!isHere && (flags & Created) == 0)
         {
@@ -97,8 +97,8 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    // The native library of .NET 10.0.12 returns 1 for a failure, which the framework takes for success. A program must see the same
-    // here, so the result is that of a real call that fails.
+    // The native library of .NET 10.0.12 returns 1 on failure, which the framework mistakes for success. A hosted program must see the same
+    // behavior, so a failure returns the result of a real call that fails.
     public static int FSync(nint descriptor, ref bool real) => FlushDescriptor(descriptor, ref real) == 0 ? 0 : RealFSync(-1);
 
     private static int FlushDescriptor(nint descriptor, ref bool real)
@@ -120,7 +120,7 @@ internal static unsafe partial class SystemCalls
             (disk, token) => open.File is { } file ? file.FlushAsync(token) : disk.FlushDirectoryAsync(open.Path, token));
         if (error == 0 && open is { File: { } written, HasDurableName: false })
         {
-            // Its folder may have been renamed or removed since it was opened.
+            // The parent folder may have been renamed or removed since the file was opened.
             string folder = DiskPath.DirectoryOf(MachineFiles.CurrentPathOf(Caller.Machine, open) ?? written.Path);
             error = Caller.Disk.Wait((disk, token) => disk.FlushDirectoryAsync(folder, token));
             error = error == ErrorNumber.NoSuchFile ? 0 : error;
@@ -165,7 +165,7 @@ internal static unsafe partial class SystemCalls
         File(descriptor, ref real) is not { Inode: not null } file || Caller!.Locks.TryChange(Caller, file, operation) ? 0
             : Fail(ErrorNumber.TryAgain);
 
-    // Such a lock excludes only other processes, and a machine has one.
+    // A region lock excludes only other processes, and a machine has just one process.
     public static int LockFileRegion(nint descriptor, long offset, long length, short type, ref bool real)
     {
         real = Caller is null;

@@ -24,7 +24,7 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    // The framework makes each path absolute before it uses it, so the real working folder can stay.
+    // The framework makes each path absolute before using it, so the real working folder need not change.
     public static int ChDir(byte* path, ref bool real)
     {
         if (Changed(path, ref real) is not { } place)

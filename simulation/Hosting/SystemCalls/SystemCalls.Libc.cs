@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting;
 
-/// <summary>What programs ask the C library themselves.</summary>
+/// <summary>Handlers for calls that programs make directly to the C library.</summary>
 internal static unsafe partial class SystemCalls
 {
     private const int LinuxAccessMode = 3;
@@ -32,7 +32,7 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    // Only what programs need it for that the framework does not offer: to open a folder, and flush it.
+    // Supports only what the framework does not offer: opening a folder in order to flush it.
     public static int LibcOpen(byte* path, int flags, ref bool real)
     {
         if ((flags & LinuxAccessMode) != 0)

@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting;
 
-/// <summary>Real files are open for reading only, so the operating system can map them.</summary>
+/// <summary>Memory mappings. Real files are read-only, so the operating system can safely map them.</summary>
 internal static unsafe partial class SystemCalls
 {
     public static nint MMap(nint address, ulong length, int protection, int flags, nint descriptor, long offset, ref bool real)

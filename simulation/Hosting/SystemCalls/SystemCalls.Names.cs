@@ -11,7 +11,7 @@ internal static unsafe partial class SystemCalls
 {
     private const int HostNotFound = 5;
 
-    /// <summary>What a name resolves to.</summary>
+    /// <summary>The result of a host name lookup.</summary>
     public struct HostEntry
     {
         public byte* CanonicalName;
@@ -39,7 +39,7 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    /// <summary>The name of an address. The framework never asks for that of a service.</summary>
+    /// <summary>Reverse lookup of an address. The framework never requests a service name.</summary>
     public static int GetNameInfo(
         byte* address, int length, byte isV6, byte* host, int hostLength, byte* service, int serviceLength, int flags, ref bool real)
     {
@@ -58,7 +58,7 @@ internal static unsafe partial class SystemCalls
 
     public static int GetHostEntryForName(byte* name, int addressFamily, HostEntry* entry, ref bool real)
     {
-        // An address, whether it is IPv6, and the scope.
+        // The size of one entry: the address, an IPv6 flag and the scope.
         const int AddressBytes = 24;
         const int TryAgain = 1;
         if (Caller is not { } process)
@@ -68,8 +68,8 @@ internal static unsafe partial class SystemCalls
         }
 
         *entry = default;
-        string asked = Marshal.PtrToStringUTF8((nint)name)!;
-        if (MachineAddresses.Of(process.Machine.World, asked) is not { } address)
+        string hostName = Marshal.PtrToStringUTF8((nint)name)!;
+        if (MachineAddresses.Of(process.Machine.World, hostName) is not { } address)
         {
             return HostNotFound;
         }
@@ -96,9 +96,9 @@ internal static unsafe partial class SystemCalls
             BinaryPrimitives.WriteUInt32BigEndian(new Span<byte>(entry->IPAddressList + (i * AddressBytes), sizeof(uint)), addresses[i]);
         }
 
-        int room = Encoding.UTF8.GetMaxByteCount(asked.Length) + 1;
+        int room = Encoding.UTF8.GetMaxByteCount(hostName.Length) + 1;
         entry->CanonicalName = (byte*)NativeMemory.Alloc((nuint)room);
-        PutText(asked, entry->CanonicalName, room);
+        PutText(hostName, entry->CanonicalName, room);
         return 0;
     }
 

@@ -2,7 +2,7 @@ namespace SimGraph.Hosting;
 
 internal static unsafe partial class SystemCalls
 {
-    /// <summary>Process numbers as a machine gives them that has started little else.</summary>
+    /// <summary>The base for process ids, plausible for a recently booted machine.</summary>
     private const int FirstProcess = 1000;
 
     public static int GetPid(ref bool real)
@@ -28,14 +28,14 @@ internal static unsafe partial class SystemCalls
 
     public static void DisablePosixSignalHandling(int signal, ref bool real) => real = Caller is null;
 
-    /// <summary>The console is a file, so that output does not depend on where the simulator prints it.</summary>
+    /// <summary>The console is never a terminal, so output does not depend on where the simulator prints it.</summary>
     public static int IsATty(nint descriptor, ref bool real)
     {
         real = Caller is null;
         return 0;
     }
 
-    /// <summary>Programs ask how the console was opened.</summary>
+    /// <summary>Programs call this to query the descriptor flags of the console.</summary>
     public static int FcntlGetFD(nint descriptor, ref bool real)
     {
         real = Caller?.Descriptors.File(descriptor) is null && Caller?.Descriptors.Console(descriptor) is null;

@@ -18,7 +18,7 @@ internal static unsafe partial class SystemCalls
         public short TriggeredEvents;
     }
 
-    /// <summary>What the event port tells.</summary>
+    /// <summary>An event returned by the event port.</summary>
     public struct SocketEvent
     {
         public nint Data;

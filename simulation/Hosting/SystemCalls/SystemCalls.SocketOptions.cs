@@ -2,7 +2,7 @@ using SimGraph.Hosting.Sockets;
 
 namespace SimGraph.Hosting;
 
-/// <summary>Options are accepted, and nearly all have no effect: the simulated network has none of them.</summary>
+/// <summary>Socket options are accepted, but most have no effect, because the simulated network does not model them.</summary>
 internal static unsafe partial class SystemCalls
 {
     private const int SocketLevel = 0xFFFF;
@@ -79,7 +79,7 @@ internal static unsafe partial class SystemCalls
     {
         if (Find(socket, ref real) is { } found && *length == sizeof(int))
         {
-            // Programs take the size of their own buffers from these.
+            // Programs size their own buffers from these options.
             int unset = (level, name) is (SocketLevel, SendBuffer or ReceiveBuffer) ? DefaultBufferBytes : 0;
             *(int*)value = found.Options.GetValueOrDefault((level, name), unset);
             return 0;

@@ -162,7 +162,7 @@ internal static unsafe partial class SystemCalls
             return Missing(real);
         }
 
-        // Dispose wakes blocked calls in this way, also those of sockets without a peer.
+        // Dispose uses shutdown to wake blocked calls, even on sockets without a peer.
         if (found is TcpSocket { IsConnected: false })
         {
             return Pal(ErrorNumber.NotConnected);
@@ -208,7 +208,7 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    // The simulated network has no port 0 of its own for a socket that is bound before it listens.
+    // The simulated network cannot assign a port to a socket that binds to port 0 before it listens, so the port is allocated here.
     private static int TakePort() => Caller!.Machine.World.Network.HostOf(Caller.Machine).TakePort();
 
     private static HostedSocket? Find(nint socket, ref bool real)

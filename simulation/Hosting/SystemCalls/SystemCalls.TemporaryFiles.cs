@@ -10,7 +10,7 @@ internal static unsafe partial class SystemCalls
     public static byte* MkdTemp(byte* template, ref bool real) =>
         TryChooseName(template, suffixLength: 0, ref real) && MkDir(template, mode: 0, ref real) == 0 ? template : null;
 
-    /// <summary>Replaces the XXXXXX before the suffix, so that the path does not exist. False for the simulator's own calls.</summary>
+    /// <summary>Replaces the XXXXXX before the suffix to form an unused path. Returns false for the simulator's own calls.</summary>
     private static bool TryChooseName(byte* template, int suffixLength, ref bool real)
     {
         const int RandomLetters = 6;

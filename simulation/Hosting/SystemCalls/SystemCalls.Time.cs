@@ -5,7 +5,7 @@ internal static unsafe partial class SystemCalls
     private const long NanosecondsPerTick = 100;
     private const int ClockReadNanoseconds = 20;
 
-    // Programs take a timestamp of zero for none, so the machine was started an hour before the run.
+    // Programs treat a zero timestamp as unset, so the machine appears to have booted an hour before the run.
     private const long UptimeTicks = TimeSpan.TicksPerHour;
 
     public static ulong GetTimestamp(ref bool real)
@@ -43,14 +43,14 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    /// <summary>Of the library for cryptography, which answers 1 for success.</summary>
+    /// <summary>A call of the cryptography library, which returns 1 on success.</summary>
     public static int GetRandomBytes(byte* buffer, int length, ref bool real)
     {
         GetNonCryptographicallySecureRandomBytes(buffer, length, ref real);
         return 1;
     }
 
-    // So that a loop that only watches the clock ends.
+    // Each read costs virtual time, so that a loop that only polls the clock terminates.
     private static TimeProvider ReadClock()
     {
         s_threads!.CountBusyTime(ClockReadNanoseconds);

@@ -9,14 +9,14 @@ internal static unsafe partial class SystemCalls
     private const int InstantReadsAtEnd = 100;
     private const int ReadAtEndMilliseconds = 10;
 
-    /// <summary>One part of a message.</summary>
+    /// <summary>An <c>iovec</c>: one buffer of a message.</summary>
     public struct IOVector
     {
         public byte* Base;
         public nuint Count;
     }
 
-    /// <summary>A message in parts.</summary>
+    /// <summary>The framework's equivalent of <c>msghdr</c>.</summary>
     public struct MessageHeader
     {
         public byte* SocketAddress;
@@ -162,7 +162,7 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    /// <summary>False if the call must not block, or has timed out.</summary>
+    /// <summary>Returns false if the call would block but must not, or has timed out.</summary>
     private static bool WaitUntilReadable(HostedSocket socket, int flags)
     {
         // Another thread may take the data before this one runs again.

@@ -4,7 +4,7 @@ using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting;
 
-/// <summary>Watchers see what the program changes on its simulated disk. Changes of real files are not part of a run.</summary>
+/// <summary>Watchers report the program's changes to its simulated disk. Changes to real files are not part of a run.</summary>
 internal static unsafe partial class SystemCalls
 {
     public static nint INotifyInit(ref bool real)

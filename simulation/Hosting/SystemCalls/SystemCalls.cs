@@ -7,12 +7,12 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting;
 
 /// <summary>
-/// The answers to system calls. Each public method answers the P/Invokes whose entry point ends with <c>Native_</c> and its name, with the
-/// same arguments; it sets <c>real</c> to let the operating system answer.
+/// The system call handlers. Each public method handles the P/Invokes whose entry point ends with <c>Native_</c> plus the method's name,
+/// and takes the same arguments. It sets <c>real</c> to pass the call to the operating system.
 /// </summary>
 internal static unsafe partial class SystemCalls
 {
-    // Kept here: compiling a method may change the real one before the framework asks for it.
+    // The simulated errno. JIT compilation could overwrite the real errno before the framework reads it.
     [ThreadStatic]
     private static int t_error;
 
@@ -22,7 +22,7 @@ internal static unsafe partial class SystemCalls
 
     private static ThreadControl? s_threads;
 
-    /// <summary>Who asks; null for the simulator itself and threads of the runtime.</summary>
+    /// <summary>The calling process; null for the simulator itself and for runtime threads.</summary>
     private static HostedProcess? Caller => ThreadControl.Self is null || t_readsRealFiles ? null : s_threads?.Current;
 
     internal static void Begin(ThreadControl threads) => s_threads = threads;
@@ -56,7 +56,9 @@ internal static unsafe partial class SystemCalls
         real = true;
     }
 
-    /// <summary>A call without an answer here ends the run, unless the user allows it: it would reach the real system unnoticed.</summary>
+    /// <summary>
+    /// Ends the run on a call that has no handler, unless the user allows it. Otherwise it would reach the real system unnoticed.
+    /// </summary>
     internal static void Refuse(string entryPoint)
     {
         // Calls of programs are LIBRARY!FUNCTION; those of the framework have no library.
@@ -80,14 +82,14 @@ internal static unsafe partial class SystemCalls
         }
     }
 
-    /// <summary>File calls answer -1, and are asked for the error.</summary>
+    /// <summary>File calls report failure by returning -1 and setting errno.</summary>
     private static int Fail(int error)
     {
         t_error = error;
         return -1;
     }
 
-    /// <summary>Socket calls answer with the framework's own number of an error.</summary>
+    /// <summary>Converts an errno to the framework's own error code, which socket calls return.</summary>
     [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_ConvertErrorPlatformToPal")]
     private static partial int Pal(int error);
 }

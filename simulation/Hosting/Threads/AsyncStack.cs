@@ -1,5 +1,5 @@
-// A task that waits has no stack. What goes on when it completes is in its continuation, and from there in those of the callers: read
-// through fields of System.Private.CoreLib, which are there in the versions that the private runtime is made for.
+// A waiting task has no stack. Its logical callers are found by following the chain of continuations, through private fields of
+// System.Private.CoreLib that exist in all supported runtime versions.
 
 using System.Collections;
 using System.Reflection;
@@ -14,7 +14,7 @@ internal static class AsyncStack
     private const BindingFlags Private = BindingFlags.Instance | BindingFlags.NonPublic;
     private static readonly FieldInfo Continuation = typeof(Task).GetField("m_continuationObject", Private)!;
 
-    /// <summary>Names of the methods, the innermost first.</summary>
+    /// <summary>Returns the method names, innermost first.</summary>
     public static IEnumerable<string> Of(Task task)
     {
         object? next = Continuation.GetValue(task);
@@ -37,7 +37,7 @@ internal static class AsyncStack
                     next = several[0];
                     break;
                 default:
-                    // It is wrapped for a context or a scheduler.
+                    // The continuation is wrapped for a synchronization context or a scheduler.
                     next = FieldOf(next, "m_action") ?? FieldOf(next, "m_task");
                     break;
             }
@@ -46,7 +46,7 @@ internal static class AsyncStack
 
     private static object? FieldOf(object owner, string name) => owner.GetType().GetField(name, Private)?.GetValue(owner);
 
-    /// <summary>The method whose state a waiting task is; null for other tasks.</summary>
+    /// <summary>Returns the async method whose state machine the task holds, or null for other tasks.</summary>
     private static string? MethodOf(Type box) =>
         box.IsGenericType && box.GenericTypeArguments[^1].GetMethod("MoveNext", Private) is { } method ? CallSites.NameOf(method) : null;
 }

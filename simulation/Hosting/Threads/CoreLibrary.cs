@@ -6,7 +6,7 @@ using System.Runtime.Loader;
 
 namespace SimGraph.Hosting.Threads;
 
-/// <summary>What the simulator needs of the runtime's own thread pool, timers and signals.</summary>
+/// <summary>Gives the simulator access to the runtime's thread pool, timers and signals.</summary>
 internal static class CoreLibrary
 {
     private const BindingFlags Any = BindingFlags.Static | BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
@@ -31,7 +31,7 @@ internal static class CoreLibrary
 
     private static readonly FieldInfo TimerThreshold = TimerQueue.GetField("_currentAbsoluteThreshold", Any)!;
 
-    /// <summary>Processes that can run at a time: each needs a processor of its own for its timers, and 0 is the simulator's.</summary>
+    /// <summary>Limits the number of concurrent processes: each needs its own processor for its timers, and 0 is the simulator's.</summary>
     public static int ProcessorsMax => TimerQueues.Length;
 
     private static System.Collections.IDictionary SignalRegistrations =>
@@ -47,7 +47,7 @@ internal static class CoreLibrary
 
     public static void MarkAsPoolThread(Thread thread) => IsPoolThread.SetValue(thread, true);
 
-    /// <summary>Wraps the delegate of a thread that begins. Otherwise its exception would end the simulator's process.</summary>
+    /// <summary>Wraps the delegate of a starting thread, so that an unhandled exception does not end the simulator's process.</summary>
     public static void CatchExceptions(object startHelper, Action<Exception> failed)
     {
         object? body = ThreadBody.GetValue(startHelper);
@@ -60,14 +60,14 @@ internal static class CoreLibrary
                 (body as ParameterizedThreadStart)?.Invoke(argument);
                 return;
             }
-#pragma warning disable CA1031 // What leaves a thread ends its hosted process.
+#pragma warning disable CA1031 // An unhandled exception on a thread ends its hosted process.
             catch (Exception exception)
 #pragma warning restore CA1031
             {
                 failure = exception;
             }
 
-            // Outside the handler, because the thread may be ended in this call.
+            // Called outside the catch block, because the thread may be terminated during this call.
             failed(failure);
         }));
     }
@@ -79,17 +79,16 @@ internal static class CoreLibrary
         pool.GetField("_waitThreadsHead", Any)!.SetValue(pool.GetField("ThreadPoolInstance", Any)!.GetValue(null), null);
     }
 
-    /// <summary>Forgets the timers of a processor, whose process has ended.</summary>
+    /// <summary>Discards the timers of a processor whose process has ended.</summary>
     public static void ClearTimers(int processor)
     {
-        // A queue keeps timers in two lists, which affects their order. It takes the time that separates them from the real clock, so a
-        // run would depend on the uptime of the machine. With this one, all timers are in the first list.
+        // A queue splits its timers into two lists, which affects their order. The threshold between the lists comes from the real clock,
+        // so a run would depend on the machine's uptime. This threshold puts all timers in the first list.
         object queue = NewTimerQueue.Invoke([processor]);
         TimerThreshold.SetValue(queue, long.MaxValue / 2);
         TimerQueues.SetValue(queue, processor);
     }
 
-    /// <summary>The timers that a processor still has.</summary>
     public static IEnumerable<(Delegate Callback, object? State)> TimersOf(int processor)
     {
         foreach (string list in (string[])["_shortTimers", "_longTimers"])
@@ -105,7 +104,6 @@ internal static class CoreLibrary
         }
     }
 
-    /// <summary>The handlers that were registered for a signal.</summary>
     public static IEnumerable<Action<PosixSignalContext>> HandlersOf(PosixSignal signal)
     {
         return from tokens in SignalRegistrations.Values.Cast<System.Collections.IEnumerable>()

@@ -8,7 +8,7 @@ internal static class HandleWaits
     /// <summary>Returns the index of a signaled handle, or <see cref="WaitHandle.WaitTimeout"/>.</summary>
     public static int Wait(ThreadControl control, WaitHandle[] handles, bool all, int milliseconds)
     {
-        // This also checks the arguments.
+        // Polling also validates the arguments.
         int signaled = Poll(handles, all);
         if (signaled != WaitHandle.WaitTimeout)
         {
@@ -29,7 +29,7 @@ internal static class HandleWaits
         }
     }
 
-    /// <summary>For the pool's wait thread, which has only native handles. They stay its own.</summary>
+    /// <summary>Wraps the native handles of the pool's wait thread, without taking ownership.</summary>
     public static WaitHandle[] Borrow(SafeWaitHandle[] natives) =>
         Array.ConvertAll<SafeWaitHandle, WaitHandle>(natives, static native => new BorrowedHandle { SafeWaitHandle = native });
 
@@ -48,7 +48,7 @@ internal static class HandleWaits
 
             if (all && mutexes.Length < handles.Length)
             {
-                // The other handles are taken, and a timeout would lose their signals.
+                // The signals of the other handles are already consumed, and a timeout would lose them.
                 (handles, limit) = (mutexes, new WaitLimit(Timeout.Infinite));
             }
 
@@ -60,7 +60,7 @@ internal static class HandleWaits
 
         return WaitHandle.WaitTimeout;
 
-        // It runs on another thread, which must not keep a mutex.
+        // The probe runs on another thread, so it must release any mutex that it acquires.
         bool Probe()
         {
             try

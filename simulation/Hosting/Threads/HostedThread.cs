@@ -3,48 +3,45 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Threads;
 
-/// <summary>
-/// A thread that runs code of hosted programs: one that a program has started, or a worker of the pool, which serves all processes.
-/// </summary>
+/// <summary>A thread that runs hosted code: either a thread that a program started, or a pool worker, which serves all processes.</summary>
 internal sealed class HostedThread(string name)
 {
     private int _waits;
 
     public string Name => name;
 
-    /// <summary>Whose code it runs.</summary>
+    /// <summary>The process whose code the thread runs.</summary>
     public HostedProcess? Process { get; set; }
 
-    /// <summary>The task under which its continuations are scheduled.</summary>
+    /// <summary>The task under which the thread's continuations are scheduled.</summary>
     public SimulatedTask? Task { get; set; }
 
-    /// <summary>Passed when it may run.</summary>
+    /// <summary>Signaled when the thread may run.</summary>
     public NativeSemaphore NativeSemaphore { get; } = new();
 
-    /// <summary>What the pool's worker is to run.</summary>
+    /// <summary>The work item assigned to a pool worker.</summary>
     public object? Work { get; set; }
 
-    /// <summary>Whether the process may end while it runs.</summary>
     public bool IsBackground { get; set; }
 
     public bool HasEnded { get; set; }
 
-    /// <summary>Whether its present or next wait throws.</summary>
+    /// <summary>Whether the current or next interruptible wait throws.</summary>
     public bool IsInterrupted { get; set; }
 
-    /// <summary>Class constructors that it is in.</summary>
+    /// <summary>The nesting depth of static constructors on this thread.</summary>
     public int Initializers { get; set; }
 
-    /// <summary>The stack that started it; null if nobody wants to know.</summary>
+    /// <summary>The stack that started the thread; null unless leak checks are enabled.</summary>
     public string? Origin { get; init; }
 
-    /// <summary>What it waits for; null while it does not wait.</summary>
+    /// <summary>The wait condition; null while the thread is not waiting.</summary>
     public Func<bool>? Until { get; private set; }
 
-    /// <summary>The same for people.</summary>
+    /// <summary>A description of the wait condition, for reports.</summary>
     public string WaitsFor { get; private set; } = string.Empty;
 
-    /// <summary>True when the time of its last wait has run out.</summary>
+    /// <summary>Whether the last wait timed out.</summary>
     public bool TimedOut { get; private set; }
 
     /// <summary>Begins a wait and returns its number.</summary>
@@ -56,7 +53,7 @@ internal sealed class HostedThread(string name)
         return ++_waits;
     }
 
-    /// <summary>Ends the wait of that number, if it still is the present one.</summary>
+    /// <summary>Times out the wait with this number, if it is still in progress.</summary>
     public bool TryTimeOut(int wait)
     {
         if (_waits != wait || Until is null)

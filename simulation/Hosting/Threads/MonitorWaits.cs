@@ -45,7 +45,7 @@ internal static class MonitorWaits
             waits.Remove(wait);
             while (depth-- > 0)
             {
-                // An interrupt must not end this: the caller expects to hold the lock.
+                // Not interruptible: the caller expects to hold the lock afterwards.
                 while (!Monitor.TryEnter(subject))
                 {
                     control.Wait(() => IsFree(subject), Timeout.Infinite, $"the lock of a {subject.GetType()}");

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace SimGraph.Hosting.Threads;
 
 /// <summary>
-/// A semaphore of the C library. The runtime's own wait handles ask the simulator, which waits by this. Never freed: a thread of a machine
-/// that has died may wait for ever.
+/// A POSIX semaphore. The simulator blocks on these, because it intercepts the runtime's own wait handles. It is never freed, since a
+/// thread of a crashed machine may wait on it forever.
 /// </summary>
 internal sealed unsafe partial class NativeSemaphore
 {
@@ -16,13 +16,12 @@ internal sealed unsafe partial class NativeSemaphore
 
     public NativeSemaphore() => _ = Initialize(_semaphore, 0, 0);
 
-    /// <summary>Lets the one who waits go on, now or when it comes.</summary>
+    /// <summary>Releases the current or next waiter.</summary>
     public void Pass() => _ = Post(_semaphore);
 
-    /// <summary>Waits to be passed.</summary>
     public void Wait()
     {
-        // A signal interrupts it.
+        // Retries when a signal interrupts the wait.
         while (Wait(_semaphore) != 0)
         {
         }
@@ -33,7 +32,7 @@ internal sealed unsafe partial class NativeSemaphore
         }
     }
 
-    /// <summary>Ends the thread that waits. Unlike an exception, this runs no catch or finally block of its program.</summary>
+    /// <summary>Terminates the waiting thread. Unlike an exception, this runs none of the program's catch or finally blocks.</summary>
     public void EndWaiter()
     {
         _endsWaiter = true;

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace SimGraph.Hosting.Threads;
 
 /// <summary>
-/// Keeps the main thread, and the threads that are started meanwhile, on the current processor. Only one of them runs at a time, and a
-/// switch to a thread on another processor costs much more. If the kernel refuses, the run is only slower.
+/// Pins the main thread, and any threads started while the pin is held, to the current processor. Only one of them runs at a time, and
+/// switching to a thread on another processor costs much more. If the kernel refuses, the run is merely slower.
 /// </summary>
 internal sealed partial class ProcessorPin : IDisposable
 {

@@ -2,12 +2,12 @@ using System.Diagnostics;
 
 namespace SimGraph.Hosting.Threads;
 
-/// <summary>Stacks of hosted threads, for people.</summary>
+/// <summary>Formats the stacks of hosted threads for reports.</summary>
 internal static class StackText
 {
     private const int FramesMax = 12;
 
-    // How the simulator calls Main.
+    // The frames through which the simulator calls Main.
     private static readonly string[] CallsOfMain =
     [
         " SimGraph.Hosting.", " System.RuntimeMethodHandle.InvokeMethod(", " System.Reflection.MethodBaseInvoker.",
@@ -19,10 +19,10 @@ internal static class StackText
         Environment.NewLine,
         exception.ToString().Split(Environment.NewLine).Where(static line => !IsCallOfMain(line)));
 
-    /// <summary>As below, of the present thread.</summary>
+    /// <summary>Applies <see cref="OfProgram"/> to the stack of the current thread.</summary>
     public static string OfCaller() => OfProgram(new StackTrace(fNeedFileInfo: true));
 
-    /// <summary>The part of a stack that the program and its libraries have, the newest first.</summary>
+    /// <summary>Returns the frames of the program and its libraries, innermost first.</summary>
     public static string OfProgram(StackTrace stack)
     {
         IEnumerable<string> lines = stack.ToString().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)

@@ -1,7 +1,8 @@
 namespace SimGraph.Hosting.Threads;
 
 /// <summary>
-/// What a patched method of System.Private.CoreLib asks the simulator. The numbers are compiled into private runtimes: never renumber.
+/// The calls that patched code makes to the simulator, and their arguments. The numbers are compiled into private runtimes: never renumber
+/// them.
 /// </summary>
 internal enum ThreadCall
 {
@@ -11,7 +12,7 @@ internal enum ThreadCall
     /// <summary>First instruction of <c>Thread.StartHelper.Run</c>.</summary>
     Begin = 1,
 
-    /// <summary>Last instruction of it.</summary>
+    /// <summary>Last instruction of <c>Thread.StartHelper.Run</c>.</summary>
     End = 2,
 
     /// <summary><c>Thread.Sleep</c>: milliseconds.</summary>
@@ -44,13 +45,13 @@ internal enum ThreadCall
     /// <summary><c>Environment.Exit</c>: the exit code.</summary>
     Exit = 12,
 
-    /// <summary>Before a program touches what another thread may see.</summary>
+    /// <summary>Before a program accesses state that another thread could observe.</summary>
     Switch = 13,
 
     /// <summary>First instruction of a class constructor.</summary>
     BeginInitializer = 14,
 
-    /// <summary>Last instruction of it.</summary>
+    /// <summary>Last instruction of a class constructor.</summary>
     EndInitializer = 15,
 
     /// <summary>A type of a reusable assembly is about to initialize its static fields: its handle.</summary>
@@ -59,7 +60,7 @@ internal enum ThreadCall
     /// <summary><c>WaitHandle.WaitMultiple</c> and <c>WaitAnyMultiple</c>: an array of the handles, milliseconds.</summary>
     WaitAny = 17,
 
-    /// <summary>The same with <c>waitAll</c>, which the patch adds to <see cref="WaitAny"/>.</summary>
+    /// <summary>A multiple wait with <c>waitAll</c> set. The patch computes this value as <see cref="WaitAny"/> + 1.</summary>
     WaitAll = 18,
 
     /// <summary><c>Thread.SpinWait</c> and <c>Thread.Yield</c>.</summary>

@@ -1,4 +1,4 @@
-// The answers to the methods of the runtime that start, block and wake threads. A negative answer lets the method run as it is.
+// Handles the runtime methods that start, block and wake threads. A negative result lets the original method run.
 
 using System.Runtime.CompilerServices;
 using Microsoft.Win32.SafeHandles;
@@ -7,7 +7,7 @@ using SimGraph.Hosting.Reuse;
 
 namespace SimGraph.Hosting.Threads;
 
-/// <summary>Threads of hosted programs wait here, and not in the operating system.</summary>
+/// <summary>Makes hosted threads block in the simulator instead of the operating system.</summary>
 internal static class ThreadCalls
 {
     private const int Unanswered = -1;
@@ -26,7 +26,7 @@ internal static class ThreadCalls
         MonitorWaits.Clear();
     }
 
-    /// <summary>What the hook of the private runtime calls.</summary>
+    /// <summary>The entry point that the private runtime's hook calls.</summary>
     public static int Answer(int call, object? subject, int milliseconds)
     {
         if ((ThreadCall)call == ThreadCall.UseStatics)
@@ -38,7 +38,7 @@ internal static class ThreadCalls
         ThreadControl control = s_control!;
         if ((ThreadCall)call == ThreadCall.Spin)
         {
-            // Nobody really spins: one thread runs at a time, so nothing changes meanwhile.
+            // Spinning is skipped: only one thread runs at a time, so nothing could change during the spin.
             control.CountBusyTime(SpinNanoseconds);
             return 0;
         }
@@ -83,7 +83,7 @@ internal static class ThreadCalls
                 control.Find((Thread)subject!)?.IsInterrupted = true;
                 return Done;
             case ThreadCall.RegisterWait:
-                // Each process gets wait threads of its own, which end with it.
+                // Each process gets its own wait threads, which end with it.
                 return WaitThreads.GetOrAdd(subject!, process) == process ? Unanswered : 0;
             case ThreadCall.Pulse or ThreadCall.PulseAll when Monitor.IsEntered(subject!):
                 MonitorWaits.Pulse(subject!, all: call == ThreadCall.PulseAll);
@@ -113,11 +113,11 @@ internal static class ThreadCalls
                 ProcessStatics.Identify(process);
                 return Unanswered;
             case ThreadCall.OpenMutex when subject is string { Length: > 0 }:
-                // It would be shared with all machines, and with real processes.
+                // A named mutex would be shared with all machines, and with real processes.
                 SystemCalls.Refuse("NamedMutex");
                 return Unanswered;
             default:
-                // The runtime refuses an invalid timeout.
+                // The original method rejects an invalid timeout.
                 return milliseconds < Timeout.Infinite ? Unanswered : Wait(control, call, subject, milliseconds);
         }
     }
@@ -141,7 +141,7 @@ internal static class ThreadCalls
 
     private static int Flag(bool value) => value ? 1 : 0;
 
-    // On the thread that begins, which does not hold the baton yet.
+    // Runs on the new thread, before its first turn.
     private static int BeginThread(object startHelper)
     {
         if (Started.TryGetValue(Thread.CurrentThread, out HostedThread? self))

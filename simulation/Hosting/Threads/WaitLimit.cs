@@ -5,7 +5,7 @@ internal readonly struct WaitLimit(int milliseconds)
 {
     private readonly long _start = Now;
 
-    /// <summary>In milliseconds; negative for no limit.</summary>
+    /// <summary>The remaining milliseconds; negative if there is no timeout.</summary>
     public int Left => milliseconds < 0 ? milliseconds : (int)Math.Max(0, milliseconds - ((Now - _start) / TimeSpan.TicksPerMillisecond));
 
     private static long Now => ThreadControl.Self!.Process!.Machine.Clock.MonotonicTicks;
