@@ -27,7 +27,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void An_append_keeps_to_its_limits_but_always_carries_an_entry()
+    public void An_append_respects_its_limits_but_always_carries_an_entry()
     {
         ConsensusCore core = Leader(3, out CountingProbes _);
         foreach (int size in (int[])[10, 10, 200, 10])
@@ -65,7 +65,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void A_core_that_nobody_empties_stays_bounded()
+    public void A_core_that_is_never_drained_stays_bounded()
     {
         ConsensusCore core = Leader(3, out CountingProbes probes);
         for (int i = 0; i < 20_000; i++)
@@ -79,7 +79,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void Options_that_contradict_themselves_are_refused()
+    public void Inconsistent_options_are_refused()
     {
         Options(3).Validate();
         foreach (ConsensusOptions options in (ConsensusOptions[])
@@ -104,7 +104,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void What_is_not_committed_may_be_as_large_as_the_limit_and_no_larger()
+    public void Uncommitted_bytes_may_reach_the_limit_but_not_exceed_it()
     {
         // An entry costs 48 bytes besides its payload.
         foreach ((int second, bool fits) in ((int, bool)[])[(204, true), (205, false)])

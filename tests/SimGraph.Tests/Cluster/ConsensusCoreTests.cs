@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Cluster;
 
-/// <summary>Rules that one member keeps, whatever its peers and the network do; stepped by hand.</summary>
+/// <summary>Steps a single core by hand to check the rules that it must follow regardless of its peers and the network.</summary>
 public sealed partial class ConsensusCoreTests
 {
     private static readonly NodeId One = new(1);
@@ -16,7 +16,7 @@ public sealed partial class ConsensusCoreTests
     [Fact]
     public void A_follower_commits_no_further_than_it_is_known_to_match()
     {
-        // Its entries 3 and 4 are not the leader's; the short append says nothing about them.
+        // The follower's entries 3 and 4 differ from the leader's, and the short append does not cover them.
         ConsensusCore core = Create(Log(1, 1, 2, 2));
         core.Step(From(Two, MessageKind.AppendRequest, 3) with { Previous = new LogPosition(1, 1), Entries = Log(1, 1)[1..], Commit = 4 });
         Assert.Equal(2ul, core.CommitIndex);
@@ -32,7 +32,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void A_read_is_not_confirmed_by_answers_to_earlier_rounds_or_by_repetitions()
+    public void A_read_is_not_confirmed_by_duplicate_responses_or_responses_to_earlier_rounds()
     {
         ConsensusCore core = Leader(5, out CountingProbes _);
         Assert.True(core.TryRequestRead(10));
@@ -55,7 +55,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void Votes_of_an_earlier_term_elect_nobody()
+    public void Votes_from_an_earlier_term_do_not_count()
     {
         ConsensusCore core = Create([], voters: 5);
         Campaign(core);
@@ -66,7 +66,7 @@ public sealed partial class ConsensusCoreTests
         Run(core);
         Assert.Equal((ConsensusRole.Candidate, 2ul), (core.Role, core.Term));
 
-        // Late answers of term 1, and pre-votes for term 2, are no votes in term 2.
+        // Neither late responses from term 1 nor pre-votes for term 2 count as votes in term 2.
         core.Step(From(Three, MessageKind.VoteResponse, 1));
         core.Step(From(new NodeId(4), MessageKind.VoteResponse, 1));
         core.Step(From(Three, MessageKind.PreVoteResponse, 2));
@@ -79,7 +79,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void The_own_vote_and_the_own_entries_count_once_they_are_durable()
+    public void A_members_own_vote_and_entries_count_only_once_they_are_durable()
     {
         ConsensusCore core = Create([], voters: 1);
         core.Tick();
@@ -101,7 +101,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void What_was_truncated_while_it_was_written_does_not_count_as_durable()
+    public void Entries_truncated_during_their_write_do_not_count_as_durable()
     {
         ConsensusCore core = Create(Log(1));
         core.Step(From(Two, MessageKind.AppendRequest, 2) with { Previous = new LogPosition(1, 1), Entries = Log(1, 2, 2)[1..] });
@@ -127,7 +127,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void Answers_of_strangers_and_misdirected_messages_are_ignored()
+    public void Responses_from_non_members_and_misdirected_messages_are_ignored()
     {
         ConsensusCore core = Create([]);
         core.Step(From(new NodeId(9), MessageKind.HeartbeatResponse, 7));
@@ -141,7 +141,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void A_term_behind_the_restored_log_is_raised_without_a_vote()
+    public void A_term_lower_than_that_of_the_restored_log_is_raised_without_a_vote()
     {
         ConsensusCore core = new(
             Options(3), new ConsensusState { Hard = new HardState(3, Two), Start = new LogPosition(9, 5) }, new ScriptedJitter(0),
@@ -176,7 +176,7 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
-    public void Hard_state_survives_its_encoding_and_garbage_is_refused()
+    public void Hard_state_round_trips_and_garbage_is_refused()
     {
         foreach (HardState state in (HardState[])[default, new(7, null), new(ulong.MaxValue, new NodeId(int.MaxValue))])
         {
@@ -215,7 +215,7 @@ public sealed partial class ConsensusCoreTests
 
         Assert.Equal([10, 20, 40], jitter.Bounds.Distinct());
 
-        // A leader that is heard ends it.
+        // A message from a leader resets the backoff.
         core.Step(From(Two, MessageKind.Heartbeat, core.Term + 1));
         while (core.Role != ConsensusRole.PreCandidate)
         {
@@ -236,7 +236,7 @@ public sealed partial class ConsensusCoreTests
     [Fact]
     public void A_restored_member_follows_a_leader_whose_cluster_has_a_new_UID()
     {
-        // The state is that of the cluster that was backed up; the entry after it founds the new one.
+        // The state comes from the cluster that was backed up. The entry that follows it founds the new cluster.
         Membership backedUp = new(Options(3).Members.Voters, [], new ClusterUid(7, IsOriginal: true));
         var restored = new ConsensusState
         {
@@ -271,7 +271,7 @@ public sealed partial class ConsensusCoreTests
     private static LogEntry[] Log(params ulong[] terms) =>
         [.. terms.Select((term, i) => new LogEntry((ulong)i + 1, term, LogEntryKind.Command, ReadOnlyMemory<byte>.Empty))];
 
-    /// <summary>Ticks until the core campaigns and grants it the pre-vote of everyone, so that it is a candidate.</summary>
+    /// <summary>Ticks until the core campaigns, then grants it enough pre-votes to become a candidate.</summary>
     private static void Campaign(ConsensusCore core)
     {
         for (int i = 0; i < 10; i++)
@@ -307,7 +307,7 @@ public sealed partial class ConsensusCoreTests
         return core;
     }
 
-    /// <summary>Does what one Ready asks; a copy of it is what is returned.</summary>
+    /// <summary>Takes and advances one Ready, and returns a copy of its messages and reads.</summary>
     private static Taken Run(ConsensusCore core)
     {
         Ready ready = core.TakeReady();
@@ -323,7 +323,7 @@ public sealed partial class ConsensusCoreTests
 
     private sealed record Taken(ImmutableArray<ConsensusMessage> Messages, ImmutableArray<ReadConfirmation> Reads);
 
-    /// <summary>A message to node 1 that is still being written.</summary>
+    /// <summary>A builder for a message to node 1.</summary>
     private sealed record Draft(NodeId From, MessageKind Kind, ulong Term)
     {
         public LogPosition Previous { get; init; }

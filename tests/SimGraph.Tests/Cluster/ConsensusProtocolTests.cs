@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Cluster;
 
-/// <summary>The whole protocol under random schedules with every fault of the network and crashes at every stage.</summary>
+/// <summary>Runs the protocol under random schedules, with every network fault and with crashes at every stage.</summary>
 public sealed class ConsensusProtocolTests
 {
     private const int Schedules = 3000;
@@ -27,7 +27,7 @@ public sealed class ConsensusProtocolTests
     }
 
     [Property(MaxTest = 200)]
-    public void No_lease_read_is_stale_while_clocks_keep_to_the_bound(int seed, byte drift)
+    public void No_lease_read_is_stale_while_clock_drift_is_within_the_bound(int seed, byte drift)
     {
         double bound = drift / 255.0;
         CoreCluster cluster = ClusterOf(seed & int.MaxValue, new CoreClocks(bound, Spread: bound));

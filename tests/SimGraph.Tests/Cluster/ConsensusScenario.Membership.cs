@@ -39,7 +39,7 @@ internal sealed partial class ConsensusScenario
             Membership membership = node.Core!.Membership;
             IEnumerable<string> folders = membership.Voters.Concat(membership.Learners)
                 .Select(member => $"{member.Id}:{member.Incarnation}");
-            Say($"{node.Id} UID {membership.Cluster.Value}{(membership.Cluster.IsOriginal ? " original" : string.Empty)} folders "
+            Print($"{node.Id} UID {membership.Cluster.Value}{(membership.Cluster.IsOriginal ? " original" : string.Empty)} folders "
                 + $"{string.Join(' ', folders)}");
         }
     }
@@ -55,14 +55,14 @@ internal sealed partial class ConsensusScenario
             _ => throw new InvalidOperationException($"no such change: {words[2]}"),
         };
         MembershipDecision decision = Node(words[1]).Core!.TryChangeMembership(change, out LogPosition at);
-        Say($"{words[2]} {id}: {decision}{(decision == MembershipDecision.Begun ? $" {Show(at)}" : string.Empty)}");
+        Print($"{words[2]} {id}: {decision}{(decision == MembershipDecision.Begun ? $" {Show(at)}" : string.Empty)}");
     }
 
     private void Members()
     {
         foreach (CoreNode node in _nodes.Values)
         {
-            Say(node.Core is { } core ? $"{node.Id} {core.Membership} since {core.MembershipIndex}" : $"{node.Id} down");
+            Print(node.Core is { } core ? $"{node.Id} {core.Membership} since {core.MembershipIndex}" : $"{node.Id} down");
         }
     }
 

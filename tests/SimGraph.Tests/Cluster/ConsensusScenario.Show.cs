@@ -10,7 +10,7 @@ internal sealed partial class ConsensusScenario
     {
         foreach (CoreNode node in _nodes.Values)
         {
-            Say(node.Core is not { } core
+            Print(node.Core is not { } core
                 ? $"{node.Id} down"
                 : $"{node.Id} {core.Role} term {core.Term} leader {core.Leader?.ToString() ?? "-"} commit {core.CommitIndex} last "
                     + $"{Show(core.Last)}");
@@ -21,7 +21,7 @@ internal sealed partial class ConsensusScenario
     {
         foreach (CoreNode node in _nodes.Values)
         {
-            Say($"{node.Id} behind {node.CompactedTo}: "
+            Print($"{node.Id} behind {node.CompactedTo}: "
                 + $"{string.Join(' ', node.Handed.Select(e => e.Term.ToString(CultureInfo.InvariantCulture)))}");
         }
     }

@@ -1,21 +1,27 @@
-// Interprets the scenario files: one command a block, what it printed below the line of dashes (the data-driven style of etcd's raft
-// tests).
+// Interprets the scenario files. Each block holds one command, a line of dashes and the command's output, in the data-driven style of
+// etcd's raft tests.
 //
-//   nodes N [election=T] [heartbeat=T] [append-entries=K] [lease=BOUND] [priorities=P1,P2,...] [folders] N members that have never run;
-//   member i waits T + i - 1 ticks before it
-//                                                           campaigns; with folders, member i has the data folder i01, and the cluster
-//                                                           gets a UID
-//   wipe I (its disk is empty, and its data folder is the next one)     identities (what each member's membership says of folders and UID)
-//   seed I term=T [vote=V] [log=T1,T2,...]                  gives member I a past: terms of its entries from index 1 on
-//   tick I|all [COUNT]     campaign I (ticks until it leaves the follower role)      propose I TEXT     read I CONTEXT
-//   work I (all stages of what is ready, until nothing is)  persist I (the next Ready up to the durable write)
-//   deliver [I]            (what is under way now, to I or to all)                   stabilize (work and deliver until all is quiet)
-//   join I (a member that never ran and knows nobody)       change I add|promote|remove J [priority=P]     transfer I J     members
-//   clock I TICKS (its clock goes on, its ticks do not)     lease-read I          drop [KIND] (loses what is under way)
-//   cut I [J]  heal        (what is sent over a cut link is lost)                    crash I   restart I   compact I INDEX
-//   hold I (what I has sent waits)                          release (it goes on)
-//   receive MESSAGE (only this one, as it was printed)      jitter=J after nodes (every member waits T + J ticks)
-//   status  logs           quiet COMMAND (prints nothing)
+// nodes N [election=T] [heartbeat=T] [append-entries=K] [lease=BOUND] [priorities=P1,P2,...] [jitter=J] [folders]
+// Creates N new members. Member i campaigns after T + i - 1 ticks, or after T + J ticks if jitter is given. With folders, member i has the
+// data folder i01, and the cluster gets a UID. The other commands are:
+// seed I term=T [vote=V] [log=T1,T2,...]: Restarts I with this state. The log lists the terms of the entries from index 1.
+// join I: Starts a new node with an empty membership.
+// wipe I: Restarts I with an empty disk and a new data folder.
+// tick I|all [COUNT]: Ticks one member or all members.
+// clock I TICKS: Advances the clock of I without ticking it.
+// campaign I: Ticks I until it leaves the follower role.
+// work I: Processes every Ready of I through all stages.
+// persist I: Processes the next Ready of I up to the durable write.
+// deliver [I]: Delivers the messages in transit, to I or to all members.
+// receive MESSAGE: Delivers only the message that was printed as MESSAGE.
+// stabilize: Works and delivers until the cluster is idle.
+// drop [KIND]: Discards the messages in transit.
+// hold I, release: Holds back the messages in transit from I, and releases them.
+// cut I [J], heal: Cuts and restores links. Messages sent over a cut link are lost.
+// propose I TEXT, read I CONTEXT, lease-read I, transfer I J, change I add|promote|remove J [priority=P]: Submits a request to I.
+// crash I, restart I, compact I INDEX: Crashes I, restarts it, or compacts its log.
+// status, logs, members, identities: Prints each member's role, log, membership, or known data folders and cluster UID.
+// quiet COMMAND: Runs the command without printing its output.
 
 using System.Globalization;
 using System.Text;
@@ -64,7 +70,7 @@ internal sealed partial class ConsensusScenario
                 Campaign(Node(words[1]));
                 break;
             case "propose":
-                Say($"proposed: {Node(words[1]).Core!.TryPropose(LogEntryKind.Command, Encoding.UTF8.GetBytes(words[2]), out LogPosition at)} {Show(at)}");
+                Print($"proposed: {Node(words[1]).Core!.TryPropose(LogEntryKind.Command, Encoding.UTF8.GetBytes(words[2]), out LogPosition at)} {Show(at)}");
                 break;
             case "join":
                 Join(int.Parse(words[1], CultureInfo.InvariantCulture));
@@ -73,7 +79,7 @@ internal sealed partial class ConsensusScenario
                 Change(words);
                 break;
             case "transfer":
-                Say($"{words[1]} to {words[2]}: "
+                Print($"{words[1]} to {words[2]}: "
                     + $"{Node(words[1]).Core!.TryTransferLeadership(new NodeId(int.Parse(words[2], CultureInfo.InvariantCulture)))}");
                 break;
             case "drop":
@@ -103,7 +109,7 @@ internal sealed partial class ConsensusScenario
                 Members();
                 break;
             case "read":
-                Say($"requested: {Node(words[1]).Core!.TryRequestRead(ulong.Parse(words[2], CultureInfo.InvariantCulture))}");
+                Print($"requested: {Node(words[1]).Core!.TryRequestRead(ulong.Parse(words[2], CultureInfo.InvariantCulture))}");
                 break;
             case "work":
                 Work(Node(words[1]));
@@ -177,7 +183,7 @@ internal sealed partial class ConsensusScenario
     private void LeaseRead(CoreNode node)
     {
         node.ShowClock();
-        Say(node.Core!.TryLeaseRead(out ulong index) ? $"{node.Id} reads at {index} by its lease" : $"{node.Id} has no lease");
+        Print(node.Core!.TryLeaseRead(out ulong index) ? $"{node.Id} reads at {index} by its lease" : $"{node.Id} has no lease");
     }
 
     private void Start(CoreNode node) =>
@@ -209,7 +215,7 @@ internal sealed partial class ConsensusScenario
             ticks++;
         }
 
-        Say($"{node.Id} is {node.Core.Role} after {ticks} ticks, term {term} -> {node.Core.Term}");
+        Print($"{node.Id} is {node.Core.Role} after {ticks} ticks, term {term} -> {node.Core.Term}");
     }
 
     private bool Work(CoreNode node)
@@ -217,7 +223,7 @@ internal sealed partial class ConsensusScenario
         bool worked = false;
         for (int rounds = 0; node.Core is { } core && (node.Stage != 0 || core.HasReady); rounds++)
         {
-            Assert.True(rounds < 1000, "a core is never done");
+            Assert.True(rounds < 1000, "the core never becomes idle");
             worked = true;
             if (node.Stage == 0)
             {
@@ -238,17 +244,17 @@ internal sealed partial class ConsensusScenario
         node.Stage = 2;
         if (ready.Snapshot is { } snapshot)
         {
-            Say($"{node.Id} installs snapshot {Show(snapshot)}");
+            Print($"{node.Id} installs snapshot {Show(snapshot)}");
         }
 
         if (ready.Hard is { } hard)
         {
-            Say($"{node.Id} persists term {hard.Term} vote {hard.Vote?.ToString() ?? "-"}");
+            Print($"{node.Id} persists term {hard.Term} vote {hard.Vote?.ToString() ?? "-"}");
         }
 
         if (ready.Entries.Count > 0)
         {
-            Say($"{node.Id} persists entries {Show(ready.Entries)}");
+            Print($"{node.Id} persists entries {Show(ready.Entries)}");
         }
     }
 
@@ -259,7 +265,7 @@ internal sealed partial class ConsensusScenario
         {
             ConsensusMessage message = sent.Kind == MessageKind.InstallSnapshot ? node.WithSnapshot(sent) : sent;
             bool lost = _cut.Contains((message.From, message.To));
-            Say($"  {Show(message)}{(lost ? "  (lost)" : string.Empty)}");
+            Print($"  {Show(message)}{(lost ? "  (lost)" : string.Empty)}");
             if (!lost)
             {
                 _transit.Add((message, _options[node.Id.Value].Incarnation));
@@ -272,7 +278,7 @@ internal sealed partial class ConsensusScenario
 
         if (ready.Committed.Count > 0)
         {
-            Say($"{node.Id} applies {Show(ready.Committed)}");
+            Print($"{node.Id} applies {Show(ready.Committed)}");
             foreach (LogEntry entry in ready.Committed)
             {
                 node.Apply(entry);
@@ -281,12 +287,12 @@ internal sealed partial class ConsensusScenario
 
         foreach (ReadConfirmation read in ready.Reads)
         {
-            Say($"{node.Id} confirms read {read.Context} at {read.Index}");
+            Print($"{node.Id} confirms read {read.Context} at {read.Index}");
         }
 
         foreach (ulong context in ready.FailedReads)
         {
-            Say($"{node.Id} fails read {context}");
+            Print($"{node.Id} fails read {context}");
         }
 
         node.Finish();
@@ -318,7 +324,7 @@ internal sealed partial class ConsensusScenario
         }
     }
 
-    // As the handshake of a connection does: nothing is sent to a data folder that is not the member's.
+    // Models the connection handshake, which refuses a peer whose data folder differs from the one in the membership.
     private bool IsRefused(ConsensusMessage message) =>
         _nodes[message.From.Value].Core?.Membership.Find(message.To) is { Incarnation: not 0 } member
             && member.Incarnation != _options[message.To.Value].Incarnation;
@@ -357,7 +363,7 @@ internal sealed partial class ConsensusScenario
     private static void Compact(CoreNode node, ulong index) =>
         node.TakeSnapshot(node.HandedAt(node.AppliedIndex)!.Term, node.AppliedIndex - index);
 
-    private void Say(string line) => _output.Append(line.TrimEnd()).Append('\n');
+    private void Print(string line) => _output.Append(line.TrimEnd()).Append('\n');
 
     private CoreNode Node(string word) => _nodes[int.Parse(word, CultureInfo.InvariantCulture)];
 }

@@ -1,4 +1,4 @@
-// Runs scenarios/*.txt. With UPDATE_GOLDEN=1 in the environment the recorded output is rewritten instead of compared: read the difference
+// Runs scenarios/*.txt. With UPDATE_GOLDEN=1 in the environment, the recorded output is rewritten instead of compared. Review the diff
 // before committing it.
 
 using System.Text;
@@ -6,7 +6,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Cluster;
 
-/// <summary>Scripted stories of small clusters, with all that each member does recorded.</summary>
 public sealed class ConsensusScenarioTests
 {
     private const string Separator = "----";
@@ -25,7 +24,7 @@ public sealed class ConsensusScenarioTests
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public void A_scenario_goes_as_recorded(string name)
+    public void A_scenario_matches_its_recording(string name)
     {
         string path = Path.Combine(RepositoryFiles.Find("tests", "SimGraph.Tests", "Cluster", "scenarios"), name + ".txt");
         string recorded = File.ReadAllText(path).ReplaceLineEndings("\n");
@@ -39,11 +38,11 @@ public sealed class ConsensusScenarioTests
         Assert.Equal(recorded, actual);
     }
 
-    /// <summary>Named by a planted defect, which needs a test without parameters.</summary>
+    /// <summary>A planted defect refers to this test, and needs one without parameters.</summary>
     [Fact]
-    public void A_late_message_of_a_replaced_folder_is_not_one_of_its_successor() => A_scenario_goes_as_recorded("folders_late_message");
+    public void A_late_message_is_not_credited_to_a_replacement_folder() => A_scenario_matches_its_recording("folders_late_message");
 
-    /// <summary>Blocks are separated by empty lines; lines that begin with # are comments and stay.</summary>
+    /// <summary>Blocks are separated by empty lines. Lines that begin with # are comments and are preserved.</summary>
     private static string Replay(string recorded)
     {
         ConsensusScenario scenario = new();

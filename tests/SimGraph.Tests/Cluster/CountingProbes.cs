@@ -3,7 +3,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Cluster;
 
-/// <summary>Counts what a core reports, and answers chance points from a function.</summary>
+/// <summary>Counts probe hits, and delegates buggify decisions to a function.</summary>
 internal sealed class CountingProbes(Func<bool> chance) : IProbes
 {
     public SortedDictionary<string, int> Hits { get; } = new(StringComparer.Ordinal);

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Cluster;
 
-/// <summary>The bytes of the log in memory are bounded on a leader and on a follower, and both go on once the log is compacted.</summary>
+/// <summary>The size of the in-memory log is bounded on leaders and followers, and both resume once the log is compacted.</summary>
 public sealed class LogSpaceTests
 {
     private const int BytesMax = 1000;
@@ -13,7 +13,7 @@ public sealed class LogSpaceTests
     private static readonly NodeId Two = new(2);
 
     [Fact]
-    public void A_leader_refuses_what_does_not_fit_until_the_log_is_compacted()
+    public void A_leader_refuses_proposals_that_do_not_fit_until_the_log_is_compacted()
     {
         ConsensusCore core = Create(One);
         for (int ticks = 0; core.Role != ConsensusRole.Leader || core.CommitIndex == 0; ticks++)
@@ -48,7 +48,7 @@ public sealed class LogSpaceTests
         Assert.Equal(2ul, core.Last.Index);
         Assert.InRange(core.LogBytes, 2 * PayloadBytes, BytesMax);
 
-        // Nothing is said of what does not fit: an answer would make the leader send it again at once.
+        // The follower does not respond if no entry fits, because a response would make the leader resend immediately.
         Assert.Empty(Append(core, first: 3, count: 2, commit: 2));
         Assert.Equal((2ul, 2ul, true), (core.Last.Index, core.CommitIndex, core.IsLogCrowded));
         core.CompactTo(new LogPosition(1, 1));
@@ -58,7 +58,7 @@ public sealed class LogSpaceTests
     }
 
     [Fact]
-    public void A_follower_takes_an_entry_that_is_too_large_where_nothing_can_be_compacted()
+    public void A_follower_exceeds_the_limit_when_nothing_can_be_compacted()
     {
         ConsensusCore core = Create(One, Two);
         Assert.Equal([4], Append(core, first: 1, count: 4, commit: 0));
@@ -71,7 +71,7 @@ public sealed class LogSpaceTests
         new ScriptedJitter(0),
         new CountingProbes(() => false));
 
-    /// <summary>What it acknowledged to its leader, node 2.</summary>
+    /// <summary>Sends an append from the leader, node 2, and returns the indexes that the core acknowledges.</summary>
     private static ulong[] Append(ConsensusCore core, ulong first, int count, ulong commit)
     {
         core.Step(new ConsensusMessage

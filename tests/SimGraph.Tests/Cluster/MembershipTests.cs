@@ -10,7 +10,7 @@ public sealed class MembershipTests
         [new Member(new NodeId(2), "höst:1", 255)]);
 
     [Fact]
-    public void Its_encoding_is_canonical_and_recorded()
+    public void The_encoding_is_canonical_and_stable()
     {
         Membership other = new([.. Sample.Voters.Reverse()], Sample.Learners);
         Assert.Equal(Sample, other);
@@ -21,25 +21,25 @@ public sealed class MembershipTests
     }
 
     [Fact]
-    public void What_was_encoded_is_decoded()
+    public void A_membership_round_trips()
     {
         Assert.Equal(Sample, Membership.Decode(Sample.Encode()));
         Assert.Equal(Membership.Empty, Membership.Decode(Membership.Empty.Encode()));
     }
 
     [Fact]
-    public void Nothing_but_an_encoding_is_decoded()
+    public void Malformed_encodings_are_refused()
     {
-        byte[] whole = Sample.Encode();
-        for (int length = 0; length < whole.Length; length++)
+        byte[] encoded = Sample.Encode();
+        for (int length = 0; length < encoded.Length; length++)
         {
-            Assert.Throws<FormatException>(() => Membership.Decode(whole.AsSpan(0, length)));
+            Assert.Throws<FormatException>(() => Membership.Decode(encoded.AsSpan(0, length)));
         }
 
-        Assert.Throws<FormatException>(() => Membership.Decode([.. whole, 0]));
-        Assert.Throws<FormatException>(() => Membership.Decode([2, .. whole[1..]]));
+        Assert.Throws<FormatException>(() => Membership.Decode([.. encoded, 0]));
+        Assert.Throws<FormatException>(() => Membership.Decode([2, .. encoded[1..]]));
 
-        // Not ascending, twice, both kinds, no id, no text.
+        // In order: unsorted IDs, a duplicate ID, a member that is both voter and learner, ID zero, and invalid UTF-8.
         Assert.Throws<FormatException>(() => Membership.Decode(Convert.FromHexString("0102000000" + "02000000000000" + "01000000000000")));
         Assert.Throws<FormatException>(() => Membership.Decode(Convert.FromHexString("0102000000" + "02000000000000" + "02000000000000")));
         Assert.Throws<FormatException>(() => Membership.Decode(Convert.FromHexString("0101000100" + "02000000000000" + "02000000000000")));
@@ -48,7 +48,7 @@ public sealed class MembershipTests
     }
 
     [Fact]
-    public void It_is_changed_one_member_at_a_time()
+    public void A_membership_changes_one_member_at_a_time()
     {
         Assert.Equal("voters 1 3 learners 2 4", Sample.WithLearner(new Member(new NodeId(4), string.Empty)).ToString());
         Assert.Equal("voters 1 2 3", Sample.WithPromoted(new NodeId(2)).ToString());

@@ -6,7 +6,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Cluster;
 
-/// <summary>Majority arithmetic against its definition.</summary>
 public sealed class QuorumProperties
 {
     [Property]

@@ -1,6 +1,6 @@
 namespace SimGraph.Tests.Cluster;
 
-/// <summary>Always draws zero, and remembers from how much.</summary>
+/// <summary>Always returns zero, and records the upper bound of each call.</summary>
 internal sealed class RecordingJitter : Random
 {
     public List<int> Bounds { get; } = [];

@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Cluster;
 public sealed class StateSearchTests
 {
     [Fact]
-    public void A_small_cluster_is_searched_to_its_end()
+    public void A_small_cluster_is_searched_exhaustively()
     {
         SearchResult result = Search(new SearchBounds(Nodes: 3, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0));
         Assert.Null(result.Violation);
@@ -24,7 +24,7 @@ public sealed class StateSearchTests
         });
         Assert.StartsWith("two votes in one term", result.Violation);
 
-        // There the disk is intact.
+        // The replay uses an intact disk, so the second vote is rejected.
         var scenario = new ConsensusScenario();
         Assert.Contains("VoteResponse term 1 rejected", result.Script.Select(scenario.Run).ToList()[^1]);
     }

@@ -1,4 +1,4 @@
-// What each way of acknowledgement promises, and what it does not. Every story here ends differently in at least two of the ways.
+// Checks what each acknowledgement mode does and does not guarantee. Every scenario here has different outcomes in at least two modes.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication;
@@ -17,7 +17,7 @@ public sealed class AcknowledgementTests
     private static readonly GraphCommand Command = new(new CreateNode(LabelSet.Of("written"), PropertyMap.Empty));
 
     [Fact]
-    public void An_asynchronous_write_is_accepted_by_a_leader_that_reaches_nobody_and_lost_with_it()
+    public void An_asynchronous_write_is_accepted_by_an_isolated_leader_and_lost_with_it()
     {
         SimulatedCluster.Run(3, async cluster =>
         {
@@ -65,7 +65,7 @@ public sealed class AcknowledgementTests
     }
 
     [Fact]
-    public void An_asynchronous_write_of_an_evicted_session_is_not_accepted_into_nothing()
+    public void An_asynchronous_write_of_an_evicted_session_is_not_silently_dropped()
     {
         SimulatedCluster.Run(1, async cluster =>
         {
@@ -85,7 +85,7 @@ public sealed class AcknowledgementTests
     }
 
     [Fact]
-    public void A_write_for_all_waits_for_the_member_that_is_away_and_a_write_for_a_quorum_does_not()
+    public void A_write_for_all_waits_for_a_stopped_member_and_a_write_for_a_quorum_does_not()
     {
         SimulatedCluster.Run(3, async cluster =>
         {
@@ -126,7 +126,7 @@ public sealed class AcknowledgementTests
     }
 
     [Fact]
-    public void The_outcome_of_a_write_for_all_is_unknown_when_the_limit_has_passed_and_it_is_applied_once()
+    public void A_write_for_all_that_times_out_has_an_unknown_outcome_and_is_applied_once()
     {
         SimulatedCluster.Run(3, async cluster =>
         {
@@ -145,7 +145,7 @@ public sealed class AcknowledgementTests
     [InlineData(WriteAcknowledgement.Asynchronous)]
     [InlineData(WriteAcknowledgement.Quorum)]
     [InlineData(WriteAcknowledgement.All)]
-    public void The_cluster_says_what_a_write_gets_that_asks_for_nothing(WriteAcknowledgement byDefault)
+    public void A_write_without_an_acknowledgement_mode_uses_the_cluster_default(WriteAcknowledgement byDefault)
     {
         SimulatedCluster.Run(3, async cluster =>
         {
@@ -153,15 +153,15 @@ public sealed class AcknowledgementTests
             await cluster.Machines[leader % 3 + 1].StopAsync(TimeSpan.FromSeconds(10));
             await cluster.UseAsync(async (client, _) =>
             {
-                Task<WriteAnswer> asked = client.WriteAsync(Command, WriteAcknowledgement.ClusterDefault, CancellationToken.None);
+                Task<WriteAnswer> write = client.WriteAsync(Command, WriteAcknowledgement.ClusterDefault, CancellationToken.None);
                 if (byDefault == WriteAcknowledgement.All)
                 {
-                    await Assert.ThrowsAsync<OutcomeUnknownException>(() => asked);
+                    await Assert.ThrowsAsync<OutcomeUnknownException>(() => write);
                     await Assert.ThrowsAsync<OutcomeUnknownException>(() => client.WriteAsync(Command, CancellationToken.None));
                 }
                 else
                 {
-                    Assert.Equal(byDefault == WriteAcknowledgement.Quorum, (await asked).IsReplicated);
+                    Assert.Equal(byDefault == WriteAcknowledgement.Quorum, (await write).IsReplicated);
                     Assert.True((await client.WriteAsync(Command, CancellationToken.None)).IsApplied);
                 }
             });
@@ -169,7 +169,7 @@ public sealed class AcknowledgementTests
     }
 
     [Fact]
-    public void The_place_of_an_accepted_write_is_encoded_exactly()
+    public void The_position_of_an_accepted_write_is_encoded_exactly()
     {
         var position = new LogPosition(0x0123456789ABCDEF, 77);
         byte[] body = AcceptedPosition.Encode(position);

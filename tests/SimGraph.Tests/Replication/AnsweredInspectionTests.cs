@@ -12,7 +12,7 @@ public sealed class AnsweredInspectionTests : IDisposable
     public void Dispose() => _machine.Dispose();
 
     [Fact]
-    public async Task A_state_that_was_frozen_reaches_its_caller_even_if_that_gives_up_afterwards()
+    public async Task A_frozen_state_reaches_its_caller_even_if_the_caller_cancels_afterwards()
     {
         _inspection.LookAtState(_machine.Machine);
         using FrozenState? state = await _inspection.WaitAsync(new CancellationToken(canceled: true));
@@ -20,7 +20,7 @@ public sealed class AnsweredInspectionTests : IDisposable
     }
 
     [Fact]
-    public async Task Nothing_is_frozen_for_a_caller_that_has_given_up()
+    public async Task Nothing_is_frozen_for_a_caller_that_has_cancelled()
     {
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _inspection.WaitAsync(new CancellationToken(canceled: true)));
         _inspection.LookAtState(_machine.Machine);

@@ -129,7 +129,7 @@ public sealed class CodecTests
     }
 
     [Fact]
-    public void A_message_that_claims_two_billion_entries_is_refused_without_room_for_them()
+    public void A_message_that_claims_two_billion_entries_is_refused_without_allocating_them()
     {
         byte[] payload = WireSamples.Encode(new ConsensusPayload(WireSamples.Message(MessageKind.AppendRequest)));
         BitConverter.TryWriteBytes(payload.AsSpan(ConsensusPayload.FixedLength - sizeof(int)), int.MaxValue);

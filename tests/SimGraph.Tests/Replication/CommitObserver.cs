@@ -5,7 +5,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>Waits until a node knows an entry to be committed, and its state to be durable.</summary>
+/// <summary>Lets a test wait until a node has committed entries or flushed its state.</summary>
 internal sealed class CommitObserver : IReplicaObserver
 {
     private readonly TaskCompletionSource _flushed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -15,7 +15,7 @@ internal sealed class CommitObserver : IReplicaObserver
 
     public Task Flushed => _flushed.Task;
 
-    /// <summary>Ends when so many more entries are committed.</summary>
+    /// <summary>Completes when this many more entries are committed.</summary>
     public Task WhenCommittedAsync(ulong more)
     {
         Volatile.Write(ref _awaited, Volatile.Read(ref _committed) + more);

@@ -1,5 +1,4 @@
-// Connections end because of their age or their silence while the cluster works, and nobody notices. Each story runs in virtual time,
-// where an hour costs nothing.
+// Connections that expire because of age or idleness must not disturb a working cluster. The cluster tests run in virtual time.
 
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
@@ -22,7 +21,7 @@ public sealed class ConnectionRenewalTests
     private static readonly GraphCommand Command = new(new CreateNode(LabelSet.Of("written"), PropertyMap.Empty));
 
     [Fact]
-    public void Peers_renew_their_connections_and_the_leader_stays_and_loses_no_message()
+    public void Peers_renew_their_connections_without_a_leader_change_or_a_lost_message()
     {
         RunResult result = SimulatedCluster.Run(3, async cluster => await cluster.UseAsync(async (client, platform) =>
         {
@@ -38,7 +37,7 @@ public sealed class ConnectionRenewalTests
             Assert.Equal(601, await CountAsync(client));
         }), options => options with { ConnectionAgeLimit = Age, ConnectionRenewalLimit = Renewal });
 
-        // The leader speaks to two peers, each speaks to the leader: four connections, in a minute and of two seconds at most.
+        // The leader connects to two peers and each peer to the leader: four connections, each lasting at most two seconds, for a minute.
         Assert.True(
             result.Probes["repl.peer-connection-retired"].Hits >= 100, $"{result.Probes["repl.peer-connection-retired"].Hits} renewals");
         Assert.DoesNotContain("repl.duplicate-connection-replaced", result.Probes.Keys);
@@ -60,7 +59,7 @@ public sealed class ConnectionRenewalTests
     }
 
     [Fact]
-    public void A_client_that_does_not_care_is_sent_away_and_no_write_is_lost_or_done_twice()
+    public void A_client_that_does_not_renew_is_disconnected_and_no_write_is_lost_or_duplicated()
     {
         RunResult result = SimulatedCluster.Run(
             3,
@@ -71,7 +70,7 @@ public sealed class ConnectionRenewalTests
     }
 
     [Fact]
-    public void A_client_that_was_idle_for_long_opens_another_connection_first()
+    public void A_client_reconnects_before_sending_after_a_long_idle_period()
     {
         RunResult result = SimulatedCluster.Run(1, async cluster => await cluster.UseAsync(async (client, platform) =>
         {
@@ -87,7 +86,7 @@ public sealed class ConnectionRenewalTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_client_that_stays_silent_or_does_not_hang_up_is_ended_then_aborted(bool isIdle)
+    public void An_idle_or_expired_client_connection_is_closed_and_then_aborted(bool isIdle)
     {
         TimeSpan limit = TimeSpan.FromSeconds(10);
         SimulatedCluster.Run(
@@ -103,7 +102,7 @@ public sealed class ConnectionRenewalTests
                     Assert.Equal(0, await dialled.Connection.ReadAsync(buffer, CancellationToken.None));
                     Assert.InRange(platform.Clock.Elapsed() - begin, limit * (isIdle ? 1 : 0.75), limit + TimeSpan.FromSeconds(1));
 
-                    // It does not close, so the node resets it.
+                    // The client does not close the connection, so the node resets it.
                     await platform.Clock.DelayAsync(Renewal + TimeSpan.FromSeconds(1), CancellationToken.None);
                     await Assert.ThrowsAsync<NetworkException>(
                         async () => await dialled.Connection.WriteAsync(new byte[1], CancellationToken.None));
@@ -137,7 +136,7 @@ public sealed class ConnectionRenewalTests
     }
 
     [Fact]
-    public async Task A_retired_link_answers_what_it_took_refuses_the_rest_and_then_ends()
+    public async Task A_retired_link_answers_accepted_requests_refuses_the_rest_and_then_ends()
     {
         var connection = new RecordedConnection();
         var link = new ClientLink(connection, new ManualClock(), pipelinedMax: 2, FrameFormat.DefaultPayloadMax);
@@ -160,7 +159,7 @@ public sealed class ConnectionRenewalTests
     }
 
     [Fact]
-    public async Task A_retired_link_that_took_nothing_ends_at_once()
+    public async Task A_retired_link_without_requests_ends_at_once()
     {
         var connection = new RecordedConnection();
         var link = new ClientLink(connection, new ManualClock(), pipelinedMax: 2, FrameFormat.DefaultPayloadMax);
@@ -222,7 +221,7 @@ public sealed class ConnectionRenewalTests
             {
                 var reached = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
                 _waiting.Add((responses, reached));
-                Tell();
+                NotifyWaiters();
                 return reached.Task;
             }
         }
@@ -257,7 +256,7 @@ public sealed class ConnectionRenewalTests
             {
                 Assert.False(IsCompleted);
                 _written.Write(buffer.Span);
-                Tell();
+                NotifyWaiters();
             }
 
             return ValueTask.CompletedTask;
@@ -271,7 +270,7 @@ public sealed class ConnectionRenewalTests
 
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-        private void Tell()
+        private void NotifyWaiters()
         {
             int written = Responses().Count;
             foreach ((_, TaskCompletionSource reached) in _waiting.Where(waiting => waiting.Count <= written))

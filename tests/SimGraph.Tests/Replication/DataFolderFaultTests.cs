@@ -20,7 +20,7 @@ public sealed class DataFolderFaultTests
     public Task Every_error_of_the_disk_is_reported() => _joining.AssertErrorsAreReportedAsync();
 
     [Fact]
-    public Task After_a_power_loss_the_folder_opens_and_knows_a_cluster_that_it_has_joined() =>
+    public Task After_a_power_loss_the_folder_opens_and_remembers_the_cluster_that_it_joined() =>
         _joining.CheckPowerLossesAsync(static async (disk, hasReturned) =>
         {
             await using DataFolder folder = await OpenAsync(disk);

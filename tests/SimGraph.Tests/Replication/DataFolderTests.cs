@@ -29,7 +29,7 @@ public sealed class DataFolderTests
             int wiped = (leader % 3) + 1;
             int late = (wiped % 3) + 1;
 
-            // One more write, which only the leader and the member that is about to lose it have.
+            // Only the leader and the member that is about to be wiped receive this write.
             cluster.Machines[late].Crash();
             await cluster.UseAsync(static (client, _) => client.WriteAsync(Create(), CancellationToken.None));
             cluster.Machines[wiped].Crash();
@@ -57,7 +57,7 @@ public sealed class DataFolderTests
     }
 
     [Fact]
-    public void A_folder_of_an_earlier_cluster_is_refused_and_the_new_cluster_goes_on()
+    public void A_folder_of_an_earlier_cluster_is_refused_and_the_new_cluster_keeps_running()
     {
         SimulatedCluster.Run(3, async cluster =>
         {
@@ -96,7 +96,7 @@ public sealed class DataFolderTests
         Assert.False(first.Completion.IsCompleted);
         await first.StopAsync();
 
-        // The stop has released it.
+        // The stop has released the folder's lock.
         await (await StartAsync(platform, 7001)).StopAsync();
     });
 
@@ -122,8 +122,8 @@ public sealed class DataFolderTests
     [Fact]
     public void A_folder_without_an_identity_opens_completely_and_gets_one() => RunAlone(async (machine, platform) =>
     {
-        // Written by a server of commit b7829e1: an index, nodes with values of all sorts, one of them deleted, an edge, and the audit
-        // log of these requests.
+        // A server built from commit b7829e1 wrote these files: an index, nodes with values of many types (one node deleted), an edge, and
+        // the audit log of these requests.
         string golden = RepositoryFiles.Find("tests", "SimGraph.Tests", "Replication", "golden", "node-of-b7829e1");
         foreach (string file in Directory.EnumerateFiles(golden, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
         {
@@ -171,12 +171,12 @@ public sealed class DataFolderTests
         await (await OpenAsync(platform, "simgraph", 1)).DisposeAsync();
     });
 
-    private static void RunAlone(Func<Machine, IPlatform, Task> story)
+    private static void RunAlone(Func<Machine, IPlatform, Task> test)
     {
         RunResult result = Worlds.Run(1, async (world, _) =>
         {
             Machine machine = world.AddMachine("n1", new MachineOptions());
-            await machine.Boot((platform, _) => story(machine, platform)).Exited;
+            await machine.Boot((platform, _) => test(machine, platform)).Exited;
         });
         Assert.Null(result.Violation);
     }
@@ -197,7 +197,7 @@ public sealed class DataFolderTests
 
     private static GraphCommand Create() => new(new CreateNode(LabelSet.Of("L"), PropertyMap.Empty));
 
-    // A folder counts as the member's once the membership says so; before, nothing tells it from a founder's.
+    // A folder is tied to a member only once the membership records it. Until then, a wiped folder looks like that of a founding member.
     private static Task UntilRecordedAsync(SimulatedCluster cluster, int leader) =>
         cluster.UntilAsync(() => cluster.Nodes.Values.All(node =>
         node.Status.AppliedIndex == cluster.Nodes[leader].Status.CommitIndex

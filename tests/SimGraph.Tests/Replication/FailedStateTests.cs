@@ -10,7 +10,7 @@ public sealed class FailedStateTests
 {
     private const int FlushEntries = 8;
 
-    // It applies nothing, and its leader's heartbeats keep its election timer quiet. Unless it ends, nobody restarts it.
+    // The failed follower applies nothing, and the leader's heartbeats keep resetting its election timer. It is restarted only if it exits.
     [Fact]
     public void A_follower_ends_when_its_disk_fails_while_it_receives_a_snapshot() => SimulatedCluster.Run(
         size: 3,

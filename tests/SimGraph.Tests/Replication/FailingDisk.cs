@@ -2,12 +2,14 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>A disk whose flushes fail from a moment on, and whose reads may be held up.</summary>
+/// <summary>A disk whose flushes fail after <see cref="Fail"/>, and whose reads can be delayed.</summary>
 internal sealed class FailingDisk(IDisk disk) : IDisk
 {
     private volatile bool _failing;
 
-    /// <summary>Called with the path before each read, on the thread that asks: it may keep that thread, as an operating system does.</summary>
+    /// <summary>
+    /// Called with the path before each read, on the reading thread. It may block that thread, as the operating system can.
+    /// </summary>
     public Action<string>? Reading { get; init; }
 
     public void Fail() => _failing = true;

@@ -11,7 +11,7 @@ public sealed class FolderGuardTests
     [InlineData(0, true)]
     [InlineData(5, true)]
     [InlineData(6, false)]
-    public void Another_folder_than_the_recorded_one_is_accepted_only_if_a_newer_membership_records_it(ulong recordedAt, bool isRefused)
+    public void An_unrecorded_folder_is_accepted_only_if_a_newer_membership_records_it(ulong recordedAt, bool isRefused)
     {
         var peer = new NodeId(2);
         var guard = new FolderGuard(new NodeId(1), "c", incarnation: 10, cluster: default);

@@ -11,7 +11,7 @@ public sealed class FollowerLagTests
     private static readonly GraphCommand Command = new(new CreateNode(LabelSet.Of("written"), PropertyMap.Empty));
 
     [Fact]
-    public void A_follower_that_holds_everything_has_no_lag_however_long_nothing_happens()
+    public void A_follower_that_is_up_to_date_has_no_lag_however_long_the_cluster_is_idle()
     {
         var mark = new FollowerMark(Follower, Seconds(1));
         mark.Note(match: 7, last: 7, Seconds(2));
@@ -26,7 +26,7 @@ public sealed class FollowerLagTests
         mark.Note(7, 10, Seconds(3));
         Assert.Equal(new FollowerLag(Follower, 3, Seconds(1)), mark.Read(10, Seconds(3)));
 
-        // It never reaches the moving end, and holds what the leader had at second 3.
+        // The follower never catches up with the growing log, but it reaches the entries that the leader had at second 3.
         mark.Note(9, 20, Seconds(4));
         Assert.Equal(new FollowerLag(Follower, 11, Seconds(3)), mark.Read(20, Seconds(5)));
         mark.Note(10, 30, Seconds(6));
@@ -36,7 +36,7 @@ public sealed class FollowerLagTests
     }
 
     [Fact]
-    public void A_follower_that_never_answered_lags_since_it_is_counted()
+    public void A_follower_that_never_answered_lags_from_the_start_of_tracking()
     {
         var mark = new FollowerMark(Follower, Seconds(5));
         mark.Note(0, ulong.MaxValue, Seconds(6));
@@ -44,7 +44,7 @@ public sealed class FollowerLagTests
     }
 
     [Fact]
-    public void Neither_an_index_that_is_ahead_nor_a_clock_that_is_behind_wraps()
+    public void The_lag_does_not_underflow_when_the_index_is_ahead_or_the_clock_goes_back()
     {
         var mark = new FollowerMark(Follower, Seconds(5));
         mark.Note(8, 7, Seconds(5));
@@ -54,7 +54,7 @@ public sealed class FollowerLagTests
     }
 
     [Fact]
-    public void A_leader_tells_how_far_a_follower_is_behind_that_is_cut_off_and_when_it_has_caught_up()
+    public void A_leader_reports_the_lag_of_a_partitioned_follower_until_it_has_caught_up()
     {
         SimulatedCluster.Run(3, async cluster =>
         {

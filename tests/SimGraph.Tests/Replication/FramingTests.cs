@@ -12,7 +12,7 @@ public sealed class FramingTests
     [InlineData(7)]
     [InlineData(4096)]
     [InlineData(1_000_000)]
-    public async Task Frames_come_out_as_they_went_in_however_the_stream_is_cut(int pieceLength)
+    public async Task Frames_round_trip_however_the_stream_is_split(int chunkLength)
     {
         int[] lengths = [0, 1, 5, 300, 4096, 70_000, 3, 0];
         var writer = new FrameWriter();
@@ -22,7 +22,7 @@ public sealed class FramingTests
         }
 
         Assert.Equal(lengths.Length, writer.Frames);
-        var reader = new FrameReader(new ScriptedConnection(writer.Written.ToArray(), () => pieceLength), 70_000);
+        var reader = new FrameReader(new ScriptedConnection(writer.Written.ToArray(), () => chunkLength), 70_000);
         foreach (int length in lengths)
         {
             Assert.Equal(Bytes(length), await ReadAsync(reader));
@@ -42,7 +42,7 @@ public sealed class FramingTests
     }
 
     [Fact]
-    public async Task A_stream_that_ends_inside_a_frame_is_an_error_and_not_an_end()
+    public async Task A_stream_that_ends_inside_a_frame_is_an_error()
     {
         byte[] frame = Frame(Bytes(20));
         for (int length = 1; length < frame.Length; length++)
@@ -66,7 +66,7 @@ public sealed class FramingTests
     }
 
     [Fact]
-    public async Task Garbage_costs_a_protocol_error_and_nothing_else()
+    public async Task Garbage_raises_only_a_protocol_error()
     {
         var random = new Random(20260101);
         for (int round = 0; round < 500; round++)
@@ -96,7 +96,7 @@ public sealed class FramingTests
         return writer.Written.ToArray();
     }
 
-    // Null at the end of the stream.
+    // Returns null at the end of the stream.
     private static async Task<byte[]?> ReadAsync(FrameReader reader)
     {
         while (true)

@@ -1,4 +1,4 @@
-// The client against servers that misbehave, in virtual time: how long it may take, and what it may call unknown.
+// Runs the client against misbehaving servers in virtual time, to check how long it waits and when it reports an unknown outcome.
 
 using System.Buffers;
 using SimGraph.Replication.Client;
@@ -31,7 +31,7 @@ public sealed class GraphClientTests
 
     [Theory]
     [InlineData((int)Behaviour.NeverAnswersWrites)]
-    public void A_write_that_was_sent_and_not_answered_is_unknown_when_the_limit_has_passed(int behaviour)
+    public void A_write_that_was_sent_and_not_answered_has_an_unknown_outcome_at_the_timeout(int behaviour)
     {
         (Exception? ended, TimeSpan took) = Write((Behaviour)behaviour, static options => options, CancelNever);
 
@@ -43,7 +43,7 @@ public sealed class GraphClientTests
     [InlineData((int)Behaviour.NeverAnswersHandshake)]
     [InlineData((int)Behaviour.IsNeverLeader)]
     [InlineData((int)Behaviour.ForgetsSessions)]
-    public void A_write_that_never_reached_a_log_is_a_failure_when_the_limit_has_passed(int behaviour)
+    public void A_write_that_never_reached_a_log_fails_at_the_timeout(int behaviour)
     {
         (Exception? ended, TimeSpan took) = Write((Behaviour)behaviour, static options => options, CancelNever);
 
@@ -78,7 +78,7 @@ public sealed class GraphClientTests
     }
 
     [Fact]
-    public void Operations_that_wait_for_their_turn_have_the_same_limit_and_a_bound()
+    public void Queued_operations_have_the_same_timeout_and_their_number_is_bounded()
     {
         var ended = new List<(Exception? Exception, TimeSpan At)>();
 
@@ -162,7 +162,7 @@ public sealed class GraphClientTests
         {
             while (true)
             {
-                // One client that dials again when it has given up: one connection at a time.
+                // The only client reconnects after abandoning a connection, so serving one connection at a time is enough.
                 await using IConnection connection = await listener.AcceptAsync(stop);
                 try
                 {
@@ -170,13 +170,13 @@ public sealed class GraphClientTests
                 }
                 catch (NetworkException)
                 {
-                    // It hung up.
+                    // The client closed the connection.
                 }
             }
         }
         catch (OperationCanceledException)
         {
-            // The end of the test.
+            // The test has ended.
         }
     }
 

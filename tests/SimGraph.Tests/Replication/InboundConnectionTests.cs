@@ -7,16 +7,15 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>Who is admitted, and what is said to who is not.</summary>
 public sealed class InboundConnectionTests
 {
     [Fact]
-    public void Who_is_refused_is_told_why_before_the_connection_ends()
+    public void A_refused_caller_receives_the_reason_before_the_connection_ends()
     {
         var hello = new HandshakeRequest(HandshakeRequest.CurrentVersion, HandshakeRole.Client, 0, 0, "another", string.Empty);
         Run(async platform =>
         {
-            // A reset would overtake the answer now and then.
+            // Repeats, because a reset would overtake the reply only occasionally.
             for (int i = 0; i < 50; i++)
             {
                 HandshakeRefusedException refused = await Assert.ThrowsAsync<HandshakeRefusedException>(() => DialAsync(platform, hello));
@@ -26,7 +25,7 @@ public sealed class InboundConnectionTests
     }
 
     [Fact]
-    public void Sixty_four_nodes_that_are_no_members_are_remembered_and_no_more()
+    public void At_most_sixty_four_non_members_are_remembered()
     {
         Run(async platform =>
         {
@@ -48,7 +47,7 @@ public sealed class InboundConnectionTests
     }
 
     [Fact]
-    public void As_many_are_admitted_as_the_limits_say_and_each_place_is_free_again()
+    public void Connections_are_admitted_up_to_the_limits_and_their_slots_are_reused()
     {
         var clock = new ManualClock();
         var registry = new InboundRegistry(clock, pendingMax: 2, clientsMax: 1, TimeSpan.FromHours(1), new Random(1));

@@ -10,7 +10,9 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>What backups and read replicas are told by a node that has applied entry 5, and whose log starts after that entry.</summary>
+/// <summary>
+/// Checks the responses to backups and read replicas from a node that has applied entry 5 and whose log starts after that entry.
+/// </summary>
 public sealed class LogInspectionTests
 {
     private static readonly LogPosition Last = new(5, 2);
@@ -37,7 +39,7 @@ public sealed class LogInspectionTests
     [Theory]
     [InlineData(5, nameof(RefusalReason.Busy))]
     [InlineData(6, nameof(RefusalReason.NothingNewer))]
-    public async Task A_replica_that_lacks_only_the_last_entry_is_not_told_that_nothing_is_newer(ulong from, string reason)
+    public async Task A_replica_that_lacks_only_the_last_entry_does_not_get_NothingNewer(ulong from, string reason)
     {
         var inspection = new CatchUpInspection(from, bytesMax: 1000, mayFreeze: false);
         Assert.True(inspection.LookAtLog(_core, Applied));

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>Nodes that come back at other addresses than those in the stored membership, without discovery.</summary>
+/// <summary>Restarts nodes at addresses that differ from those in the stored membership, without discovery.</summary>
 public sealed class MovedMembersTests
 {
     private const int FormerPort = 7000;
@@ -18,7 +18,7 @@ public sealed class MovedMembersTests
     private static readonly GraphCommand Command = new(new CreateNode(LabelSet.Of("written"), PropertyMap.Empty));
 
     [Fact]
-    public void All_nodes_at_new_addresses_find_each_other_by_their_configuration_and_lead_clients_there()
+    public void Nodes_that_all_moved_find_each_other_by_their_configuration_and_redirect_clients()
     {
         int port = FormerPort;
         SimulatedCluster.Run(
@@ -37,7 +37,7 @@ public sealed class MovedMembersTests
                     cluster.Boot(node);
                 }
 
-                // Each client knows one node: all but one of them need to be told where the leader is.
+                // Each client knows only one node, so all but one of the clients must be redirected to the leader.
                 foreach (int node in cluster.Machines.Keys)
                 {
                     await WriteAsync(cluster, node, NewPort);
@@ -49,7 +49,7 @@ public sealed class MovedMembersTests
     }
 
     [Fact]
-    public void One_node_at_a_new_address_is_reached_by_others_that_were_not_told()
+    public void One_node_at_a_new_address_is_reached_by_peers_that_were_not_reconfigured()
     {
         int port = FormerPort;
         SimulatedCluster.Run(

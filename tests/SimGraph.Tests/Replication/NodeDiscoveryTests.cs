@@ -1,5 +1,3 @@
-// What nodes and clients do with what discovery finds, in virtual time.
-
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
@@ -24,7 +22,7 @@ public sealed class NodeDiscoveryTests
     private static readonly ImmutableArray<NetworkAddress> Seeds = [.. Enumerable.Range(1, 3).Select(SeedOf)];
 
     [Fact]
-    public void Voters_that_are_known_by_number_only_find_each_other_and_a_client_finds_them()
+    public void Voters_that_are_known_only_by_ID_find_each_other_and_a_client_finds_them()
     {
         RunResult result = SimulatedCluster.Run(
             3, cluster => cluster.UseAsync(WriteToAllAsync, FindBySeeds), options => Find(ByNumber(options)));
@@ -43,7 +41,7 @@ public sealed class NodeDiscoveryTests
                 moves = 1;
                 foreach (int node in cluster.Nodes.Keys.ToArray())
                 {
-                    // At the end none of them is where the membership says.
+                    // After the loop, no node is at the address in the membership.
                     cluster.Machines[node].Crash();
                     cluster.Boot(node);
                     await cluster.UseAsync(WriteToAllAsync, FindBySeeds);
@@ -56,7 +54,7 @@ public sealed class NodeDiscoveryTests
     }
 
     [Fact]
-    public void A_client_is_sent_to_where_a_leader_that_has_moved_is_now()
+    public void A_client_is_redirected_to_the_new_address_of_a_leader_that_has_moved()
     {
         int moves = 0;
         SimulatedCluster.Run(
@@ -86,7 +84,7 @@ public sealed class NodeDiscoveryTests
     }
 
     [Fact]
-    public void A_lie_about_where_a_node_is_does_not_keep_it_out()
+    public void A_false_address_for_a_node_does_not_lock_it_out()
     {
         SimulatedCluster.Run(
             3,
@@ -103,7 +101,7 @@ public sealed class NodeDiscoveryTests
     }
 
     [Fact]
-    public void A_lie_about_a_node_that_nobody_knew_before_does_not_keep_it_out()
+    public void A_false_address_for_a_previously_unknown_node_does_not_lock_it_out()
     {
         SimulatedCluster.Run(
             3,
@@ -120,7 +118,7 @@ public sealed class NodeDiscoveryTests
     }
 
     [Fact]
-    public void A_client_asks_the_next_seed_when_those_that_it_found_do_not_serve()
+    public void A_client_queries_the_next_seed_when_the_members_that_it_found_cannot_serve_it()
     {
         SimulatedCluster.Run(
             3,
@@ -128,7 +126,7 @@ public sealed class NodeDiscoveryTests
             {
                 await cluster.UseAsync(WriteToAllAsync, FindBySeeds);
 
-                // The first seed reaches clients and nobody else, until it knows only itself.
+                // Only clients can reach the first seed, which soon sees itself as the only healthy member.
                 cluster.World.Network.Partition(cluster.Machines[1], cluster.Machines[2]);
                 cluster.World.Network.Partition(cluster.Machines[1], cluster.Machines[3]);
                 await cluster.UntilAsync(() => cluster.Nodes[1].Found!.Healthy.Count == 1);
@@ -140,24 +138,24 @@ public sealed class NodeDiscoveryTests
     }
 
     [Fact]
-    public void A_client_whose_caller_never_waits_for_long_asks_the_next_seed_all_the_same()
+    public void A_client_with_short_deadlines_still_moves_to_the_next_seed()
     {
         SimulatedCluster.Run(
             3,
             async cluster =>
             {
                 await cluster.UseAsync(WriteToAllAsync, FindBySeeds);
-                (Machine hermit, DiscoveryService discovery, NetworkAddress seed) = await SettleHermitAsync(cluster);
+                (Machine isolated, DiscoveryService discovery, NetworkAddress seed) = await StartIsolatedSeedAsync(cluster);
                 await cluster.UseAsync(
-                    WriteWithLittlePatienceAsync, options => FindBySeeds(options) with { Seeds = new StaticSeedSource([seed, .. Seeds]) });
+                    WriteWithShortDeadlinesAsync, options => FindBySeeds(options) with { Seeds = new StaticSeedSource([seed, .. Seeds]) });
                 await discovery.StopAsync();
-                await hermit.StopAsync(Worlds.StopLimit);
+                await isolated.StopAsync(Worlds.StopLimit);
             },
             Find);
     }
 
     [Fact]
-    public void A_client_without_members_and_without_seeds_that_answer_gives_up_in_time()
+    public void A_client_without_members_or_responsive_seeds_times_out()
     {
         SimulatedCluster.Run(1, cluster => cluster.UseAsync(
             async (client, _) =>
@@ -170,7 +168,7 @@ public sealed class NodeDiscoveryTests
     }
 
     [Fact]
-    public void Options_that_nobody_could_be_found_by_are_refused()
+    public void Options_that_make_discovery_impossible_are_refused()
     {
         ReplicaOptions node = Find(new ReplicaOptions
         {
@@ -210,7 +208,7 @@ public sealed class NodeDiscoveryTests
         Seeds = new StaticSeedSource(Seeds),
     };
 
-    /// <summary>Tells nodes 1 and 3 of a node 2 where there is none, in an epoch that the true one will never come to.</summary>
+    /// <summary>Announces a false address for node 2 to nodes 1 and 3, with an epoch that the real node will never reach.</summary>
     private static async Task<Machine> LieAsync(SimulatedCluster cluster)
     {
         (Machine liar, IPlatform platform) = await Worlds.BootIdleAsync(cluster.World, "liar");
@@ -233,8 +231,8 @@ public sealed class NodeDiscoveryTests
         return liar;
     }
 
-    /// <summary>A seed that knows nobody but itself, and says of itself that it is where no machine answers.</summary>
-    private static async Task<(Machine Machine, DiscoveryService Discovery, NetworkAddress Seed)> SettleHermitAsync(
+    /// <summary>Starts a seed that knows only itself and advertises an unresponsive address.</summary>
+    private static async Task<(Machine Machine, DiscoveryService Discovery, NetworkAddress Seed)> StartIsolatedSeedAsync(
         SimulatedCluster cluster)
     {
         cluster.World.AddMachine("nowhere", new MachineOptions());
@@ -249,15 +247,15 @@ public sealed class NodeDiscoveryTests
         return (machine, discovery, options.ListenAddress);
     }
 
-    private static async Task WriteWithLittlePatienceAsync(GraphClient client, IPlatform platform)
+    private static async Task WriteWithShortDeadlinesAsync(GraphClient client, IPlatform platform)
     {
-        var patience = TimeSpan.FromMilliseconds(500);
-        using (var first = Deadline.After(platform.Clock, patience, CancellationToken.None))
+        var timeout = TimeSpan.FromMilliseconds(500);
+        using (var first = Deadline.After(platform.Clock, timeout, CancellationToken.None))
         {
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => client.WriteAsync(Command, first.Token));
         }
 
-        using var second = Deadline.After(platform.Clock, patience, CancellationToken.None);
+        using var second = Deadline.After(platform.Clock, timeout, CancellationToken.None);
         Assert.True((await client.WriteAsync(Command, second.Token)).IsApplied);
     }
 

@@ -14,7 +14,7 @@ public sealed class OutboxTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_write_that_fails_ends_the_sender_whoever_has_begun_it(bool isAddedFirst)
+    public async Task A_failed_write_ends_the_sender_regardless_of_which_call_started_it(bool isAddedFirst)
     {
         Assert.True(!isAddedFirst || _outbox.TryAdd(Frame));
         Task sending = _outbox.SendAllAsync(new BrokenConnection(), TestContext.Current.CancellationToken);

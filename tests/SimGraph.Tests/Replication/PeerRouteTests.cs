@@ -11,7 +11,7 @@ public sealed class PeerRouteTests
     private static readonly NetworkAddress Lie = new("lie", 1);
 
     [Fact]
-    public void News_are_tried_first_and_kept_when_they_are_true()
+    public void A_discovered_address_is_tried_first_and_kept_if_it_works()
     {
         var route = new PeerRoute(Configured);
         Assert.Equal(Found, route.Next(Found));
@@ -21,7 +21,7 @@ public sealed class PeerRouteTests
     }
 
     [Fact]
-    public void What_is_configured_gets_every_second_attempt_however_often_the_news_change()
+    public void The_configured_address_gets_every_second_attempt_however_often_the_discovered_one_changes()
     {
         var route = new PeerRoute(Configured);
         for (int lie = 1; lie <= 20; lie++)
@@ -32,7 +32,7 @@ public sealed class PeerRouteTests
     }
 
     [Fact]
-    public void Where_the_peer_was_reached_is_not_left_for_news_that_are_old()
+    public void A_working_address_is_not_abandoned_for_a_stale_discovered_one()
     {
         var route = new PeerRoute(Configured);
         Assert.Equal(Lie, route.Next(Lie));
@@ -43,7 +43,7 @@ public sealed class PeerRouteTests
     }
 
     [Fact]
-    public void Where_the_peer_was_reached_last_and_what_is_configured_take_turns_beside_the_news()
+    public void The_last_working_and_the_configured_address_take_turns_between_attempts_at_the_discovered_one()
     {
         var route = new PeerRoute(Configured);
         Assert.Equal(Found, route.Next(Found));
@@ -59,7 +59,7 @@ public sealed class PeerRouteTests
     }
 
     [Fact]
-    public void What_the_peer_said_itself_is_tried_beside_lies_even_if_nothing_else_is_known()
+    public void The_peers_self_reported_address_is_tried_as_well_as_a_false_one_even_if_none_is_configured()
     {
         var route = new PeerRoute(null);
         Assert.Equal(Lie, route.Next(Lie, Found));

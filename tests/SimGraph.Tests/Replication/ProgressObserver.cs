@@ -5,7 +5,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>Waits for a node's state to reach an index, and counts what it sees.</summary>
+/// <summary>Lets a test wait for a node's state to reach an index, and counts snapshots and flushes.</summary>
 internal sealed class ProgressObserver : IReplicaObserver
 {
     private readonly object _gate = new();

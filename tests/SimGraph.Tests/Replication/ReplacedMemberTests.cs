@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>A member that has lost its disk takes its place again, while its leader stays.</summary>
+/// <summary>A member that has lost its disk is replaced under the same ID, without a leader change.</summary>
 public sealed class ReplacedMemberTests
 {
     private static readonly GraphCommand Command = new(new CreateNode(LabelSet.Of("written"), PropertyMap.Empty));
@@ -33,7 +33,7 @@ public sealed class ReplacedMemberTests
                 Assert.True(replaced.Membership.IsVoter(new NodeId(wiped)));
             });
 
-            // Without its vote there is no quorum.
+            // After this crash, a quorum needs the vote of the replaced member.
             cluster.Machines[third].Crash();
             await WriteAsync(cluster);
         });

@@ -11,7 +11,7 @@ public sealed class ReplicaClusterTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_single_node_serves_and_remembers()
+    public async Task A_single_node_serves_requests_and_keeps_its_data_across_a_restart()
     {
         await using var cluster = new LoopbackCluster(1);
         await cluster.StartAsync(1);
@@ -25,7 +25,7 @@ public sealed class ReplicaClusterTests
     }
 
     [Fact]
-    public async Task Writes_survive_the_leader_and_a_restart_of_everything()
+    public async Task Writes_survive_the_loss_of_the_leader_and_a_restart_of_all_nodes()
     {
         await using var cluster = new LoopbackCluster(3);
         for (int node = 1; node <= 3; node++)
@@ -55,7 +55,7 @@ public sealed class ReplicaClusterTests
         await IncrementAsync(client, counter, 1);
         await late.WhenAppliedAsync((ulong)written + 1);
         Assert.True(
-            late.SnapshotsInstalled > 0, "the node that was away caught up without a snapshot, although the log was cut behind it");
+            late.SnapshotsInstalled > 0, "the restarted node caught up without a snapshot, although the entries it lacked were compacted");
 
         await cluster.StopAllAsync();
         var observers = new ProgressObserver[3];
@@ -113,7 +113,7 @@ public sealed class ReplicaClusterTests
     }
 
     [Fact]
-    public async Task A_write_given_up_after_it_was_sent_has_an_unknown_outcome()
+    public async Task A_write_cancelled_after_it_was_sent_has_an_unknown_outcome()
     {
         await using var cluster = new LoopbackCluster(1);
         FailingDisk? disk = null;
@@ -121,10 +121,10 @@ public sealed class ReplicaClusterTests
         GraphClient client = cluster.Client();
         ElementId counter = await CreateCounterAsync(client);
         disk!.Fail();
-        using var given = new CancellationTokenSource();
-        Task write = IncrementAsync(client, counter, 1, given.Token);
+        using var cancel = new CancellationTokenSource();
+        Task write = IncrementAsync(client, counter, 1, cancel.Token);
         await Assert.ThrowsAsync<WriteAheadLogException>(() => node.Completion);
-        await given.CancelAsync();
+        await cancel.CancelAsync();
         await Assert.ThrowsAsync<OutcomeUnknownException>(() => write);
     }
 
@@ -144,7 +144,7 @@ public sealed class ReplicaClusterTests
         Assert.False(write.IsCompleted);
         await cluster.StopAllAsync();
 
-        // The client asks again, with the same number: whether the first attempt reached the disk or not, it counts once.
+        // The client retries with the same request number, so the write counts once whether or not the first attempt reached the disk.
         await cluster.StartAsync(1);
         await write;
         Assert.Equal(4, await ReadAsync(client, counter));

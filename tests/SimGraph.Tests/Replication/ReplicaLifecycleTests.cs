@@ -20,7 +20,7 @@ public sealed class ReplicaLifecycleTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Stop_before_start_is_final_and_stop_again_is_nothing()
+    public async Task Stop_before_start_is_final_and_a_second_stop_does_nothing()
     {
         await using var cluster = new LoopbackCluster(1);
         var node = new ReplicaNode(cluster.Platform(1), cluster.Options(1));
@@ -48,15 +48,15 @@ public sealed class ReplicaLifecycleTests
     }
 
     [Fact]
-    public void A_defect_in_the_event_loop_ends_the_node_and_is_told_to_who_hosts_its_tasks()
+    public void A_defect_in_the_event_loop_ends_the_node_and_is_reported_to_the_task_host()
     {
-        var told = new List<Exception>();
+        var reported = new List<Exception>();
         RunResult result = Worlds.Run(1, async (world, _) =>
         {
             Machine machine = world.AddMachine("n1", new MachineOptions());
             machine.ExpectsTaskFailure = failure =>
             {
-                told.Add(failure);
+                reported.Add(failure);
                 return true;
             };
             await machine.Boot(async (platform, stopping) =>
@@ -75,7 +75,7 @@ public sealed class ReplicaLifecycleTests
             }).Exited;
         });
         Assert.Null(result.Violation);
-        Assert.IsType<NotSupportedException>(Assert.Single(told));
+        Assert.IsType<NotSupportedException>(Assert.Single(reported));
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class ReplicaLifecycleTests
         await second.StopAsync();
         await first.StopAsync();
 
-        // The same folder and the same port serve the next node.
+        // The next node can use the same folder and port.
         var third = new ReplicaNode(cluster.Platform(2), cluster.Options(1));
         await third.StartAsync(Cancellation);
         Assert.Equal(0, await CountAsync(cluster.Client()));
@@ -106,16 +106,16 @@ public sealed class ReplicaLifecycleTests
     }
 
     [Fact]
-    public async Task Silent_and_babbling_connections_hold_neither_service_nor_stop()
+    public async Task Silent_and_garbage_sending_connections_block_neither_service_nor_stop()
     {
         await using var cluster = new LoopbackCluster(1);
         await cluster.StartAsync(1);
         NetworkAddress address = cluster.Members.Values.First();
         using var silent = new TcpClient();
-        using var babbling = new TcpClient();
+        using var garbage = new TcpClient();
         await silent.ConnectAsync(address.Host, address.Port, Cancellation);
-        await babbling.ConnectAsync(address.Host, address.Port, Cancellation);
-        await babbling.GetStream().WriteAsync(new byte[100_000], Cancellation);
+        await garbage.ConnectAsync(address.Host, address.Port, Cancellation);
+        await garbage.GetStream().WriteAsync(new byte[100_000], Cancellation);
         Assert.Equal(0, await CountAsync(cluster.Client()));
         await cluster.StopAllAsync();
         Assert.Equal(0, await ReadToEndAsync(silent.GetStream()));
@@ -131,18 +131,18 @@ public sealed class ReplicaLifecycleTests
         var limits = new DialLimits(RealTime.NoLimit, RealTime.NoLimit, 1024);
         DialledConnection dialled = await DialledConnection.DialAsync(cluster.Platform(0), address, hello, limits, Cancellation);
         await using IConnection connection = dialled.Connection;
-        var asking = new ClientConnection(dialled, address, new FrameWriter(), openedAt: default, TimeSpan.MaxValue);
+        var caller = new ClientConnection(dialled, address, new FrameWriter(), openedAt: default, TimeSpan.MaxValue);
 
-        // Alone of three it cannot lead: it says so at once.
-        ClientResponse response = await asking.AskAsync(new ClientRequest(1, RequestKind.Command, new byte[] { 1 }), Cancellation);
+        // One node of three cannot become leader, so it responds with NotLeader immediately.
+        ClientResponse response = await caller.AskAsync(new ClientRequest(1, RequestKind.Command, new byte[] { 1 }), Cancellation);
         Assert.Equal(ResponseStatus.NotLeader, response.Status);
         await cluster.StopAllAsync();
         await Assert.ThrowsAsync<NetworkException>(
-            () => asking.AskAsync(new ClientRequest(2, RequestKind.Command, new byte[] { 1 }), Cancellation));
+            () => caller.AskAsync(new ClientRequest(2, RequestKind.Command, new byte[] { 1 }), Cancellation));
     }
 
     [Fact]
-    public async Task A_stopped_client_refuses_and_leaves_nothing()
+    public async Task A_stopped_client_refuses_requests_and_leaks_nothing()
     {
         await using var cluster = new LoopbackCluster(1);
         await cluster.StartAsync(1);
@@ -163,7 +163,7 @@ public sealed class ReplicaLifecycleTests
         }
         catch (IOException)
         {
-            // A reset is an end too.
+            // A reset also ends the stream.
             return 0;
         }
     }

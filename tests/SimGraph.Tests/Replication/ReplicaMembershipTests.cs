@@ -9,7 +9,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>Clusters that grow, shrink and change their leader, over real sockets.</summary>
+/// <summary>Grows and shrinks clusters and changes their leader, mostly over real sockets.</summary>
 public sealed class ReplicaMembershipTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -33,7 +33,7 @@ public sealed class ReplicaMembershipTests
             Assert.True(promoted.Index > added.Index);
         }
 
-        // What is so already counts as done.
+        // Promoting a member that is already a voter succeeds.
         Assert.Equal(3, (await administrator.PromoteAsync(new NodeId(3), Cancellation)).Membership.Voters.Length);
         ClusterDescription removed = await administrator.RemoveAsync(new NodeId(1), Cancellation);
         Assert.Equal([2, 3], removed.Membership.Voters.Select(voter => voter.Id.Value));
@@ -41,7 +41,7 @@ public sealed class ReplicaMembershipTests
         await client.WriteAsync(Create(), Cancellation);
         Assert.Equal(2, await CountAsync(client, ReadMode.Quorum));
 
-        // The two remember who they are.
+        // The two remaining members keep the membership across a restart.
         await cluster.StopAllAsync();
         await cluster.StartAsync(2);
         await cluster.StartAsync(3);
@@ -50,7 +50,7 @@ public sealed class ReplicaMembershipTests
     }
 
     [Fact]
-    public async Task The_leadership_goes_where_it_is_sent_and_reads_by_lease_follow()
+    public async Task Leadership_is_transferred_to_the_requested_node_and_lease_reads_follow_it()
     {
         await using var cluster = new LoopbackCluster(3) { LeaseDriftBound = 0.1 };
         for (int node = 1; node <= 3; node++)
@@ -69,7 +69,7 @@ public sealed class ReplicaMembershipTests
     }
 
     [Fact]
-    public async Task What_the_membership_does_not_allow_is_refused_with_a_reason()
+    public async Task A_request_that_the_membership_does_not_allow_is_refused_with_a_reason()
     {
         await using var cluster = new LoopbackCluster(1);
         await cluster.StartAsync(1);
@@ -83,12 +83,12 @@ public sealed class ReplicaMembershipTests
         await Assert.ThrowsAsync<ObjectDisposedException>(() => administrator.DescribeAsync(Cancellation));
     }
 
-    public static TheoryData<string> QuestionsAboutThePresent { get; } =
+    public static TheoryData<string> MembershipRequests { get; } =
         ["describe", "promote a voter", "promote nobody", "transfer to the leader", "transfer to nobody"];
 
     [Theory]
-    [MemberData(nameof(QuestionsAboutThePresent))]
-    public void A_leader_that_nobody_follows_any_more_tells_nothing_about_the_membership(string question)
+    [MemberData(nameof(MembershipRequests))]
+    public void An_isolated_leader_does_not_answer_membership_requests(string question)
     {
         SimulatedCluster.Run(3, async cluster =>
         {
@@ -112,9 +112,9 @@ public sealed class ReplicaMembershipTests
             await cluster.AdministerAsync(async administrator =>
             {
                 Assert.Equal(3, (await administrator.DescribeAsync(CancellationToken.None)).Membership.Voters.Length);
-                Task asked = AskAsync(administrator, question, await cluster.LeaderAsync());
-                await (question.EndsWith("nobody", StringComparison.Ordinal) ? Assert.ThrowsAsync<RequestRefusedException>(() => asked)
-                    : asked);
+                Task request = AskAsync(administrator, question, await cluster.LeaderAsync());
+                await (question.EndsWith("nobody", StringComparison.Ordinal) ? Assert.ThrowsAsync<RequestRefusedException>(() => request)
+                    : request);
             });
         });
     }
@@ -148,7 +148,7 @@ public sealed class ReplicaMembershipTests
     }
 
     [Fact]
-    public void Options_that_name_nobody_need_an_address_to_join_with()
+    public void Options_without_members_need_an_advertised_address()
     {
         ReplicaOptions joining = new() { Self = new NodeId(4), Members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty };
         Assert.Throws<ArgumentException>(joining.Validate);

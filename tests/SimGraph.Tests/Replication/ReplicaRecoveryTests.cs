@@ -18,7 +18,7 @@ public sealed class ReplicaRecoveryTests
     }
 
     [Fact]
-    public void A_log_that_holds_what_was_applied_last_is_kept_whole()
+    public void A_log_that_contains_the_last_applied_entry_is_kept_intact()
     {
         var log = new LogRecovery
         {
@@ -49,7 +49,7 @@ public sealed class ReplicaRecoveryTests
     }
 
     [Fact]
-    public void A_log_that_starts_behind_the_state_is_refused()
+    public void A_log_that_starts_after_the_state_is_refused()
     {
         var log = new LogRecovery { Start = new LogPosition(6, 3), Entries = Entries(7, 8, term: 3) };
         Assert.Throws<RecoveryException>(() => ReplicaRecovery.Combine(log, new LogPosition(5, 3), membership: null));

@@ -5,7 +5,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>Writes down the roles and memberships that a node tells.</summary>
+/// <summary>Records the roles and memberships that a node reports.</summary>
 internal sealed class RoleObserver : IReplicaObserver
 {
     private readonly object _gate = new();

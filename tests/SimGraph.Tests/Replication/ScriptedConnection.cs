@@ -3,8 +3,8 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>A connection that delivers given bytes in pieces of given sizes, then ends.</summary>
-internal sealed class ScriptedConnection(byte[] incoming, Func<int> nextPieceLength) : IConnection
+/// <summary>A connection that delivers the given bytes in chunks of the given sizes, then ends.</summary>
+internal sealed class ScriptedConnection(byte[] incoming, Func<int> nextChunkLength) : IConnection
 {
     private int _position;
 
@@ -15,7 +15,7 @@ internal sealed class ScriptedConnection(byte[] incoming, Func<int> nextPieceLen
     public ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken)
     {
         Assert.False(buffer.IsEmpty, "a read into an empty buffer would look like the end of the stream");
-        int count = Math.Min(Math.Min(Math.Max(nextPieceLength(), 1), buffer.Length), incoming.Length - _position);
+        int count = Math.Min(Math.Min(Math.Max(nextChunkLength(), 1), buffer.Length), incoming.Length - _position);
         incoming.AsMemory(_position, count).CopyTo(buffer);
         _position += count;
         return ValueTask.FromResult(count);

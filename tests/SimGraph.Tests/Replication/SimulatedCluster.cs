@@ -11,9 +11,7 @@ using SimGraph.Tests.Simulation;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>
-/// Nodes on the machines n1, n2, … of a simulated world, and clients on machines of their own. Virtual time makes it quick and exact.
-/// </summary>
+/// <summary>A simulated cluster, with nodes on the machines n1, n2, … and each client on its own machine.</summary>
 internal sealed class SimulatedCluster
 {
     public static readonly TimeSpan ElectionTimeout = TimeSpan.FromMilliseconds(500);
@@ -45,15 +43,15 @@ internal sealed class SimulatedCluster
 
     public IReadOnlyDictionary<int, ReplicaNode> Nodes => _nodes;
 
-    /// <summary>Runs a story on a cluster whose founders are booted; it must end without a violation.</summary>
-    /// <param name="size">Machines.</param>
-    /// <param name="story">What happens; the nodes are stopped after it.</param>
+    /// <summary>Boots the founding members, runs a test, and asserts that no violation occurred.</summary>
+    /// <param name="size">The number of machines.</param>
+    /// <param name="test">The test body. The nodes are stopped after it.</param>
     /// <param name="configure">Changes the options of the nodes.</param>
-    /// <param name="founders">How many of them the cluster begins with; zero for all.</param>
-    /// <param name="seed">Of the run.</param>
-    /// <param name="chancePoints">Whether chance points may fire, of which one makes the state slow.</param>
+    /// <param name="founders">The number of initial members, or zero for all machines.</param>
+    /// <param name="seed">The seed of the simulation.</param>
+    /// <param name="chancePoints">Whether chance points may fire. One of them slows the state machine.</param>
     public static RunResult Run(
-        int size, Func<SimulatedCluster, Task> story, Func<ReplicaOptions, ReplicaOptions>? configure = null, int founders = 0,
+        int size, Func<SimulatedCluster, Task> test, Func<ReplicaOptions, ReplicaOptions>? configure = null, int founders = 0,
         ulong seed = 1, bool chancePoints = true)
     {
         RunResult result = Worlds.Run(seed, async (world, harness) =>
@@ -64,7 +62,7 @@ internal sealed class SimulatedCluster
                 cluster.Boot(node);
             }
 
-            await story(cluster);
+            await test(cluster);
             world.Network.HealAll();
             foreach (Machine machine in cluster._machines.Values)
             {
@@ -89,7 +87,7 @@ internal sealed class SimulatedCluster
         await replica.StopAsync();
     });
 
-    /// <summary>Waits for a leader that a quorum follows; of the newest term, if there are several.</summary>
+    /// <summary>Waits for a leader that has committed entries. If there are several, returns the one with the highest term.</summary>
     public async Task<int> LeaderAsync(params int[] among)
     {
         while (true)
@@ -105,7 +103,6 @@ internal sealed class SimulatedCluster
         }
     }
 
-    /// <summary>Waits until something is so.</summary>
     public async Task UntilAsync(Func<bool> condition)
     {
         while (!condition())
@@ -116,7 +113,7 @@ internal sealed class SimulatedCluster
 
     public Task DelayAsync(TimeSpan delay) => _harness.Clock.DelayAsync(delay, CancellationToken.None);
 
-    /// <summary>Lets a client on a machine of its own do something, and waits for the end of it.</summary>
+    /// <summary>Runs a client on a new machine and waits for it to finish.</summary>
     public async Task UseAsync(Func<GraphClient, IPlatform, Task> use, Func<ClientOptions, ClientOptions>? configure = null)
     {
         Machine machine = _world.AddMachine($"c{++_clients}", new MachineOptions());
@@ -134,7 +131,6 @@ internal sealed class SimulatedCluster
         await process.Exited;
     }
 
-    /// <summary>Lets an administrator do something.</summary>
     public async Task AdministerAsync(Func<ClusterAdministrator, Task> use, Func<ClientOptions, ClientOptions>? configure = null)
     {
         Machine machine = _world.AddMachine($"op{++_clients}", new MachineOptions());

@@ -4,13 +4,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>A real node goes on while its state waits for the disk.</summary>
+/// <summary>A real node keeps committing while its state machine waits for the disk.</summary>
 public sealed class SlowStateTests
 {
     // Enough for one flush of the state, and too few for a second one.
     private const int Writes = 12;
 
-    // Each node fills a block of its table.
+    // Large enough that each graph node fills a table block.
     private static readonly string Text = string.Create(20_000, 0, static (text, _) => text.Fill('x'));
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class SlowStateTests
             created.Add(await CreateAsync(client, cancellation));
         }
 
-        // The table is open afterwards, and holds the first node in a block that is not in memory.
+        // After this, the table is open, and the block with the first graph node is not in memory.
         await observer.Flushed;
         await MarkAsync(client, created[1], cancellation);
         open.Reset();

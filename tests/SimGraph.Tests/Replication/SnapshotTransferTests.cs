@@ -15,7 +15,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>A snapshot that breaks off goes on where it stopped, and two states are never mixed.</summary>
+/// <summary>An interrupted snapshot transfer resumes where it stopped, and two states are never mixed.</summary>
 public sealed class SnapshotTransferTests : IDisposable
 {
     private const ulong Transfer = 7;
@@ -37,17 +37,17 @@ public sealed class SnapshotTransferTests : IDisposable
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task What_arrived_before_the_connection_broke_is_not_sent_again()
+    public async Task Chunks_that_arrived_before_the_connection_broke_are_not_sent_again()
     {
         using FrozenState state = _sender.Machine.Freeze();
         var transfer = new SnapshotTransfer(About(state), state, Transfer, SnapshotTransfer.MarksMax);
-        var openTables = new PartialSnapshot(_clock, TimeSpan.FromSeconds(30));
+        var partial = new PartialSnapshot(_clock, TimeSpan.FromSeconds(30));
         StagedState staged = _receiver.Machine.BeginReceive(state.Position, long.MaxValue);
         int firstPart = await StreamAsync(transfer, SnapshotMark.Beginning, staged, chunksMax: 3);
         Assert.Equal(3, firstPart);
-        await openTables.PutAsync(Peer, Transfer, staged);
+        await partial.PutAsync(Peer, Transfer, staged);
 
-        StagedState? resumed = openTables.TryTake(Peer, new SnapshotHeader(state.Position, Transfer));
+        StagedState? resumed = partial.TryTake(Peer, new SnapshotHeader(state.Position, Transfer));
         Assert.Same(staged, resumed);
         SnapshotMark from = Assert.IsType<SnapshotMark>(transfer.Find((ulong)staged.Length, staged.Hash));
         Assert.True(from.Length > 0);
@@ -56,50 +56,50 @@ public sealed class SnapshotTransferTests : IDisposable
         Assert.Equal(_sender.Machine.Digest, _receiver.Machine.Digest);
 
         StagedState uninterrupted = _receiver.Machine.BeginReceive(state.Position, long.MaxValue);
-        int whole = await StreamAsync(
+        int total = await StreamAsync(
             new SnapshotTransfer(About(state), state, Transfer + 1, SnapshotTransfer.MarksMax),
             SnapshotMark.Beginning,
             uninterrupted,
             int.MaxValue);
         await uninterrupted.AbandonAsync();
-        Assert.Equal(whole, firstPart + secondPart);
+        Assert.Equal(total, firstPart + secondPart);
     }
 
     [Fact]
-    public async Task Only_the_same_transfer_of_the_same_peer_goes_on()
+    public async Task Only_the_same_transfer_from_the_same_peer_is_resumed()
     {
-        var openTables = new PartialSnapshot(_clock, TimeSpan.FromSeconds(30));
+        var partial = new PartialSnapshot(_clock, TimeSpan.FromSeconds(30));
         LogPosition position = _sender.Machine.Applied;
         StagedState staged = _receiver.Machine.BeginReceive(position, long.MaxValue);
-        await openTables.PutAsync(Peer, Transfer, staged);
-        Assert.Null(openTables.TryTake(new NodeId(3), new SnapshotHeader(position, Transfer)));
-        Assert.Null(openTables.TryTake(Peer, new SnapshotHeader(position, Transfer + 1)));
-        Assert.Null(openTables.TryTake(Peer, new SnapshotHeader(new LogPosition(position.Index + 1, position.Term), Transfer)));
-        Assert.Same(staged, openTables.TryTake(Peer, new SnapshotHeader(position, Transfer)));
-        Assert.Null(openTables.TryTake(Peer, new SnapshotHeader(position, Transfer)));
+        await partial.PutAsync(Peer, Transfer, staged);
+        Assert.Null(partial.TryTake(new NodeId(3), new SnapshotHeader(position, Transfer)));
+        Assert.Null(partial.TryTake(Peer, new SnapshotHeader(position, Transfer + 1)));
+        Assert.Null(partial.TryTake(Peer, new SnapshotHeader(new LogPosition(position.Index + 1, position.Term), Transfer)));
+        Assert.Same(staged, partial.TryTake(Peer, new SnapshotHeader(position, Transfer)));
+        Assert.Null(partial.TryTake(Peer, new SnapshotHeader(position, Transfer)));
         await staged.AbandonAsync();
     }
 
     [Fact]
-    public async Task One_state_is_kept_and_not_for_long()
+    public async Task Only_one_partial_state_is_kept_and_it_expires()
     {
-        var openTables = new PartialSnapshot(_clock, TimeSpan.FromSeconds(30));
+        var partial = new PartialSnapshot(_clock, TimeSpan.FromSeconds(30));
         LogPosition position = _sender.Machine.Applied;
-        await openTables.PutAsync(Peer, 1, _receiver.Machine.BeginReceive(position, long.MaxValue));
+        await partial.PutAsync(Peer, 1, _receiver.Machine.BeginReceive(position, long.MaxValue));
         StagedState second = _receiver.Machine.BeginReceive(position, long.MaxValue);
-        await openTables.PutAsync(Peer, 2, second);
-        Assert.Null(openTables.TryTake(Peer, new SnapshotHeader(position, 1)));
-        Assert.Null(openTables.TakeExpired());
+        await partial.PutAsync(Peer, 2, second);
+        Assert.Null(partial.TryTake(Peer, new SnapshotHeader(position, 1)));
+        Assert.Null(partial.TakeExpired());
         _clock.Pass(TimeSpan.FromSeconds(30));
-        Assert.Same(second, openTables.TakeExpired());
+        Assert.Same(second, partial.TakeExpired());
         await second.AbandonAsync();
-        await openTables.CloseAsync();
-        await openTables.PutAsync(Peer, 3, _receiver.Machine.BeginReceive(position, long.MaxValue));
-        Assert.Null(openTables.TryTake(Peer, new SnapshotHeader(position, 3)));
+        await partial.CloseAsync();
+        await partial.PutAsync(Peer, 3, _receiver.Machine.BeginReceive(position, long.MaxValue));
+        Assert.Null(partial.TryTake(Peer, new SnapshotHeader(position, 3)));
     }
 
     [Fact]
-    public void A_receiver_that_holds_something_else_gets_everything()
+    public void A_receiver_with_different_data_gets_the_complete_state()
     {
         using FrozenState state = _sender.Machine.Freeze();
         var transfer = new SnapshotTransfer(About(state), state, Transfer, SnapshotTransfer.MarksMax);
@@ -121,7 +121,7 @@ public sealed class SnapshotTransferTests : IDisposable
     }
 
     [Fact]
-    public void A_follower_hears_its_leader_while_it_is_sent_a_state_that_takes_many_election_timeouts()
+    public void A_follower_stays_in_contact_with_its_leader_during_a_snapshot_that_takes_many_election_timeouts()
     {
         var command = new GraphCommand(
             new CreateNode(LabelSet.Of("L"), PropertyMap.Of(("bytes", PropertyValue.FromBytes(new byte[50_000])))));
@@ -142,24 +142,24 @@ public sealed class SnapshotTransferTests : IDisposable
                 });
                 await cluster.UntilAsync(() => cluster.Nodes[leader].Status.LogStart.Index > 0);
 
-                // Four seconds for the state, and a fifteenth of one for what waits in the connection's window.
+                // At this rate the state takes four seconds to send, and the data queued in the connection's window takes 1/15 second.
                 cluster.World.Network.Slow(cluster.Machines[leader], cluster.Machines[late], 1_000_000, TimeSpan.FromMinutes(1));
                 cluster.Boot(late);
                 await cluster.UntilAsync(() => cluster.Nodes[late] != former && cluster.Nodes[late].Status.Leader is not null);
-                int looks = 0;
-                for (; cluster.Nodes[late].Status.AppliedIndex < cluster.Nodes[leader].Status.AppliedIndex; looks++)
+                int polls = 0;
+                for (; cluster.Nodes[late].Status.AppliedIndex < cluster.Nodes[leader].Status.AppliedIndex; polls++)
                 {
                     Assert.Equal(new NodeId(leader), cluster.Nodes[late].Status.Leader);
                     await cluster.DelayAsync(SimulatedCluster.ElectionTimeout / 10);
                 }
 
-                Assert.InRange(looks, 50, 200);
+                Assert.InRange(polls, 50, 200);
             },
             options => options with { FlushEntries = 5, SnapshotChunkBytes = 10_000 });
     }
 
     [Fact]
-    public void A_state_that_nobody_wants_is_deleted_before_the_node_goes_on()
+    public void An_unwanted_state_is_deleted_before_the_node_continues()
     {
         byte[] pair = [1, 0, 0, 0, 1, 0, 0, 0, (byte)'k', (byte)'v'];
         var position = new LogPosition(100, 1);
@@ -190,8 +190,8 @@ public sealed class SnapshotTransferTests : IDisposable
                 await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(100), CancellationToken.None);
                 Assert.Equal(before + 1, node.Disk.Files().Count);
 
-                // It is of a term that is over. The deletion takes longer than many ticks, which would wake a loop that does not wait for
-                // it.
+                // The message is from an old term, so the state is discarded. The deletion lasts many ticks, which would wake an event loop
+                // that does not wait for it.
                 node.Disk.StallFor(TimeSpan.FromSeconds(1));
                 frames.Clear();
                 frames.Write(new ConsensusPayload(message));
@@ -217,7 +217,7 @@ public sealed class SnapshotTransferTests : IDisposable
     private ReadOnlyMemory<byte> Apply(ReadOnlyMemory<byte> payload) =>
         _sender.Apply(new LogEntry(_sender.Machine.AppliedIndex + 1, 1, LogEntryKind.Command, payload));
 
-    /// <summary>As the sender does it.</summary>
+    /// <summary>Streams chunks as the real sender does, and returns their number.</summary>
     private async Task<int> StreamAsync(SnapshotTransfer transfer, SnapshotMark from, StagedState to, int chunksMax)
     {
         var pairs = new ArrayBufferWriter<byte>();

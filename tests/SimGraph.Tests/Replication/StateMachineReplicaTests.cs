@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>Random logs: what two replicas make of the same one.</summary>
+/// <summary>Applies the same random log to two replicas and compares them.</summary>
 public sealed class StateMachineReplicaTests
 {
     private const int SessionsMax = 4;
@@ -31,38 +31,38 @@ public sealed class StateMachineReplicaTests
     });
 
     [Fact]
-    public void A_replica_that_got_its_state_from_another_goes_on_like_one_that_did_not() => GraphChoices.Check(
+    public void A_replica_that_installed_a_snapshot_matches_one_that_applied_the_log() => GraphChoices.Check(
         tests: 60, sizeMax: 1000, choices =>
     {
-        using StateMachineUnderTest lived = new(SessionsMax);
+        using StateMachineUnderTest source = new(SessionsMax);
         using StateMachineUnderTest installed = new(SessionsMax);
-        bool isBehind = false;
+        bool isLagging = false;
         while (choices.AreLeft)
         {
-            LogEntry entry = Entry(choices, lived);
-            ReadOnlyMemory<byte> result = lived.Apply(entry);
-            if (isBehind && choices.Next(4) == 3)
+            LogEntry entry = Entry(choices, source);
+            ReadOnlyMemory<byte> result = source.Apply(entry);
+            if (isLagging && choices.Next(4) == 3)
             {
-                installed.InstallFrom(lived);
-                isBehind = false;
-                Assert.Equal(lived.Machine.Applied, installed.Machine.Applied);
-                Assert.Equal(lived.Content(), installed.Content());
+                installed.InstallFrom(source);
+                isLagging = false;
+                Assert.Equal(source.Machine.Applied, installed.Machine.Applied);
+                Assert.Equal(source.Content(), installed.Content());
             }
-            else if (!isBehind && choices.Next(8) == 7)
+            else if (!isLagging && choices.Next(8) == 7)
             {
-                isBehind = true;
+                isLagging = true;
             }
-            else if (!isBehind)
+            else if (!isLagging)
             {
                 Assert.Equal(result.ToArray(), installed.Apply(entry).ToArray());
             }
 
-            Assert.True(isBehind || lived.Machine.Digest == installed.Machine.Digest);
+            Assert.True(isLagging || source.Machine.Digest == installed.Machine.Digest);
         }
     });
 
     [Fact]
-    public void The_digest_says_whether_anything_changed() => GraphChoices.Check(tests: 40, sizeMax: 400, choices =>
+    public void The_digest_changes_exactly_when_the_content_does() => GraphChoices.Check(tests: 40, sizeMax: 400, choices =>
     {
         using StateMachineUnderTest machine = new(SessionsMax);
         while (choices.AreLeft)
@@ -109,7 +109,7 @@ public sealed class StateMachineReplicaTests
     });
 
     [Fact]
-    public void Client_commands_and_results_come_back_equal_and_damage_is_refused() => GraphChoices.Check(
+    public void Client_commands_and_results_round_trip_and_damage_is_refused() => GraphChoices.Check(
         tests: 300, sizeMax: 60, choices =>
     {
         using StateMachineUnderTest machine = new(SessionsMax);
@@ -134,7 +134,8 @@ public sealed class StateMachineReplicaTests
     });
 
     /// <summary>
-    /// The next entry of a random log: sessions that open, writes with new, repeated, old and unknown numbers, and garbage.
+    /// Draws the next entry of a random log: a new session, a no-op, garbage, or a write whose session may be unknown and whose request
+    /// number may be new, repeated or stale.
     /// </summary>
     private static LogEntry Entry(GraphChoices choices, StateMachineUnderTest machine)
     {

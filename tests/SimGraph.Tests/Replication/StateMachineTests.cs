@@ -20,7 +20,7 @@ public sealed class StateMachineTests : IDisposable
     public void Dispose() => _machine.Dispose();
 
     [Fact]
-    public void A_session_is_named_by_the_entry_that_opened_it()
+    public void A_session_ID_is_the_index_of_the_entry_that_opened_it()
     {
         Apply(LogEntryKind.NoOperation, default);
         ClientResult result = Open();
@@ -67,7 +67,7 @@ public sealed class StateMachineTests : IDisposable
     }
 
     [Fact]
-    public void The_session_that_was_used_longest_ago_is_evicted()
+    public void The_least_recently_used_session_is_evicted()
     {
         ulong a = Open().Session;
         ulong b = Open().Session;
@@ -82,7 +82,7 @@ public sealed class StateMachineTests : IDisposable
         Assert.Equal(ClientResultStatus.SessionExpired, Write(c, 1, CreateNode()).Status);
         Assert.Equal(ClientResultStatus.Answered, Write(d, 1, CreateNode()).Status);
 
-        // The duplicate of an answered request counts as use.
+        // A duplicate of an answered request counts as a use of the session.
         Write(a, 1, CreateNode());
         Open();
         Assert.Equal(ClientResultStatus.SessionExpired, Write(b, 2, CreateNode()).Status);
@@ -97,7 +97,7 @@ public sealed class StateMachineTests : IDisposable
         Assert.Equal(ClientResult.Malformed, ClientResult.Decode(Apply(ReadOnlyMemory<byte>.Empty).Span));
         Assert.Equal(3UL, _machine.Machine.AppliedIndex);
 
-        // Within a session the request number is used up, and a retry is told the same.
+        // Within a session, garbage consumes the request number, and a retry gets the same result.
         byte[] garbage = GraphScript.Bytes(ClientCommand.Write(session, 1, new byte[] { 7 }).Encode);
         Assert.Equal(ClientResult.Malformed, ClientResult.Decode(Apply(garbage).Span));
         Assert.Equal(ClientResult.Malformed, Write(session, 1, CreateNode()));
@@ -126,7 +126,7 @@ public sealed class StateMachineTests : IDisposable
     }
 
     [Fact]
-    public async Task A_received_state_that_is_damaged_or_not_whole_is_refused_and_changes_nothing()
+    public async Task A_received_state_that_is_damaged_or_incomplete_is_refused_and_changes_nothing()
     {
         ulong session = Open().Session;
         Write(session, 1, CreateNode());
@@ -157,7 +157,7 @@ public sealed class StateMachineTests : IDisposable
     }
 
     [Fact]
-    public void The_largest_result_that_there_is_outlives_a_restart()
+    public void The_largest_possible_result_survives_a_restart()
     {
         ulong session = Open().Session;
         ElementId node = Write(session, 1, CreateNode()).Outcome!.Results[0].Element;
@@ -170,7 +170,7 @@ public sealed class StateMachineTests : IDisposable
     }
 
     [Fact]
-    public async Task A_stop_that_the_disk_holds_up_says_so_and_may_be_asked_again()
+    public async Task A_stop_that_the_disk_blocks_times_out_and_can_be_retried()
     {
         var disk = new MemoryDisk();
         var platform = new StoragePlatform(disk);
@@ -197,7 +197,7 @@ public sealed class StateMachineTests : IDisposable
     }
 
     [Fact]
-    public async Task A_state_that_the_disk_does_not_take_is_not_taken_for_installed()
+    public async Task A_state_that_fails_to_reach_the_disk_is_not_reported_as_installed()
     {
         ulong session = Open().Session;
         Write(session, 1, CreateNode());
@@ -264,7 +264,7 @@ public sealed class StateMachineTests : IDisposable
                 await Assert.ThrowsAsync<FormatException>(
                     () => ReplicatedStateMachine.OpenAsync(platform, scope, options with { SessionsMax = 1 }, stopping));
 
-                // What is left is the program itself.
+                // The only remaining ledger entry is the program itself.
                 Assert.Equal(1, machine.Process!.Ledger.Count);
             }).Exited;
         });

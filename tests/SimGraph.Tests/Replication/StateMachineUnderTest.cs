@@ -9,7 +9,7 @@ using SimGraph.Tests.Storage;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>A state machine on a disk in memory, called synchronously. Remembers which elements were created.</summary>
+/// <summary>A synchronous wrapper for a state machine on an in-memory disk. It records the elements that were created.</summary>
 internal sealed class StateMachineUnderTest : IDisposable
 {
     private readonly StateMachineOptions _options;
@@ -29,13 +29,12 @@ internal sealed class StateMachineUnderTest : IDisposable
 
     public ReplicatedStateMachine Machine { get; private set; }
 
-    /// <summary>Paths of the files on its disk.</summary>
     public IReadOnlyList<string> Files => _disk.Paths;
 
-    /// <summary>Nodes that were created, also those that are deleted again.</summary>
+    /// <summary>All nodes that were created, including deleted ones.</summary>
     public IReadOnlyList<ElementId> Nodes => _nodes;
 
-    /// <summary>Edges that were created, also those that are deleted again.</summary>
+    /// <summary>All edges that were created, including deleted ones.</summary>
     public IReadOnlyList<ElementId> Edges => _edges;
 
     public ReadOnlyMemory<byte> Apply(LogEntry entry)
@@ -60,7 +59,9 @@ internal sealed class StateMachineUnderTest : IDisposable
         return pairs.WrittenSpan.ToArray();
     }
 
-    /// <summary>The same without the applied position and the store's counters, which are there or not whatever the graph is.</summary>
+    /// <summary>
+    /// Returns <see cref="Content"/> without the applied position and the store's counters, which can change when the graph does not.
+    /// </summary>
     public byte[] Substance()
     {
         byte[] content = Content();
@@ -80,7 +81,7 @@ internal sealed class StateMachineUnderTest : IDisposable
         return [.. substance];
     }
 
-    /// <summary>Puts the state of another machine, which must be ahead, in the place of this one's.</summary>
+    /// <summary>Replaces this machine's state with that of another machine, which must be ahead.</summary>
     public void InstallFrom(StateMachineUnderTest other)
     {
         Wait(() => InstallAsync(other.Machine.Applied, other.Content()));
@@ -106,7 +107,6 @@ internal sealed class StateMachineUnderTest : IDisposable
         }
     }
 
-    /// <summary>Flushes, stops and opens it again.</summary>
     public void Restart()
     {
         Wait(() => Machine.FlushAsync(CancellationToken.None));
@@ -150,13 +150,13 @@ internal sealed class StateMachineUnderTest : IDisposable
         }
         catch (FormatException)
         {
-            // Garbage with a number that was used before is answered with what that number did.
+            // Garbage with a repeated request number gets the result of the original request.
             return;
         }
 
         for (int i = 0; i < command.Operations.Length; i++)
         {
-            // A repeated number is answered with the result of the first command, which may have been another.
+            // A repeated request number gets the result of the original command, which may have been a different command.
             if (i >= outcome.Results.Length || outcome.Results[i].Kind != OperationResultKind.Element)
             {
                 continue;

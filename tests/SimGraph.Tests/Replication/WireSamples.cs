@@ -5,7 +5,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Tests.Replication;
 
-/// <summary>One payload of each kind, with every field set to something that tells it from its neighbours.</summary>
+/// <summary>Sample payloads of each kind, with values that distinguish each field from its neighbours.</summary>
 internal static class WireSamples
 {
     public static ConsensusMessage Message(MessageKind kind, params LogEntry[] entries) => new()
@@ -48,7 +48,6 @@ internal static class WireSamples
         return entries;
     }
 
-    /// <summary>Name, encoded payload, decoder.</summary>
     public static IEnumerable<(string Name, byte[] Payload, Action<byte[]> Decode)> All()
     {
         yield return ("old hello", Encode(new HandshakeRequest(1, HandshakeRole.Peer, 2, 3, "clüster")),

@@ -10,7 +10,7 @@ namespace SimGraph.Tests.Cluster.Discovery;
 public sealed class BootCounterTests
 {
     [Fact]
-    public void No_number_is_handed_out_twice_though_power_fails_at_any_time()
+    public void No_boot_number_is_issued_twice_despite_power_loss_at_any_time()
     {
         for (ulong seed = 1; seed <= 50; seed++)
         {

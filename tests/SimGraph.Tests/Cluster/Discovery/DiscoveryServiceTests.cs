@@ -18,7 +18,7 @@ public sealed class DiscoveryServiceTests
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
 
     [Fact]
-    public void As_many_connections_are_served_as_allowed_and_the_next_is_reset()
+    public void A_connection_beyond_the_limit_is_reset()
     {
         RunResult result = Worlds.Run(7, async (world, harness) =>
         {
@@ -50,8 +50,8 @@ public sealed class DiscoveryServiceTests
             }
 
             services[1].UpdateSelf(MemberRole.Primary, 7, 2);
-            MemberSnapshot told = await services[2].WaitForAsync(seen => seen.Primary is not null, Limit, CancellationToken.None);
-            Assert.Equal((2, 7UL), (told.Primary!.Node.Value, told.Primary.Record.Term));
+            MemberSnapshot updated = await services[2].WaitForAsync(seen => seen.Primary is not null, Limit, CancellationToken.None);
+            Assert.Equal((2, 7UL), (updated.Primary!.Node.Value, updated.Primary.Record.Term));
             IReadOnlyList<MemberRecord> found = await DiscoveryQuery.FindAsync(
                 harness, "test", new StaticSeedSource([new NetworkAddress("n1", 1), Seed]), CancellationToken.None);
             Assert.Equal(["n1:7001", "n2:7001", "n3:7001"], found.Select(record => record.Address.ToString()));
@@ -61,7 +61,7 @@ public sealed class DiscoveryServiceTests
     }
 
     [Fact]
-    public void A_member_that_fails_is_dead_three_seconds_later_though_the_wall_clock_jumps()
+    public void A_failed_member_is_dead_after_three_seconds_despite_wall_clock_jumps()
     {
         RunResult result = Worlds.Run(2, async (world, harness) =>
         {
@@ -101,7 +101,7 @@ public sealed class DiscoveryServiceTests
     }
 
     [Fact]
-    public void Strangers_get_a_clear_refusal_and_garbage_costs_its_own_connection_only()
+    public void Mismatched_requests_get_a_clear_refusal_and_garbage_ends_only_its_own_connection()
     {
         RunResult result = Worlds.Run(4, async (world, harness) =>
         {
@@ -128,7 +128,7 @@ public sealed class DiscoveryServiceTests
     }
 
     [Fact]
-    public void A_stop_does_not_wait_for_a_name_server_that_is_silent()
+    public void A_stop_does_not_wait_for_an_unresponsive_name_server()
     {
         RunResult result = Worlds.Run(8, async (world, harness) =>
         {
@@ -145,7 +145,7 @@ public sealed class DiscoveryServiceTests
     }
 
     [Fact]
-    public void Silent_strangers_do_not_keep_members_out()
+    public void Silent_connections_do_not_lock_members_out()
     {
         RunResult result = Worlds.Run(5, async (world, harness) =>
         {
@@ -197,7 +197,6 @@ public sealed class DiscoveryServiceTests
         ListenAddress = new NetworkAddress(host, 9200),
     };
 
-    /// <summary>Boots a machine with a service and waits until it has started.</summary>
     internal static async Task<DiscoveryService> StartAsync(
         World world, int id, string? name = null, Func<DiscoveryOptions, DiscoveryOptions>? configure = null)
     {
@@ -230,7 +229,7 @@ public sealed class DiscoveryServiceTests
             .Message;
     }
 
-    /// <summary>Sends bytes that make no sense: the connection ends.</summary>
+    /// <summary>Sends invalid bytes and expects the server to end the connection.</summary>
     private static async Task SendAsync(IPlatform harness, byte[] bytes)
     {
         await using IConnection connection = await harness.Network.ConnectAsync(Seed, CancellationToken.None);

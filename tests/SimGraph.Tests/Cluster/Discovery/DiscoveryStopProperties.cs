@@ -16,7 +16,7 @@ namespace SimGraph.Tests.Cluster.Discovery;
 public sealed class DiscoveryStopProperties
 {
     [Property(MaxTest = 150)]
-    public void A_stop_at_any_moment_leaves_nothing_and_nobody_is_called_afterwards(PositiveInt seed, NonNegativeInt moment, bool cut)
+    public void A_stop_at_any_moment_leaks_nothing_and_no_observer_is_called_afterwards(PositiveInt seed, NonNegativeInt moment, bool cut)
     {
         RunResult result = Worlds.Run(
             (ulong)seed.Get,
@@ -44,7 +44,7 @@ public sealed class DiscoveryStopProperties
                     }
                     catch (OperationCanceledException)
                     {
-                        // Stopped first.
+                        // The stop cancelled the start.
                     }
                 });
                 if (cut)

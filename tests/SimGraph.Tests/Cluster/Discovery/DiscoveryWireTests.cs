@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Cluster.Discovery;
 public sealed class DiscoveryWireTests
 {
     [Fact]
-    public void Every_verdict_comes_back_and_no_other_number_does()
+    public void Every_verdict_round_trips_and_an_unknown_one_is_refused()
     {
         DiscoveryVerdict[] verdicts = Enum.GetValues<DiscoveryVerdict>();
         foreach (DiscoveryVerdict verdict in verdicts)
@@ -24,7 +24,7 @@ public sealed class DiscoveryWireTests
     }
 
     [Fact]
-    public void Questions_and_answers_keep_every_field()
+    public void Requests_and_answers_round_trip_every_field()
     {
         var request = new DiscoveryRequest(
             1, "clüster", 7, WantsList: true, Record(3, 4, 5, 6) with { Role = MemberRole.Candidate, Priority = -8 });
@@ -38,14 +38,14 @@ public sealed class DiscoveryWireTests
     }
 
     [Fact]
-    public void A_question_of_another_version_is_read_as_far_as_its_cluster()
+    public void A_request_of_another_version_is_decoded_only_up_to_its_cluster_ID()
     {
         byte[] payload = WireSamples.Encode(new DiscoveryRequest(9, "c", 7, WantsList: true, Record(3)));
         Assert.Equal(new DiscoveryRequest(9, "c", 0, WantsList: false, null), DiscoveryRequest.Decode([.. payload, 1, 2, 3]));
     }
 
     [Fact]
-    public void Every_cut_and_every_excess_is_refused()
+    public void Truncated_messages_and_trailing_bytes_are_refused()
     {
         byte[] request = WireSamples.Encode(new DiscoveryRequest(1, "c", 7, WantsList: true, Record(3)));
         byte[] answer = WireSamples.Encode(Answer());
@@ -64,7 +64,7 @@ public sealed class DiscoveryWireTests
     }
 
     [Fact]
-    public void Any_damaged_byte_is_refused_or_gives_a_record_that_makes_sense()
+    public void Any_damaged_byte_is_refused_or_yields_a_valid_record()
     {
         byte[] request = WireSamples.Encode(new DiscoveryRequest(1, "c", 7, WantsList: true, Record(3)));
         for (int i = 0; i < request.Length; i++)
@@ -79,7 +79,7 @@ public sealed class DiscoveryWireTests
                 }
                 catch (ProtocolException)
                 {
-                    // Refused.
+                    // Refusing the message is also correct.
                 }
             }
         }

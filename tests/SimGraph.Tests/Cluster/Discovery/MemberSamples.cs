@@ -4,7 +4,6 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Tests.Cluster.Discovery;
 
-/// <summary>Records and moments of tests.</summary>
 internal static class MemberSamples
 {
     public static MemberRecord Record(int node, ulong epoch = 1, int place = 1, ulong revision = 0) => new()

@@ -1,4 +1,5 @@
-// Any sequence of answers, announcements, hearsay, ticks and removals, against a small model: the list of what the member itself answered.
+// Checks arbitrary sequences of answers, announcements, hearsay, ticks and removals against a small model: the list of each member's direct
+// answers.
 
 using FsCheck.Xunit;
 using SimGraph.Cluster.Consensus;
@@ -13,7 +14,7 @@ public sealed class MemberTableProperties
     private static readonly MemberTableOptions Options = new() { ExpireAfter = At(12), MembersMax = 4 };
 
     [Property(MaxTest = 500, EndSize = 400)]
-    public void Only_answers_of_the_present_boot_keep_a_member_alive_and_epochs_never_go_back(byte[] drawn)
+    public void Only_answers_from_the_current_boot_keep_a_member_alive_and_epochs_never_decrease(byte[] drawn)
     {
         var run = new TableRun();
         for (int i = 0; i + 3 < drawn.Length; i += 4)
@@ -27,7 +28,7 @@ public sealed class MemberTableProperties
         private readonly MemberTable _table = Table(Options);
         private readonly List<(MemberRecord Record, TimeSpan AskedAt)> _answers = [];
         private readonly SortedDictionary<NodeId, ulong> _epochs = [];
-        private readonly SortedDictionary<NodeId, MemberState> _told = [];
+        private readonly SortedDictionary<NodeId, MemberState> _reported = [];
         private TimeSpan _now;
 
         public void Step(int kind, ReadOnlySpan<byte> drawn)
@@ -46,10 +47,10 @@ public sealed class MemberTableProperties
 
                     break;
                 case 2:
-                    CheckChangesNoLife(before, _table.HearAnnouncement(record, _now), record);
+                    CheckLivenessUnchanged(before, _table.HearAnnouncement(record, _now), record);
                     break;
                 case 3 or 4:
-                    CheckChangesNoLife(before, _table.HearHearsay(record, _now), record);
+                    CheckLivenessUnchanged(before, _table.HearHearsay(record, _now), record);
                     break;
                 case 5:
                     _table.Forget(record.Node);
@@ -63,9 +64,9 @@ public sealed class MemberTableProperties
                     break;
             }
 
-            // Events tell the states of the last tick.
+            // Events report the states as of the last tick.
             _table.Tick(_now);
-            Tell();
+            ApplyEvents();
             CheckMembers(_table.Snapshot(_now));
         }
 
@@ -78,28 +79,28 @@ public sealed class MemberTableProperties
             Assert.Equal(members.HasQuorum, 2 * members.All.Count(member => member.IsHealthy) > members.All.Count);
             foreach (ObservedMember member in members.All.Where(member => member != self))
             {
-                Assert.True(member.Record.Epoch >= _epochs.GetValueOrDefault(member.Node), "an epoch went back");
+                Assert.True(member.Record.Epoch >= _epochs.GetValueOrDefault(member.Node), "an epoch decreased");
                 _epochs[member.Node] = member.Record.Epoch;
                 Assert.True(_now - (member.LastHeard ?? member.KnownSince) < Options.ExpireAfter, "a silent member never expires");
-                TimeSpan? heard = member.LastHeard is null ? null : LastAnswer(member.Record);
-                Assert.Equal(heard, member.LastHeard);
-                Assert.Equal(StateOf(heard), member.State);
-                Assert.Equal(member.State, _told[member.Node]);
+                TimeSpan? lastSeen = member.LastHeard is null ? null : LastAnswer(member.Record);
+                Assert.Equal(lastSeen, member.LastHeard);
+                Assert.Equal(StateOf(lastSeen), member.State);
+                Assert.Equal(member.State, _reported[member.Node]);
             }
 
-            Assert.Equal(members.All.Count - 1, _told.Count);
+            Assert.Equal(members.All.Count - 1, _reported.Count);
         }
 
         private TimeSpan? LastAnswer(MemberRecord record) => _answers
             .Where(answer => answer.Record.IsSameProcess(record))
             .Max(answer => (TimeSpan?)answer.AskedAt);
 
-        private MemberState StateOf(TimeSpan? heard) => heard is null ? MemberState.Unheard
-            : _now - heard >= At(3) ? MemberState.Dead
-            : _now - heard >= At(2) ? MemberState.Suspect
+        private MemberState StateOf(TimeSpan? lastSeen) => lastSeen is null ? MemberState.Unheard
+            : _now - lastSeen >= At(3) ? MemberState.Dead
+            : _now - lastSeen >= At(2) ? MemberState.Suspect
             : MemberState.Alive;
 
-        private void CheckChangesNoLife(MemberSnapshot before, Admission admission, MemberRecord record)
+        private void CheckLivenessUnchanged(MemberSnapshot before, Admission admission, MemberRecord record)
         {
             MemberSnapshot after = _table.Snapshot(_now);
             foreach (ObservedMember member in after.All)
@@ -109,11 +110,11 @@ public sealed class MemberTableProperties
                     && was.Record.IsSameProcess(member.Record);
                 Assert.True(
                     isSame || (member.State == MemberState.Unheard && member.Record == record && admission.IsWelcome),
-                    "hearsay changed a life");
+                    "hearsay changed a member's liveness");
             }
         }
 
-        private void Tell()
+        private void ApplyEvents()
         {
             foreach (MemberEvent change in _table.TakeEvents())
             {
@@ -121,20 +122,20 @@ public sealed class MemberTableProperties
                 switch (change.Kind)
                 {
                     case MemberEventKind.Joined:
-                        Assert.True(_told.TryAdd(node, MemberState.Unheard));
+                        Assert.True(_reported.TryAdd(node, MemberState.Unheard));
                         break;
                     case MemberEventKind.Removed:
-                        Assert.True(_told.Remove(node));
+                        Assert.True(_reported.Remove(node));
                         _answers.RemoveAll(
                             answer => answer.Record.Node == node && !_table.Snapshot(_now).All.Any(member => member.Node == node));
                         break;
                     case MemberEventKind.Restarted or MemberEventKind.AddressChanged:
-                        _told[node] = MemberState.Unheard;
+                        _reported[node] = MemberState.Unheard;
                         break;
                     case MemberEventKind.Alive or MemberEventKind.Suspect or MemberEventKind.Dead:
                         MemberState state = Enum.Parse<MemberState>(change.Kind.ToString());
-                        Assert.NotEqual(state, _told[node]);
-                        _told[node] = state;
+                        Assert.NotEqual(state, _reported[node]);
+                        _reported[node] = state;
                         break;
                 }
             }

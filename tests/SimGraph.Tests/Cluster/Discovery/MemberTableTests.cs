@@ -10,7 +10,7 @@ public sealed class MemberTableTests
     private static readonly NodeId Two = new(2);
 
     [Fact]
-    public void The_first_answer_of_a_boot_is_remembered_beside_the_last()
+    public void Both_the_first_and_the_last_answer_of_a_boot_are_remembered()
     {
         MemberTable table = Table();
         table.HearAnswer(Record(2), askedAt: At(1), now: At(1));
@@ -34,7 +34,7 @@ public sealed class MemberTableTests
     }
 
     [Fact]
-    public void A_member_is_alive_by_its_answer_suspect_after_two_missed_heartbeats_and_dead_after_three()
+    public void A_member_is_alive_after_an_answer_suspect_after_two_missed_heartbeats_and_dead_after_three()
     {
         MemberTable table = Table();
         table.HearHearsay(Record(2), At(0));
@@ -55,7 +55,7 @@ public sealed class MemberTableTests
     }
 
     [Fact]
-    public void An_answer_counts_from_when_it_was_asked_for()
+    public void An_answer_is_dated_by_the_time_of_its_request()
     {
         MemberTable table = Table();
         table.HearAnswer(Record(2), askedAt: At(1), now: At(100));
@@ -66,7 +66,7 @@ public sealed class MemberTableTests
     }
 
     [Fact]
-    public void Neither_hearsay_nor_an_announcement_brings_a_member_to_life()
+    public void Neither_hearsay_nor_an_announcement_marks_a_member_alive()
     {
         MemberTable table = Table();
         table.HearAnswer(Record(2), At(0), At(0));
@@ -80,7 +80,7 @@ public sealed class MemberTableTests
     }
 
     [Fact]
-    public void A_lower_epoch_is_refused_and_a_higher_one_replaces_and_has_to_be_heard()
+    public void A_lower_epoch_is_refused_and_a_higher_one_replaces_the_record_but_is_not_yet_alive()
     {
         MemberTable table = Table();
         table.HearAnswer(Record(2, epoch: 5), At(0), At(0));
@@ -96,7 +96,7 @@ public sealed class MemberTableTests
     }
 
     [Fact]
-    public void Of_two_machines_with_one_identity_the_first_heard_keeps_it_and_the_other_is_reported_once()
+    public void Of_two_machines_with_one_identity_the_first_to_answer_keeps_it_and_the_other_is_reported_once()
     {
         MemberTable table = Table();
         table.HearHearsay(Record(2, place: 1), At(0));
@@ -113,14 +113,14 @@ public sealed class MemberTableTests
     }
 
     [Fact]
-    public void The_silent_are_forgotten_and_their_older_boots_stay_refused()
+    public void Silent_members_expire_and_their_older_boots_stay_refused()
     {
         MemberTable table = Table(new MemberTableOptions { ExpireAfter = At(20) });
         table.HearAnswer(Record(2, epoch: 3), At(0), At(0));
         table.HearHearsay(Record(3), At(5));
         for (int i = 6; i < 20; i++)
         {
-            // Hearsay again and again prolongs nothing.
+            // Repeated hearsay does not postpone expiry.
             table.HearHearsay(Record(2, epoch: 3), At(i));
             table.HearHearsay(Record(3), At(i));
             table.Tick(At(i));
@@ -135,7 +135,7 @@ public sealed class MemberTableTests
     }
 
     [Fact]
-    public void The_dead_and_the_unheard_are_not_told_on()
+    public void Members_that_are_dead_or_have_never_answered_are_not_gossiped()
     {
         MemberTable table = Table();
         table.HearAnswer(Record(2), At(0), At(0));
@@ -146,7 +146,7 @@ public sealed class MemberTableTests
     }
 
     [Fact]
-    public void This_node_is_alive_to_itself_for_ever_and_has_a_quorum_of_one()
+    public void The_local_node_always_sees_itself_as_alive_and_has_a_quorum_of_one()
     {
         MemberTable table = Table();
         table.Tick(At(1_000_000));
@@ -194,7 +194,7 @@ public sealed class MemberTableTests
     }
 
     [Fact]
-    public void A_full_table_refuses_hearsay_and_gives_the_place_of_the_silent_to_who_speaks_for_itself()
+    public void A_full_table_refuses_hearsay_but_evicts_a_silent_member_for_one_that_announces_itself()
     {
         MemberTable table = Table(new MemberTableOptions { MembersMax = 3 });
         table.HearAnswer(Record(2), At(0), At(0));

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Cluster.Discovery;
 
-/// <summary>The same service on real sockets, names, files and threads.</summary>
+/// <summary>Runs the discovery service on real sockets, DNS, files and threads.</summary>
 public sealed class RealDiscoveryTests : IDisposable
 {
     private static readonly TimeSpan Limit = RealTime.NoLimit;
@@ -22,7 +22,7 @@ public sealed class RealDiscoveryTests : IDisposable
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
     [Fact]
-    public async Task Two_processes_meet_by_name_and_one_comes_back_at_another_address_with_a_newer_epoch()
+    public async Task Two_processes_find_each_other_by_name_and_one_restarts_at_another_address_with_a_newer_epoch()
     {
         DiscoveryService first = Create(1, []);
         await first.StartAsync(Cancellation);
@@ -46,7 +46,7 @@ public sealed class RealDiscoveryTests : IDisposable
     }
 
     [Fact]
-    public async Task Under_tls_members_meet_and_nobody_without_their_certificates_is_ever_a_member()
+    public async Task Under_tls_members_find_each_other_and_a_node_without_a_trusted_certificate_never_joins()
     {
         using var authority = new TestAuthority();
         using var stranger = new TestAuthority("stranger");

@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Cluster.Discovery;
 public sealed class SeedSourceTests
 {
     [Fact]
-    public void Names_are_resolved_anew_and_a_name_that_fails_or_hangs_keeps_its_last_hosts()
+    public void Names_are_resolved_each_time_and_a_name_that_fails_or_hangs_keeps_its_last_hosts()
     {
         RunResult result = Worlds.Run(1, async (world, harness) =>
         {

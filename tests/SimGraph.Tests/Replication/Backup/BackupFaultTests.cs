@@ -9,7 +9,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication.Backup;
 
-/// <summary>A backup on a disk that fails. It is continued by three entries, each in a file of its own.</summary>
+/// <summary>Continues a backup on a failing disk by three entries, each in its own file.</summary>
 public sealed class BackupFaultTests
 {
     private const int Added = 3;
@@ -17,23 +17,23 @@ public sealed class BackupFaultTests
     [Fact]
     public async Task Every_error_of_the_disk_is_reported()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, behind: 2);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, after: 2);
         await new EveryDiskCall(sample.Disk, ContinueAsync).AssertErrorsAreReportedAsync();
     }
 
     [Fact]
     public async Task A_verification_reports_an_error_of_the_disk_as_such_and_not_as_damage()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, behind: 2);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, after: 2);
         var verifying = new EveryDiskCall(
             sample.Disk, static disk => BackupVerification.VerifyAsync(disk, SampleBackup.Folder, CancellationToken.None));
         await verifying.AssertErrorsAreReportedAsync();
     }
 
     [Fact]
-    public async Task A_power_loss_leaves_a_whole_backup_with_the_old_or_the_new_end()
+    public async Task A_power_loss_leaves_an_intact_backup_with_the_old_or_the_new_end()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, behind: 2);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, after: 2);
         await new EveryDiskCall(sample.Disk, ContinueAsync).CheckPowerLossesAsync(static async (disk, hasReturned) =>
         {
             ulong end = (await BackupVerification.VerifyAsync(disk, SampleBackup.Folder, CancellationToken.None)).End.Index;

@@ -1,5 +1,5 @@
-// Reads golden/backup-*-v1.bin and restored-v1.bin, files that an earlier program wrote: they must stay readable. With UPDATE_GOLDEN=1 in
-// the environment they are written anew; do that only together with a new format version, and under its names.
+// Reads golden/backup-*.bin and restored-v1.bin, which an earlier release wrote and which must stay readable. With UPDATE_GOLDEN=1 in the
+// environment they are rewritten. Do that only for a new format version, and under new file names.
 
 using FsCheck.Xunit;
 using SimGraph.Replication.Backup;
@@ -23,7 +23,7 @@ public sealed class BackupFormatTests
     [Fact]
     public async Task A_backup_of_version_1_stays_readable_and_is_still_written_the_same()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 7, behind: 9);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 7, after: 9);
         var disk = new MemoryDisk();
         foreach (string path in sample.Disk.Paths)
         {
@@ -46,7 +46,7 @@ public sealed class BackupFormatTests
     [Fact]
     public async Task A_manifest_of_version_2_stays_readable_and_is_still_written_the_same()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 7, behind: 9);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 7, after: 9);
         BackupManifest manifest = await sample.Files.LoadAsync(Cancellation) with { ClusterUid = 0x1122334455667788 };
         string golden = Path.Combine(RepositoryFiles.Golden, "backup-v2-backup.manifest.bin");
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
@@ -80,26 +80,26 @@ public sealed class BackupFormatTests
     }
 
     [Fact]
-    public async Task Every_damaged_byte_and_every_missing_end_of_a_backup_is_noticed_and_said_where()
+    public async Task Every_damaged_byte_and_every_truncation_of_a_backup_is_detected_and_located()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, behind: 4);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, after: 4);
         foreach (string path in sample.Disk.Paths)
         {
-            byte[] whole = sample.Disk.Get(path);
-            for (int at = 0; at < whole.Length; at++)
+            byte[] intact = sample.Disk.Get(path);
+            for (int at = 0; at < intact.Length; at++)
             {
-                byte[] damaged = [.. whole];
+                byte[] damaged = [.. intact];
                 damaged[at] ^= 0x10;
                 await AssertRefusedAsync(sample.Disk, path, damaged);
-                await AssertRefusedAsync(sample.Disk, path, whole[..at]);
+                await AssertRefusedAsync(sample.Disk, path, intact[..at]);
             }
         }
     }
 
     [Fact]
-    public async Task A_file_that_is_longer_than_the_manifest_says_is_read_as_far_as_it_says()
+    public async Task Bytes_beyond_the_length_in_the_manifest_are_ignored()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, behind: 4);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, after: 4);
         foreach (string path in sample.Disk.Paths.Where(static path => path.EndsWith(".bak", StringComparison.Ordinal)).ToList())
         {
             sample.Disk.Put(path, [.. sample.Disk.Get(path), 1, 2, 3]);
@@ -109,10 +109,10 @@ public sealed class BackupFormatTests
     }
 
     [Fact]
-    public async Task Files_that_are_whole_but_of_another_backup_are_refused()
+    public async Task Intact_files_from_another_backup_are_refused()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, behind: 4);
-        using SampleBackup other = await SampleBackup.CreateAsync(before: 4, behind: 4, chunkBytes: 5_000);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 4, after: 4);
+        using SampleBackup other = await SampleBackup.CreateAsync(before: 4, after: 4, chunkBytes: 5_000);
         string path = sample.Files.BasePath(4);
         sample.Disk.Put(path, [.. other.Disk.Get(path), .. new byte[1000]]);
         BackupCorruptException refused = await Assert.ThrowsAsync<BackupCorruptException>(
@@ -121,7 +121,7 @@ public sealed class BackupFormatTests
     }
 
     [Property(MaxTest = 300)]
-    public void Garbage_is_refused_as_such_and_never_anything_else(byte[] noise, int at, byte with)
+    public void Garbage_raises_only_format_errors(byte[] noise, int at, byte with)
     {
         AssertHarmless(noise);
         byte[] manifest = new BackupManifest(
@@ -158,14 +158,14 @@ public sealed class BackupFormatTests
         }
     }
 
-    private static void AssertEveryChangeIsRefused(byte[] whole, Action<byte[]> decode)
+    private static void AssertEveryChangeIsRefused(byte[] intact, Action<byte[]> decode)
     {
-        for (int at = 0; at < whole.Length; at++)
+        for (int at = 0; at < intact.Length; at++)
         {
-            byte[] damaged = [.. whole];
+            byte[] damaged = [.. intact];
             damaged[at] ^= 0x10;
             Assert.ThrowsAny<FormatException>(() => decode(damaged));
-            Assert.ThrowsAny<FormatException>(() => decode(whole[..at]));
+            Assert.ThrowsAny<FormatException>(() => decode(intact[..at]));
         }
     }
 

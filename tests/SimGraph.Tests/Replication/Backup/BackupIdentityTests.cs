@@ -15,7 +15,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication.Backup;
 
-/// <summary>A backup is continued only from its own cluster, also if another one has the same name, indexes and terms.</summary>
+/// <summary>A backup is continued only from its own cluster, even if another cluster has the same name, indexes and terms.</summary>
 public sealed class BackupIdentityTests
 {
     private const string Folder = "backup";
@@ -23,11 +23,11 @@ public sealed class BackupIdentityTests
 
     private static CancellationToken None => CancellationToken.None;
 
-    public static MatrixTheoryData<int, bool, bool> Mistakes => new([Writes - 2, Writes, Writes + 3], [false, true], [false, true]);
+    public static MatrixTheoryData<int, bool, bool> OtherClusters => new([Writes - 2, Writes, Writes + 3], [false, true], [false, true]);
 
-    // A restored cluster gets its UID after its first entry, like one of b7829e1, so only the states can be compared.
+    // A restored cluster gets its UID after its first entry, like a cluster created by commit b7829e1, so only the states can be compared.
     [Theory]
-    [MemberData(nameof(Mistakes))]
+    [MemberData(nameof(OtherClusters))]
     public void Another_cluster_with_the_same_name_is_refused_and_the_backup_is_unchanged(int writes, bool isOld, bool isRestored) =>
         Run(isRestored, async lab =>
         {
@@ -66,7 +66,7 @@ public sealed class BackupIdentityTests
         });
 
     [Fact]
-    public void A_backup_that_follows_ends_when_the_cluster_is_founded_again() => Run(isRestored: false, async lab =>
+    public void A_following_backup_fails_when_the_cluster_is_recreated() => Run(isRestored: false, async lab =>
     {
         Task following = Task.CompletedTask;
         await lab.RunClusterAsync("first", Writes, async () =>
@@ -89,7 +89,7 @@ public sealed class BackupIdentityTests
         BackupManifest manifest = await lab.RemoveUidAsync();
         await lab.RunClusterAsync("second", writes, async () =>
         {
-            // Older programs continued a backup like this, without a check.
+            // Older releases continued a backup this way, without checking the cluster.
             await using var archive = new EntryArchive(lab.Files, manifest, long.MaxValue);
             await using BackupSource source = await BackupSource.ConnectAsync(lab.Platform, Lab.Options, ClusterAround.AddressOf(1), None);
             EntriesAnswer answer = await source.ReadEntriesAsync(manifest.End, None);
@@ -110,12 +110,12 @@ public sealed class BackupIdentityTests
         await node.StopAsync();
     });
 
-    private static void Run(bool isRestored, Func<Lab, Task> story) => Assert.Null(Worlds.Run(
+    private static void Run(bool isRestored, Func<Lab, Task> test) => Assert.Null(Worlds.Run(
         1,
-        async (world, _) => await world.AddMachine("n1", new()).Boot((platform, _) => story(new Lab(platform, isRestored))).Exited,
+        async (world, _) => await world.AddMachine("n1", new()).Boot((platform, _) => test(new Lab(platform, isRestored))).Exited,
         static options => options with { ChancePoints = false }).Violation);
 
-    /// <summary>Clusters of one node that run one after the other at one address, and a backup on the same machine.</summary>
+    /// <summary>Runs single-node clusters one after another at the same address, with a backup on the same machine.</summary>
     private sealed class Lab(IPlatform platform, bool isRestored)
     {
         public static BackupOptions Options => new() { Addresses = [ClusterAround.AddressOf(1)], Folder = Folder };

@@ -16,7 +16,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication.Backup;
 
-/// <summary>What is restored is what was there, at every index; what cannot be restored is refused.</summary>
 public sealed class BackupRestoreTests
 {
     private const string Node1 = "node-1";
@@ -24,11 +23,11 @@ public sealed class BackupRestoreTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Property(MaxTest = 25)]
-    public async Task Each_index_from_the_base_to_the_end_is_restored_to_the_state_that_was_there(
-        byte before, byte behind, ushort fileBytes, ushort chunkBytes, ushort wanted)
+    public async Task Each_index_from_the_base_to_the_end_is_restored_to_its_original_state(
+        byte before, byte after, ushort fileBytes, ushort chunkBytes, ushort wanted)
     {
         using SampleBackup sample = await SampleBackup.CreateAsync(
-            before % 12, behind % 30, 1 + (fileBytes % 2_000), 1 + (chunkBytes % 2_000));
+            before % 12, after % 30, 1 + (fileBytes % 2_000), 1 + (chunkBytes % 2_000));
         BackupManifest manifest = await sample.Files.LoadAsync(Cancellation);
         ulong index = manifest.Base.Index + ((ulong)wanted % (manifest.End.Index - manifest.Base.Index + 1));
         var platform = new StoragePlatform(new MemoryDisk());
@@ -39,9 +38,9 @@ public sealed class BackupRestoreTests
     }
 
     [Fact]
-    public async Task A_restored_node_begins_with_the_wanted_entry_and_the_new_membership_behind_it()
+    public async Task A_restored_node_starts_at_the_requested_entry_followed_by_the_new_membership()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, behind: 12);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, after: 12);
         var platform = new StoragePlatform(new MemoryDisk());
         RestoreOptions options = Options(index: 13) with
         {
@@ -70,9 +69,9 @@ public sealed class BackupRestoreTests
     }
 
     [Fact]
-    public async Task A_write_that_is_in_the_backup_is_not_applied_again_and_one_behind_it_is_applied_once()
+    public async Task A_write_in_the_backup_is_not_applied_again_and_a_later_one_is_applied_once()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, behind: 12);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, after: 12);
         var platform = new StoragePlatform(new MemoryDisk());
         await BackupRestore.RestoreAsync(platform, sample.Disk, SampleBackup.Folder, Options(index: 13), Cancellation);
         var scope = new TaskScope(platform.Tasks, "test");
@@ -81,7 +80,7 @@ public sealed class BackupRestoreTests
         Assert.Equal(sample.Results[13], (await machine.ApplyAsync(sample.Write(14, 6, request: 13), Cancellation)).ToArray());
         Assert.Equal(graph, machine.Graph.Digest);
 
-        // What the old cluster did behind entry 13 never happened here.
+        // The restored cluster has none of the old cluster's writes after entry 13.
         byte[] again = (await machine.ApplyAsync(sample.Write(15, 6, request: 17), Cancellation)).ToArray();
         Assert.NotEqual(graph, machine.Graph.Digest);
         graph = machine.Graph.Digest;
@@ -92,9 +91,9 @@ public sealed class BackupRestoreTests
     }
 
     [Fact]
-    public async Task An_index_that_is_not_in_the_backup_is_refused_with_those_that_are()
+    public async Task An_index_outside_the_backup_is_refused_with_the_available_range()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, behind: 4);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, after: 4);
         foreach (ulong index in (ulong[])[5, 11, 0, ulong.MaxValue])
         {
             await AssertRefusedAsync("from 6 to 10", sample, Options(index));
@@ -104,7 +103,7 @@ public sealed class BackupRestoreTests
     [Fact]
     public async Task The_name_of_the_old_cluster_is_refused()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, behind: 4);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, after: 4);
         await AssertRefusedAsync("another name", sample, Options(index: 8) with { ClusterId = SampleBackup.ClusterId });
     }
 
@@ -114,7 +113,7 @@ public sealed class BackupRestoreTests
     [InlineData("node-1/state/MANIFEST")]
     public async Task A_folder_that_is_not_empty_is_refused_and_left_alone(string path)
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, behind: 4);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, after: 4);
         MemoryDisk disk = MemoryDisk.Holding(path, [1]);
         BackupException refused = await Assert.ThrowsAsync<BackupException>(
             () =>
@@ -124,18 +123,18 @@ public sealed class BackupRestoreTests
     }
 
     [Fact]
-    public async Task A_backup_that_broke_off_is_recognised()
+    public async Task An_incomplete_backup_is_recognised()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, behind: 4);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, after: 4);
         sample.Disk.Remove($"{SampleBackup.Folder}/backup.manifest");
         await AssertRefusedAsync("incomplete backup", sample, Options(index: 8));
         await AssertRefusedAsync("no backup", sample, Options(index: 8), folder: "elsewhere");
     }
 
     [Fact]
-    public async Task Damage_behind_the_wanted_entry_does_not_matter_and_damage_before_it_does()
+    public async Task Damage_after_the_requested_entry_does_not_matter_and_damage_before_it_does()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, behind: 20, fileBytesMax: 1_000_000);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, after: 20, fileBytesMax: 1_000_000);
         string path = sample.Files.EntriesPath(7);
         byte[] damaged = sample.Disk.Get(path);
         damaged[^1] ^= 1;
@@ -147,9 +146,9 @@ public sealed class BackupRestoreTests
     }
 
     [Fact]
-    public async Task A_node_does_not_start_on_half_a_restore_nor_under_another_name()
+    public async Task A_node_does_not_start_on_a_partial_restore_or_under_another_cluster_name()
     {
-        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, behind: 8);
+        using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, after: 8);
         int failed = 0;
         long calls = await CountCallsAsync(sample);
         for (long at = 1; at <= calls; at += 5)
@@ -160,7 +159,7 @@ public sealed class BackupRestoreTests
             MemoryDisk left = disk.LosePower(static () => true);
             if (failure is null)
             {
-                // The call that failed was one that does not matter.
+                // The failed call was not essential.
                 await RestoreMark.CheckAsync(left, Node1, "new", Cancellation);
                 continue;
             }
@@ -168,7 +167,7 @@ public sealed class BackupRestoreTests
             failed++;
             if (left.Paths.Count > 0 && left.Paths.All(static path => path != "node-1/restored"))
             {
-                // Only the lock, and the unfinished mark under another name: nothing of a state or a log.
+                // Only the lock and the mark's temporary file may exist, and no state or log files.
                 Assert.All(
                     left.Paths, static path =>
                         Assert.True(path == "node-1/lock" || path.StartsWith("node-1/restored", StringComparison.Ordinal), path));
@@ -180,10 +179,10 @@ public sealed class BackupRestoreTests
         }
 
         Assert.True(failed > calls / 10, "most failures of the disk matter");
-        var whole = new MemoryDisk();
-        await BackupRestore.RestoreAsync(new StoragePlatform(whole), sample.Disk, SampleBackup.Folder, Options(8), Cancellation);
-        await RestoreMark.CheckAsync(whole, Node1, "new", Cancellation);
-        await Assert.ThrowsAsync<RecoveryException>(() => RestoreMark.CheckAsync(whole, Node1, SampleBackup.ClusterId, Cancellation));
+        var complete = new MemoryDisk();
+        await BackupRestore.RestoreAsync(new StoragePlatform(complete), sample.Disk, SampleBackup.Folder, Options(8), Cancellation);
+        await RestoreMark.CheckAsync(complete, Node1, "new", Cancellation);
+        await Assert.ThrowsAsync<RecoveryException>(() => RestoreMark.CheckAsync(complete, Node1, SampleBackup.ClusterId, Cancellation));
     }
 
     private static RestoreOptions Options(ulong index) => new()

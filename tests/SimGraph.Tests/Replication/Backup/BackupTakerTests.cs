@@ -15,7 +15,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication.Backup;
 
-/// <summary>Backups of a real cluster, over real sockets, on real disks.</summary>
+/// <summary>Backs up a real cluster over real sockets and disks.</summary>
 public sealed class BackupTakerTests : IAsyncDisposable
 {
     private const string Folder = "backup";
@@ -70,7 +70,7 @@ public sealed class BackupTakerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_backup_whose_end_the_logs_do_not_hold_any_more_says_so_and_stays_what_it_is()
+    public async Task A_backup_whose_end_is_no_longer_in_any_log_reports_a_gap_and_is_unchanged()
     {
         GraphClient client = await StartAsync();
         await WriteAsync(client, 5);
@@ -85,7 +85,7 @@ public sealed class BackupTakerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_folder_with_a_backup_is_not_taken_again_and_one_without_is_not_continued()
+    public async Task An_existing_backup_is_not_overwritten_and_a_missing_one_is_not_continued()
     {
         await WriteAsync(await StartAsync(), 2);
         await Assert.ThrowsAsync<BackupException>(() => Taker(Folder, new NodeId(1)).ContinueAsync(Cancellation));
@@ -95,7 +95,7 @@ public sealed class BackupTakerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_member_that_is_down_is_passed_over_and_when_all_are_the_backup_fails()
+    public async Task A_member_that_is_down_is_skipped_and_the_backup_fails_if_all_are_down()
     {
         await WriteAsync(await StartAsync(), 2);
         await _cluster.StopAsync(1);
@@ -106,7 +106,7 @@ public sealed class BackupTakerTests : IAsyncDisposable
     }
 
     [Fact]
-    public void As_many_attempts_are_made_as_allowed() => Assert.Null(Worlds.Run(1, async (_, harness) =>
+    public void Attempts_stop_at_the_limit() => Assert.Null(Worlds.Run(1, async (_, harness) =>
     {
         var address = new NetworkAddress(harness.MachineName, 1);
         await using IListener listener = await harness.Network.ListenAsync(address, CancellationToken.None);
@@ -127,11 +127,11 @@ public sealed class BackupTakerTests : IAsyncDisposable
     }).Violation);
 
     [Fact]
-    public async Task States_that_are_frozen_are_bounded_and_let_go_with_their_connection()
+    public async Task Frozen_states_are_bounded_and_released_with_their_connection()
     {
         await WriteAsync(await StartAsync(), 2);
 
-        // More one after the other than there may be at a time.
+        // Takes more backups in sequence than may run concurrently.
         for (int i = 0; i <= _cluster.Options(1).BackupsMax; i++)
         {
             await Taker($"{Folder}-{i}", new NodeId(1)).TakeAsync(Cancellation);
@@ -139,7 +139,7 @@ public sealed class BackupTakerTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Who_says_how_far_a_backup_goes_has_made_that_durable_also_when_there_is_nothing_new()
+    public async Task Continuing_a_backup_flushes_it_even_when_there_is_nothing_new()
     {
         await WriteAsync(await StartAsync(), 2);
         await Taker(Folder, new NodeId(1)).TakeAsync(Cancellation);
@@ -178,7 +178,7 @@ public sealed class BackupTakerTests : IAsyncDisposable
         return _cluster.Client();
     }
 
-    // A follower may hear of what was acknowledged with the next heartbeat only.
+    // A follower may not learn that an acknowledged write is committed until the next heartbeat.
     private static async Task<BackupSummary> UntilNewAsync(Func<Task<BackupSummary>> work, BackupSummary before)
     {
         BackupSummary after;

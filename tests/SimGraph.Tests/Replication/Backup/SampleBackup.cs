@@ -10,7 +10,7 @@ using SimGraph.Tests.Storage;
 namespace SimGraph.Tests.Replication.Backup;
 
 /// <summary>
-/// A backup in memory, of a state machine that has applied a session and some writes. It knows what the state was at each index.
+/// An in-memory backup of a state machine that has applied a session and some writes. It records the state's digest at each index.
 /// </summary>
 internal sealed class SampleBackup : IDisposable
 {
@@ -27,14 +27,13 @@ internal sealed class SampleBackup : IDisposable
 
     public BackupFolder Files => new(Disk, Folder);
 
-    /// <summary>The state's digest after an entry.</summary>
     public UInt128 DigestAt(ulong index) => _digests[index];
 
-    /// <summary>The last thing that each state answered to the session's request.</summary>
+    /// <summary>The encoded result of the entry at each index.</summary>
     public SortedDictionary<ulong, byte[]> Results { get; } = [];
 
-    /// <summary>Makes one: entries up to the base, then more behind it.</summary>
-    public static async Task<SampleBackup> CreateAsync(int before, int behind, long fileBytesMax = 400, int chunkBytes = 200)
+    /// <summary>Creates a backup with <paramref name="before"/> entries in its base, followed by <paramref name="after"/> more.</summary>
+    public static async Task<SampleBackup> CreateAsync(int before, int after, long fileBytesMax = 400, int chunkBytes = 200)
     {
         var sample = new SampleBackup();
         for (int i = 0; i < before; i++)
@@ -58,7 +57,7 @@ internal sealed class SampleBackup : IDisposable
             }
         }
 
-        for (int i = 0; i < behind; i++)
+        for (int i = 0; i < after; i++)
         {
             LogEntry entry = sample.Apply();
             await archive.AddAsync(
@@ -74,7 +73,7 @@ internal sealed class SampleBackup : IDisposable
 
     public void Dispose() => _machine.Dispose();
 
-    /// <summary>An entry that asks for the session's request once more.</summary>
+    /// <summary>Creates an entry that carries the given request of the session.</summary>
     public LogEntry Write(ulong index, ulong term, ulong request)
     {
         var command = new GraphCommand(new CreateNode(LabelSet.Of("L"), PropertyMap.Of(("request", PropertyValue.From((long)request)))));

@@ -8,14 +8,15 @@ using Xunit;
 namespace SimGraph.Tests.Replication.Fanout;
 
 /// <summary>
-/// Publisher, replica, health and forwarder are stopped at any moment, in order or not: each stop is bounded, leaves an empty ledger, and
-/// the rest goes on.
+/// Stops publishers, replicas, health monitors and forwarders at any moment and in any order. Each stop must finish in bounded time and
+/// leave an empty ledger, and the other components must keep running.
 /// </summary>
 public sealed class FanoutStopProperties
 {
-    // Each byte is one stop: its low bits say of which machine, its high bits how long after the one before. Arrays of bytes shrink well.
+    // Each byte encodes one stop: the low bits select the machine, and the high bits the delay since the previous stop. Byte arrays shrink
+    // well.
     [Property(MaxTest = 40)]
-    public void Whatever_is_stopped_whenever_nothing_outlives_it_and_all_come_to_the_same_state(ulong seed, byte[] stops)
+    public void Any_sequence_of_stops_leaks_nothing_and_all_replicas_converge(ulong seed, byte[] stops)
     {
         var script = new List<MachineFault>();
         TimeSpan at = TimeSpan.FromMilliseconds(5);

@@ -28,11 +28,11 @@ public sealed class FanoutWireTests
 
     [Theory]
     [MemberData(nameof(Samples))]
-    public void What_is_encoded_is_decoded_and_encoded_to_the_same_bytes(byte[] payload) => Assert.Equal(payload, Recode(payload));
+    public void Every_message_round_trips_to_the_same_bytes(byte[] payload) => Assert.Equal(payload, Recode(payload));
 
     [Theory]
     [MemberData(nameof(Samples))]
-    public void A_payload_that_is_cut_anywhere_is_refused_or_is_another_payload(byte[] payload)
+    public void A_truncated_payload_is_refused_or_is_another_valid_payload(byte[] payload)
     {
         for (int length = 0; length < payload.Length; length++)
         {
@@ -47,13 +47,13 @@ public sealed class FanoutWireTests
                 continue;
             }
 
-            // What ends with free bytes is whole wherever they end.
+            // A message that ends with a variable-length body is still valid if the body is truncated.
             Assert.Equal(cut, recoded);
         }
     }
 
     [Property(MaxTest = 2000)]
-    public void Whatever_arrives_is_decoded_to_itself_or_refused(byte kind, byte[] body)
+    public void Arbitrary_bytes_round_trip_or_are_refused(byte kind, byte[] body)
     {
         byte[] payload = [FanoutWriter.Version, (byte)(kind % 13), .. body];
         try
@@ -62,7 +62,7 @@ public sealed class FanoutWireTests
         }
         catch (ProtocolException)
         {
-            // The only way to fail.
+            // This is the only permitted failure.
         }
     }
 

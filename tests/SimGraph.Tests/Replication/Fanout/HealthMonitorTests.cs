@@ -8,7 +8,7 @@ public sealed class HealthMonitorTests
     private readonly HealthMonitor _monitor = new(new HealthOptions());
 
     [Fact]
-    public void A_fresh_replica_is_healthy_and_not_late_for_the_time_before_it()
+    public void A_new_replica_is_healthy_and_the_time_before_its_first_report_is_not_counted()
     {
         _monitor.Published(10, Seconds(0));
 
@@ -20,7 +20,7 @@ public sealed class HealthMonitorTests
     }
 
     [Fact]
-    public void A_replica_that_is_ahead_of_the_publisher_is_behind_by_nothing()
+    public void A_replica_that_is_ahead_of_the_publisher_has_no_lag()
     {
         _monitor.Published(10, Seconds(0));
 
@@ -34,17 +34,17 @@ public sealed class HealthMonitorTests
     [Theory]
     [InlineData(1000, ReplicaHealth.Healthy)]
     [InlineData(1001, ReplicaHealth.Degraded)]
-    public void A_replica_that_is_far_behind_is_degraded(int behind, ReplicaHealth expected)
+    public void A_replica_that_lags_by_many_entries_is_degraded(int lag, ReplicaHealth expected)
     {
         _monitor.Published(5000, Seconds(0));
 
-        Assert.Equal(expected, _monitor.Heard("r", 5000 - (ulong)behind, Seconds(1)).After.Health);
+        Assert.Equal(expected, _monitor.Heard("r", 5000 - (ulong)lag, Seconds(1)).After.Health);
     }
 
     [Theory]
     [InlineData(10, ReplicaHealth.Healthy)]
     [InlineData(11, ReplicaHealth.Degraded)]
-    public void A_replica_that_misses_one_entry_for_long_is_degraded(int seconds, ReplicaHealth expected)
+    public void A_replica_that_lacks_one_entry_for_too_long_is_degraded(int seconds, ReplicaHealth expected)
     {
         _monitor.Published(7, Seconds(0));
         _monitor.Published(8, Seconds(100));
@@ -74,7 +74,7 @@ public sealed class HealthMonitorTests
     }
 
     [Fact]
-    public void Only_so_many_replicas_are_remembered_and_the_one_that_was_silent_longest_goes()
+    public void The_replica_that_was_silent_longest_is_evicted_at_the_limit()
     {
         var monitor = new HealthMonitor(new HealthOptions { ReplicasMax = 2 });
         monitor.Heard("a", 1, Seconds(2));

@@ -11,14 +11,13 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication.Fanout;
 
-/// <summary>A read replica whose source is a member of another cluster.</summary>
 public sealed class OtherClusterTests
 {
     [Theory]
     [InlineData("other", false)]
     [InlineData("simgraph/other", false)]
     [InlineData("simgraph", true)]
-    public void Nothing_is_asked_of_a_member_that_publishes_another_cluster(string cluster, bool isAsked)
+    public void No_request_is_sent_to_a_member_that_publishes_another_cluster(string cluster, bool expectsRequest)
     {
         RunResult result = Worlds.Run(1, async (world, _) =>
         {
@@ -39,11 +38,11 @@ public sealed class OtherClusterTests
                 await serverPlatform.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
             }
 
-            using var patience = Deadline.After(serverPlatform.Clock, TimeSpan.FromSeconds(1), CancellationToken.None);
-            Exception? silence = await Record.ExceptionAsync(async () => await router.ReceiveAsync(patience.Token));
-            Assert.Equal(isAsked, silence is null);
-            Assert.Equal(isAsked ? 9ul : 0, replica.Status.Known);
-            Assert.Equal(!isAsked, replica.Status.Obstacle?.Contains($"'{cluster}'", StringComparison.Ordinal) ?? false);
+            using var deadline = Deadline.After(serverPlatform.Clock, TimeSpan.FromSeconds(1), CancellationToken.None);
+            Exception? silence = await Record.ExceptionAsync(async () => await router.ReceiveAsync(deadline.Token));
+            Assert.Equal(expectsRequest, silence is null);
+            Assert.Equal(expectsRequest ? 9ul : 0, replica.Status.Known);
+            Assert.Equal(!expectsRequest, replica.Status.Obstacle?.Contains($"'{cluster}'", StringComparison.Ordinal) ?? false);
             await replica.StopAsync();
             await client.StopAsync(Worlds.StopLimit);
         });

@@ -16,7 +16,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Replication.Fanout;
 
-/// <summary>Members that publish, in virtual time.</summary>
 public sealed class PublisherFaultTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -36,7 +35,7 @@ public sealed class PublisherFaultTests
             var other = new GraphClient(platform, cluster.Client());
             await forwarder.WriteAsync(Create, None);
 
-            // The leader applies the write. The follower hears nothing of it, and asks again when the session is evicted.
+            // The leader applies the write. The follower gets no response, and retries after the session has been evicted.
             world.Network.Partition(leader, follower, PartitionDirection.FirstToSecond);
             Task<GraphOutcome> write = forwarder.WriteAsync(Create, None);
             await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(200), None);
@@ -75,7 +74,7 @@ public sealed class PublisherFaultTests
         });
     }
 
-    private static void Run(FixedCluster cluster, Func<World, List<(Machine Machine, ReplicaNode Node)>, IPlatform, Task> story)
+    private static void Run(FixedCluster cluster, Func<World, List<(Machine Machine, ReplicaNode Node)>, IPlatform, Task> test)
     {
         RunResult result = Worlds.Run(1, async (world, harness) =>
         {
@@ -98,7 +97,7 @@ public sealed class PublisherFaultTests
             }
 
             await harness.Clock.DelayAsync(Settle, None);
-            await world.AddMachine("user", new MachineOptions()).Boot((platform, _) => story(world, members, platform)).Exited;
+            await world.AddMachine("user", new MachineOptions()).Boot((platform, _) => test(world, members, platform)).Exited;
             foreach ((Machine machine, _) in members)
             {
                 await machine.StopAsync(Worlds.StopLimit);

@@ -1,5 +1,4 @@
-// A read replica against a publisher that the test plays itself, in simulation: what it applies, what it passes over, and what it must
-// not.
+// Runs a read replica in simulation against a publisher that the test scripts, to check which entries the replica applies and skips.
 
 using System.Text;
 using SimGraph.Replication.Fanout.Following;
@@ -33,22 +32,22 @@ public sealed class ReadReplicaTests
     });
 
     [Fact]
-    public void A_hole_is_asked_for_and_what_came_behind_it_is_kept() => Run(async scene =>
+    public void A_gap_is_requested_and_the_entries_after_it_are_kept() => Run(async scene =>
     {
         await scene.PublishAsync(Entry(1), Entry(4), Entry(3));
         await scene.SettleAsync();
         Assert.Equal(1ul, scene.Replica.Status.Applied.Index);
 
-        CatchUpRequest asked = await scene.ReceiveCatchUpAsync();
-        Assert.Equal(2ul, asked.FromIndex);
-        await scene.AnswerAsync(new EntriesMessage(asked.Request, [new LogEntry(2, 1, LogEntryKind.NoOperation, default)]).Encode());
+        CatchUpRequest request = await scene.ReceiveCatchUpAsync();
+        Assert.Equal(2ul, request.FromIndex);
+        await scene.AnswerAsync(new EntriesMessage(request.Request, [new LogEntry(2, 1, LogEntryKind.NoOperation, default)]).Encode());
         await scene.SettleAsync();
 
         Assert.Equal(4ul, scene.Replica.Status.Applied.Index);
     });
 
     [Fact]
-    public void An_answer_that_comes_late_counts_and_the_next_one_may_be_smaller() => Run(async scene =>
+    public void A_late_answer_is_applied_and_retries_request_fewer_bytes() => Run(async scene =>
     {
         await scene.PublishAsync(Entry(9));
         CatchUpRequest first = await scene.ReceiveCatchUpAsync();
@@ -59,23 +58,23 @@ public sealed class ReadReplicaTests
         await scene.SettleAsync();
         Assert.Equal(1ul, scene.Replica.Status.Applied.Index);
 
-        // At once: the link is not slow any more.
+        // This answer arrives promptly, so the replica raises its request size again.
         await scene.AnswerAsync(new EntriesMessage(third.Request, [new LogEntry(2, 1, LogEntryKind.NoOperation, default)]).Encode());
         CatchUpRequest next = await scene.ReceiveCatchUpAsync();
         Assert.Equal((3ul, second.BytesMax), (next.FromIndex, next.BytesMax));
     });
 
     [Fact]
-    public void An_entry_of_an_unknown_kind_is_never_taken_for_applied() => Run(async scene =>
+    public void An_entry_of_an_unknown_kind_never_counts_as_applied() => Run(async scene =>
     {
         await scene.PublishAsync(Entry(1), new EntryMessage(1, new LogEntry(2, 1, (LogEntryKind)200, default)).Encode(), Entry(3));
         await scene.SettleAsync();
 
         Assert.Equal(1ul, scene.Replica.Status.Applied.Index);
         Assert.Equal(1, scene.Replica.Status.Malformed);
-        CatchUpRequest asked = await scene.ReceiveCatchUpAsync();
-        Assert.Equal(2ul, asked.FromIndex);
-        await scene.AnswerAsync(new EntriesMessage(asked.Request, [new LogEntry(2, 1, (LogEntryKind)200, default)]).Encode());
+        CatchUpRequest request = await scene.ReceiveCatchUpAsync();
+        Assert.Equal(2ul, request.FromIndex);
+        await scene.AnswerAsync(new EntriesMessage(request.Request, [new LogEntry(2, 1, (LogEntryKind)200, default)]).Encode());
         await scene.SettleAsync();
 
         Assert.Equal(1ul, scene.Replica.Status.Applied.Index);
@@ -83,7 +82,7 @@ public sealed class ReadReplicaTests
     });
 
     [Fact]
-    public void What_is_malformed_is_counted_and_changes_nothing() => Run(async scene =>
+    public void Malformed_messages_are_counted_and_change_nothing() => Run(async scene =>
     {
         await scene.PublishAsync(Entry(1), [], [1], [9, 1, 2], [1, 250], new byte[5000], new CatchUpRequest(1, 1, 0).Encode());
         await scene.Publisher.SendAsync(new Message("simgraph/other"u8.ToArray(), Entry(2)), CancellationToken.None);
@@ -96,7 +95,7 @@ public sealed class ReadReplicaTests
     });
 
     [Fact]
-    public void An_entry_of_an_older_term_behind_a_newer_one_is_refused() => Run(async scene =>
+    public void An_entry_of_an_older_term_after_a_newer_one_is_refused() => Run(async scene =>
     {
         await scene.PublishAsync(Entry(1, term: 5), Entry(2, term: 4));
         await scene.SettleAsync();
@@ -106,7 +105,7 @@ public sealed class ReadReplicaTests
     });
 
     [Fact]
-    public void A_silent_publisher_is_left_once_in_each_limit_and_not_more_often() => Run(async scene =>
+    public void A_replica_switches_from_a_silent_publisher_only_once_per_timeout() => Run(async scene =>
     {
         Assert.Equal(0, scene.Replica.Status.SourceChanges);
         await scene.Publisher.DisposeAsync();
@@ -117,7 +116,7 @@ public sealed class ReadReplicaTests
     });
 
     [Fact]
-    public void The_state_is_flushed_after_so_many_entries() => Run(async scene =>
+    public void The_state_is_flushed_after_the_configured_number_of_entries() => Run(async scene =>
     {
         await scene.PublishAsync([.. Enumerable.Range(1, FlushEntries - 1).Select(static index => Entry((ulong)index))]);
         await scene.SettleAsync();
@@ -183,14 +182,14 @@ public sealed class ReadReplicaTests
 
         public async Task<ReportMessage> ReceiveReportAsync()
         {
-            // Those that were sent before now.
-            using var patience = Deadline.After(Platform.Clock, TimeSpan.FromSeconds(3), CancellationToken.None);
+            // Drains the queued reports and returns the last one.
+            using var deadline = Deadline.After(Platform.Clock, TimeSpan.FromSeconds(3), CancellationToken.None);
             ReportMessage last = default;
             try
             {
                 while (true)
                 {
-                    last = ReportMessage.Decode((await ReceiveAsync(FanoutKind.Report, patience.Token)).Span);
+                    last = ReportMessage.Decode((await ReceiveAsync(FanoutKind.Report, deadline.Token)).Span);
                 }
             }
             catch (OperationCanceledException)

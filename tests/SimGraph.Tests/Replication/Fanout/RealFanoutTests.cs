@@ -1,5 +1,5 @@
-// The fan-out over real sockets: TCP between members, NetMQ to the replica and the forwarder, real files. The history is one, so the
-// digests must be equal.
+// Runs the fan-out with real sockets and files: TCP between members, and NetMQ to the replica and the forwarder. All share one history, so
+// the digests must be equal.
 
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -25,7 +25,7 @@ public sealed class RealFanoutTests
     private const int Writes = 60;
 
     [Fact]
-    public async Task A_replica_over_zeromq_comes_to_the_digest_of_the_members_over_tcp()
+    public async Task A_replica_over_zeromq_reaches_the_same_digest_as_the_members_over_tcp()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         await using var cluster = new LoopbackCluster(3);
@@ -67,7 +67,7 @@ public sealed class RealFanoutTests
                 (await (i % 2 == 0 ? forwarder.WriteAsync(command, cancellation) : direct.WriteAsync(command, cancellation))).IsApplied);
         }
 
-        // It joins late: by now the log is cut, and it must be sent the whole state.
+        // The replica joins after the log has been compacted, so it must receive the complete state.
         var followed = new Digests();
         var replica = new ReadReplica(
             outside,

@@ -11,8 +11,8 @@ namespace SimGraph.Tests.Replication.Fanout;
 public sealed class SlowLinkTests
 {
     /// <summary>
-    /// What the replica misses takes longer to arrive than it waits for an answer: found by the scenario, and shrunk from 22 faults to
-    /// this one.
+    /// The missing entries take longer to arrive than the replica waits for an answer. The fan-out scenario found this case, and it was
+    /// shrunk from 22 faults to one.
     /// </summary>
     [Fact]
     public void A_replica_catches_up_over_a_link_that_cannot_carry_the_largest_answer_in_time()
