@@ -168,7 +168,7 @@ public sealed partial class WriteAheadLogDamageTests
     [Theory]
     [InlineData(0, true)]
     [InlineData(7, false)]
-    public async Task Trailing_zeros_in_a_sealed_segment_are_accepted_as_a_lost_truncation_but_other_bytes_are_not(byte lastByte, bool opens)
+    public async Task A_sealed_segment_may_end_in_zeros_left_by_a_lost_truncation_but_not_in_other_bytes(byte lastByte, bool opens)
     {
         var disk = new MemoryDisk();
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk, LogSample.SmallSegmentsOf(zeros: true)))

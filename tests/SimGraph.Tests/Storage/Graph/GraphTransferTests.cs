@@ -119,7 +119,7 @@ public sealed class GraphTransferTests
     }
 
     [Fact]
-    public void A_damaged_export_is_refused_or_imports_a_consistent_graph() => GraphChoices.CheckAsync(tests: 50, sizeMax: 10, async choices =>
+    public void A_damaged_export_is_refused_or_imports_cleanly() => GraphChoices.CheckAsync(tests: 50, sizeMax: 10, async choices =>
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync();
         await GraphFormatTests.FillAsync(store);

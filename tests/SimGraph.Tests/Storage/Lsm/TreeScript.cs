@@ -62,79 +62,79 @@ internal sealed class TreeScript(Func<bool, IPlatform> restart, LsmOptions optio
 
     private static string KeyOf(int number) => number % 7 == 0 ? $"k{number / 10:D2}" : $"k{number / 10:D2}{(char)('a' + (number % 10))}";
 
-    private async Task StepAsync(int action, int amount)
+    private async Task StepAsync(int action, int size)
     {
         switch (action)
         {
             case 0:
             case 1:
-                await Lab.ApplyAsync([.. Enumerable.Range(0, 1 + amount).Select(i => Put((amount * 37) + (i * (action + 1)) + _putCount))]);
+                await Lab.ApplyAsync([.. Enumerable.Range(0, 1 + size).Select(i => Put((size * 37) + (i * (action + 1)) + _putCount))]);
                 break;
             case 2:
-                await Lab.ApplyAsync(Put(amount * 11));
+                await Lab.ApplyAsync(Put(size * 11));
                 break;
             case 3:
-                await Lab.DeleteAsync(KeyOf((amount * 11) + (_putCount % 5)));
+                await Lab.DeleteAsync(KeyOf((size * 11) + (_putCount % 5)));
                 break;
             case 4:
-                await Lab.DeleteRangeAsync(KeyOf(amount * 10), KeyOf((amount * 10) + 15 + (_putCount % 20)));
+                await Lab.DeleteRangeAsync(KeyOf(size * 10), KeyOf((size * 10) + 15 + (_putCount % 20)));
                 break;
             case 5:
                 await Lab.ApplyAsync(
-                    Put(amount * 10), Put((amount * 10) + 3), new TreeChange(KeyOf(amount * 10), null, KeyOf((amount * 10) + 20)),
-                    Put((amount * 10) + 3),
-                    new TreeChange(KeyOf((amount * 10) + 40)), Put((amount * 10) + 40));
+                    Put(size * 10), Put((size * 10) + 3), new TreeChange(KeyOf(size * 10), null, KeyOf((size * 10) + 20)),
+                    Put((size * 10) + 3),
+                    new TreeChange(KeyOf((size * 10) + 40)), Put((size * 10) + 40));
                 break;
             case 6:
                 await Lab.Tree.FlushAsync(None);
                 Assert.Equal(Lab.Model.LastSequence, Lab.Tree.DurableSequence);
                 break;
             case 7:
-                await Lab.Tree.CompactAsync(amount < 8 ? LsmRange.All : TreeLab.RangeOf(KeyOf(amount * 9), KeyOf((amount * 9) + 30)), None);
+                await Lab.Tree.CompactAsync(size < 8 ? LsmRange.All : TreeLab.RangeOf(KeyOf(size * 9), KeyOf((size * 9) + 30)), None);
                 break;
             case 8:
                 _snapshots.Add((Lab.Tree.TakeSnapshot(), Lab.Model.Now));
                 break;
             case 9 when _snapshots.Count > 0:
-                _snapshots[amount % _snapshots.Count].Snapshot.Dispose();
-                _snapshots.RemoveAt(amount % _snapshots.Count);
+                _snapshots[size % _snapshots.Count].Snapshot.Dispose();
+                _snapshots.RemoveAt(size % _snapshots.Count);
                 break;
             case 10 when _cursors.Count < 4:
-                await OpenCursorAsync(amount);
+                await OpenCursorAsync(size);
                 break;
             case 11 when _cursors.Count > 0:
-                await _cursors[amount % _cursors.Count].MoveAsync(amount);
+                await _cursors[size % _cursors.Count].MoveAsync(size);
                 break;
             case 12:
-                string start = KeyOf(amount * 8);
-                await Lab.AssertScansAsync(Lab.Model.Now, null, start, amount % 2 == 0 ? null : KeyOf((amount * 8) + 20));
+                string start = KeyOf(size * 8);
+                await Lab.AssertScansAsync(Lab.Model.Now, null, start, size % 2 == 0 ? null : KeyOf((size * 8) + 20));
                 break;
             case 13:
-                await ReopenAsync(powerLoss: amount < 8);
+                await ReopenAsync(powerLoss: size < 8);
                 break;
             case 14 when _snapshots.Count > 0:
-                (LsmSnapshot snapshot, ImmutableSortedDictionary<string, string> state) = _snapshots[amount % _snapshots.Count];
+                (LsmSnapshot snapshot, ImmutableSortedDictionary<string, string> state) = _snapshots[size % _snapshots.Count];
                 await Lab.AssertEqualsModelAsync(snapshot, state);
                 break;
             default:
-                await Lab.ApplyAsync(new TreeChange(KeyOf(amount * 13), new string('x', 20 * amount)));
+                await Lab.ApplyAsync(new TreeChange(KeyOf(size * 13), new string('x', 20 * size)));
                 break;
         }
     }
 
-    private async Task OpenCursorAsync(int amount)
+    private async Task OpenCursorAsync(int size)
     {
-        string? start = amount % 3 == 0 ? null : KeyOf(amount * 4);
-        string? end = amount % 2 == 0 ? null : KeyOf((amount * 4) + 70);
-        (LsmSnapshot Snapshot, ImmutableSortedDictionary<string, string> State)? at = _snapshots.Count > 0 && amount % 4 == 0 ? _snapshots[0]
+        string? start = size % 3 == 0 ? null : KeyOf(size * 4);
+        string? end = size % 2 == 0 ? null : KeyOf((size * 4) + 70);
+        (LsmSnapshot Snapshot, ImmutableSortedDictionary<string, string> State)? at = _snapshots.Count > 0 && size % 4 == 0 ? _snapshots[0]
             : null;
         LsmCursor cursor = Lab.Tree.OpenCursor(TreeLab.RangeOf(start, end), at?.Snapshot);
         var open = new OpenCursor(cursor, TreeModel.In(at?.State ?? Lab.Model.Now, start, end));
         _cursors.Add(open);
-        if (amount > 5)
+        if (size > 5)
         {
             // Other cursors are first positioned by a later step, when the files may have changed.
-            await open.MoveAsync(amount);
+            await open.MoveAsync(size);
         }
     }
 

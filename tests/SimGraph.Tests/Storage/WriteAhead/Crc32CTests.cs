@@ -9,7 +9,7 @@ public sealed class Crc32CTests
     private const uint ReversedPolynomial = 0x82F6_3B78;
 
     [Fact]
-    public void The_checksum_matches_the_Castagnoli_check_value() => Assert.Equal(0xE306_9283u, Crc32C.Compute(Encoding.ASCII.GetBytes("123456789")));
+    public void The_Castagnoli_check_value_matches() => Assert.Equal(0xE306_9283u, Crc32C.Compute(Encoding.ASCII.GetBytes("123456789")));
 
     [Fact]
     public void The_checksum_equals_the_bit_by_bit_definition_for_any_length_and_seed()
