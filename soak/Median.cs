@@ -1,9 +1,8 @@
 namespace SimGraph.Soak;
 
-/// <summary>The middle of some values; between two that are in the middle, half way.</summary>
 internal static class Median
 {
-    /// <param name="values">At least one.</param>
+    /// <param name="values">At least one value.</param>
     public static double Of(IEnumerable<double> values)
     {
         double[] ordered = [.. values.Order()];

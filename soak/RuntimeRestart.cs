@@ -1,15 +1,15 @@
-// The process replaces itself once, before it has done anything: same process id, same streams, same arguments.
+// The process replaces itself once, at startup, and keeps its process id, streams and arguments.
 
 using System.Collections;
 using System.Runtime.InteropServices;
 
 namespace SimGraph.Soak;
 
-/// <summary>Gives commands the runtime settings that a project file cannot give to each of them.</summary>
+/// <summary>Applies per-command runtime settings, which a project file cannot express.</summary>
 internal static partial class RuntimeRestart
 {
     /// <summary>
-    /// Starts the process anew with the settings of its command. Returns where they are set already, are not needed, or cannot be given.
+    /// Restarts the process with the settings of its command. Returns only if they are already set, are not needed, or cannot be applied.
     /// </summary>
     public static void IfUseful(string[] args)
     {

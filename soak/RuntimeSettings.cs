@@ -1,21 +1,21 @@
-// Some settings of the runtime suit one command and not another, and only the environment can set them.
+// Some runtime settings suit only some commands, and can be set only through the environment.
 //
-// - Campaigns: the size of the youngest generation decides how often everything that lives in a simulated world is copied.
-// - A single run: most of its time is the compilation of methods that are called a few times. Quick code takes 1.9 instead of 4.9 CPU
+// - Campaigns: the size of generation 0 determines how often the live objects of a simulated world are copied.
+// - A single run: most of its time goes into compiling methods that are called a few times. Quick JIT takes 1.9 instead of 4.9 CPU
 //   seconds.
-// - Long campaigns: only code that starts as quick code is profiled and then optimized for what it does, which pays after some minutes.
+// - Long campaigns: profile-guided optimization, which pays off after a few minutes, applies only to code that starts with quick JIT.
 
 using SimGraph.Soak.Commands;
 
 namespace SimGraph.Soak;
 
-/// <summary>Chooses the environment variables of the runtime for a command. Those that the user has set stay as they are.</summary>
+/// <summary>Chooses the runtime's environment variables for a command. Variables that the user has set are kept.</summary>
 internal static class RuntimeSettings
 {
     private const long LongCampaignSeeds = 10_000;
     private static readonly TimeSpan LongCampaign = TimeSpan.FromMinutes(10);
 
-    /// <summary>128 MiB, in hexadecimal as the runtime reads it: the garbage of some six runs of a cluster.</summary>
+    /// <summary>128 MiB (the runtime expects hexadecimal): the garbage of about six cluster runs.</summary>
     private static readonly KeyValuePair<string, string?> LargeYoungestGeneration = new("DOTNET_GCgen0size", "0x8000000");
 
     private static readonly KeyValuePair<string, string?> QuickCode = new("DOTNET_TC_QuickJit", "1");
@@ -31,7 +31,7 @@ internal static class RuntimeSettings
     public static KeyValuePair<string, string?>[] OfCampaign(TimeSpan time) =>
         time >= LongCampaign ? Unset(LargeYoungestGeneration, QuickCode) : Unset(LargeYoungestGeneration);
 
-    // The real parser takes longer to start than the whole process. A form that is missed here only costs speed.
+    // The real parser takes longer to start than the process itself. Missing an argument form here only costs speed.
     private static TimeSpan ExpectedTime(string[] args)
     {
         string ValueOf(string option) => args.SkipWhile(word => word != option).Skip(1).FirstOrDefault(string.Empty);

@@ -1,5 +1,5 @@
-// The command line: what a person or a CI job meets first. Parsing is System.CommandLine's; errors of use are one line on standard error
-// and exit code 1, whatever they come from, and an exception that nobody expects is a failure of the harness, exit code 7.
+// System.CommandLine parses the arguments. Every usage error becomes one line on standard error and exit code 1. An unexpected exception is
+// a harness failure, with exit code 7.
 
 using System.CommandLine;
 using System.CommandLine.Parsing;
@@ -15,7 +15,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
 {
     public int Run(string[] args) => Invoke(Build, args, terminal);
 
-    /// <summary>Parses and runs a command line, and turns what goes wrong into messages and exit codes.</summary>
+    /// <summary>Parses and runs a command line, and turns errors into messages and exit codes.</summary>
     internal static int Invoke(Func<RootCommand> build, string[] args, Terminal terminal)
     {
         try
@@ -45,7 +45,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
             terminal.Error.WriteLine("simgraph: interrupted");
             return ExitCodes.Interrupted;
         }
-#pragma warning disable CA1031 // The last line: the exit code says that the harness failed, and the trace says where.
+#pragma warning disable CA1031 // Last resort: report a harness failure with its stack trace.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
@@ -99,7 +99,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
 
     private static string BestOf(IReadOnlyList<ParseError> errors)
     {
-        // A word that nobody knows explains the errors that follow from it.
+        // An unrecognized argument usually causes the other errors.
         ParseError best = errors.FirstOrDefault(error => error.Message.StartsWith("Unrecognized", StringComparison.Ordinal)) ?? errors[0];
         string message = best.Message.TrimEnd('.');
         return message.Length > 1 && char.IsUpper(message[0]) && char.IsLower(message[1])

@@ -2,10 +2,10 @@ using Spectre.Console;
 
 namespace SimGraph.Soak;
 
-/// <summary>Where a command writes to, and how it learns that it shall end.</summary>
+/// <summary>The output streams of a command, and its interrupt token.</summary>
 internal sealed record Terminal
 {
-    /// <summary>Tables need some width, also in a file.</summary>
+    /// <summary>Tables need a width even when the output is redirected.</summary>
     private const int RedirectedWidth = 100;
 
     /// <summary>Standard output. Lines that are copied or searched are written here, so that nothing wraps them.</summary>
@@ -36,7 +36,7 @@ internal sealed record Terminal
             ColorSystem = isInteractive ? ColorSystemSupport.Detect : ColorSystemSupport.NoColors,
             Interactive = isInteractive ? InteractionSupport.Detect : InteractionSupport.No,
 
-            // On the machines of some CI services these turn escape sequences on again, also for a file.
+            // On some CI services, the default enrichers turn escape sequences back on, even for a file.
             Enrichment = new ProfileEnrichment { UseDefaultEnrichers = isInteractive },
         });
         if (!isInteractive)

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>A campaign on a thread of its own, while the main thread shows how it goes.</summary>
+/// <summary>Runs a campaign on its own thread while the main thread shows the progress.</summary>
 internal sealed class BackgroundCampaign
 {
     private readonly Explorer _explorer;
@@ -20,7 +20,7 @@ internal sealed class BackgroundCampaign
 
     public CampaignProgress Progress => _explorer.Progress;
 
-    /// <summary>What it did; once <see cref="Wait"/> has said that it is over.</summary>
+    /// <summary>Blocks until the campaign has ended, and rethrows its exception, if any.</summary>
     public CampaignReport Report
     {
         get
@@ -31,7 +31,6 @@ internal sealed class BackgroundCampaign
         }
     }
 
-    /// <summary>Waits for its end, but not longer than this; true when it is over.</summary>
     public bool Wait(TimeSpan limit) => _thread.Join(limit);
 
     private void Run(CancellationToken cancellation)
@@ -40,7 +39,7 @@ internal sealed class BackgroundCampaign
         {
             _report = _explorer.Run(cancellation);
         }
-#pragma warning disable CA1031 // Thrown again on the thread that asks for the report.
+#pragma warning disable CA1031 // Rethrown on the thread that reads the report.
         catch (Exception exception)
 #pragma warning restore CA1031
         {

@@ -5,14 +5,14 @@ namespace SimGraph.Soak.Commands;
 /// <summary>Options of the benchmarks in which contenders take turns on a real disk.</summary>
 internal static class BenchArguments
 {
-    private const int RoundsMost = 1000;
+    private const int RoundsMax = 1000;
 
     public static Option<int> Rounds(string description, int standard) => new("--rounds")
     {
         Description = description,
         HelpName = "N",
         DefaultValueFactory = _ => standard,
-        CustomParser = static result => Parsing.Number(result, "--rounds", 1, RoundsMost),
+        CustomParser = static result => Parsing.Number(result, "--rounds", 1, RoundsMax),
     };
 
     public static Option<TimeSpan> Slice(TimeSpan standard) => new("--slice")
@@ -25,7 +25,7 @@ internal static class BenchArguments
 
     public static Option<string> Folder() => new("--folder")
     {
-        Description = "Where the files go: on the disk that is to be measured. A folder below it is made, and deleted at the end.",
+        Description = "A folder on the disk to measure. The files go into a subfolder, which is deleted at the end.",
         HelpName = "DIR",
         DefaultValueFactory = static _ => "artifacts",
     };

@@ -6,16 +6,16 @@ using SimGraph.Soak.Tools.Bench;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph bench</c>: how fast the simulator and the storage engine are, with the targets beside the numbers.</summary>
+/// <summary><c>simgraph bench</c>: measures the simulator and the storage engine, and compares the results with their targets.</summary>
 internal static class BenchCommand
 {
-    private const int CrashesMost = 1_000_000;
+    private const int CrashesMax = 1_000_000;
 
     public static Command Create(IClusterBench? clusterBench, Terminal terminal)
     {
         var kernel = new Command(
             "kernel",
-            "Scheduler steps a second, bytes a step, memory, and two workloads beside Coyote's engine. Takes about a minute; use a "
+            "Scheduler steps per second, bytes per step, memory, and a comparison with Coyote's engine. Takes about a minute; use a "
                 + "Release build.");
         kernel.SetAction(_ => RunKernel(terminal));
         var cluster = new Command(
@@ -24,7 +24,7 @@ internal static class BenchCommand
         cluster.SetAction(_ => RunCluster(
             clusterBench ?? throw new UsageException("bench cluster: this build has no cluster to measure"), terminal));
         var storage = new Command(
-            "storage", "Our log and our stores on this machine's disk, beside what the disk itself can do. Takes about a minute; use a "
+            "storage", "The log and the stores on this machine's disk, compared with the raw disk. Takes about a minute; use a "
                 + "Release build.");
         return new Command("bench", "Measures how fast the simulator is, the storage engine, and how long a failover takes.")
         {
@@ -44,7 +44,7 @@ internal static class BenchCommand
             Description = "Crashes of leaders for each row.",
             HelpName = "N",
             DefaultValueFactory = static _ => 2000,
-            CustomParser = static result => Parsing.Number(result, "--crashes", 1, CrashesMost),
+            CustomParser = static result => Parsing.Number(result, "--crashes", 1, CrashesMax),
         };
         var failover = new Command(
             "failover", "How long clients wait in virtual time when a leader goes down, with the histogram.") { crashes };

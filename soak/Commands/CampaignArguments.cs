@@ -2,14 +2,14 @@ using System.CommandLine;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Options of the commands that explore seeds: the same words for the same things.</summary>
+/// <summary>Options shared by the commands that explore seeds.</summary>
 internal static class CampaignArguments
 {
     public static Option<TimeSpan?> Time() => Parsing.DurationOption(
-        "--time", "For how long new runs begin, such as 30s, 5m, 2h. Default 30s, or no limit when --seeds is given.");
+        "--time", "How long to start new runs, such as 30s, 5m, 2h. Default 30s, or no limit when --seeds is given.");
 
     public static Option<TimeSpan?> CpuTime() => Parsing.DurationOption(
-        "--cpu-time", "The same, in processor time of all cores together: fair on a machine that is busy with other things.");
+        "--cpu-time", "Like --time, but in processor time of all cores together, which is fair on a busy machine.");
 
     public static Option<long?> Seeds(string description) => new("--seeds")
     {

@@ -26,8 +26,8 @@ internal sealed class CampaignOptions
         HelpName = "FILE",
     };
 
-    /// <param name="command">Gets the options.</param>
-    /// <param name="measuresCpuTime">Whether the runs are in this process, so that their processor time is known.</param>
+    /// <param name="command">The command to add the options to.</param>
+    /// <param name="measuresCpuTime">Whether the runs execute in this process, so that their processor time is known.</param>
     public void AddTo(Command command, bool measuresCpuTime = true)
     {
         foreach (Option option in (Option[])[_time, _cpuTime, _seeds, _from, _jobs, _keepGoing, _artifacts, _summary])

@@ -4,7 +4,7 @@ using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Looks for the cause of one failure and says what it found.</summary>
+/// <summary>Searches for the cause of one failure and prints the findings.</summary>
 internal sealed class Cause(FailingTarget target, CauseOptions options, Terminal terminal)
 {
     public int Run()
@@ -15,7 +15,7 @@ internal sealed class Cause(FailingTarget target, CauseOptions options, Terminal
                 + $"{options.Courses} variants at each choice, {options.Jobs} at a time"));
         CauseView.Write(Search(), terminal);
 
-        // What it had when it was interrupted is not lost.
+        // An interrupted search still prints its partial result.
         return terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted : ExitCodes.Held;
     }
 

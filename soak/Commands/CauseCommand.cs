@@ -6,7 +6,7 @@ using SimGraph.Simulation.Exploration.Causes;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph cause</c>: what a failure needs, and which choice decided it.</summary>
+/// <summary><c>simgraph cause</c>: finds the faults that a failure needs, and the choice that decided it.</summary>
 internal static class CauseCommand
 {
     public const string Name = "cause";
@@ -28,7 +28,7 @@ internal static class CauseCommand
         var target = new Argument<string>("SEED|FILE") { Description = "A seed, or a recorded run." };
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
-        Option<TimeSpan> time = Parsing.TimeOption(TimeSpan.FromSeconds(60), "For how long at most, such as 30s or 5m.");
+        Option<TimeSpan> time = Parsing.TimeOption(TimeSpan.FromSeconds(60), "Time limit, such as 30s or 5m.");
         Option<int?> jobs = CampaignArguments.Jobs();
         var courses = new Option<int>("--courses")
         {

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph check</c>: judges histories that were recorded elsewhere, or by <c>repro --history</c>.</summary>
+/// <summary><c>simgraph check</c>: checks histories that were recorded elsewhere, or by <c>repro --history</c>.</summary>
 internal static class CheckCommand
 {
     public const string Name = "check";
@@ -53,7 +53,7 @@ internal static class CheckCommand
         };
         var picture = new Option<string?>("--picture")
         {
-            Description = "Write a page that shows why the first one that is not linearizable is not.",
+            Description = "Write a page that explains the first history that is not linearizable.",
             HelpName = "FILE.html",
         };
         var command = new Command(Name, Description) { files, model, limit, memory, picture };

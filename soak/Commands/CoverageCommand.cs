@@ -5,7 +5,7 @@ using SimGraph.Soak.Tools.Mutants.Generic;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph coverage</c>: the code of the database that no run executes.</summary>
+/// <summary><c>simgraph coverage</c>: reports the database code that no run executes.</summary>
 internal static class CoverageCommand
 {
     public const string Name = "coverage";

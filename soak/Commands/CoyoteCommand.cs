@@ -4,7 +4,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph coyote</c>: whole runs whose choices Coyote's engine makes.</summary>
+/// <summary><c>simgraph coyote</c>: runs scenarios with every choice made by Coyote's engine.</summary>
 internal static class CoyoteCommand
 {
     public const string Name = "coyote";
@@ -22,7 +22,7 @@ internal static class CoyoteCommand
         new("simgraph coyote --runs 1000", "elections, replication and shutdowns under Coyote's random choices"),
         new(
             "simgraph coyote --strategy q-learning --scenario mailboxes",
-            "choices that Coyote learns to make differently in states that it knows"),
+            "Coyote learns to vary its choices in states that it has already seen"),
         new("simgraph repro artifacts/cluster-swarm-7-coyote.trace --scenario cluster", "replay Coyote's own trace"),
     ];
 

@@ -9,7 +9,7 @@ using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Runs a scenario by Coyote's engine and keeps what it says of a failure.</summary>
+/// <summary>Runs a scenario under Coyote's engine, and saves the recording, trace and report of a failure.</summary>
 internal sealed class CoyoteRun(IScenario scenario, string profile, CoyoteOptions options, Terminal terminal)
 {
     public const string TraceEnding = ".trace";
@@ -51,9 +51,9 @@ internal sealed class CoyoteRun(IScenario scenario, string profile, CoyoteOption
             Variant = CoyoteStrategies.MarkOf(options.Strategy),
         };
         string path = artifact.Save(artifactFolder);
-        string beside = Path.ChangeExtension(path, null);
-        File.WriteAllText(beside + TraceEnding, finding.Trace);
-        File.WriteAllText(beside + ReportEnding, $"{finding.Report}\n\n{finding.Statistics}\n");
+        string basePath = Path.ChangeExtension(path, null);
+        File.WriteAllText(basePath + TraceEnding, finding.Trace);
+        File.WriteAllText(basePath + ReportEnding, $"{finding.Report}\n\n{finding.Statistics}\n");
         terminal.Out.WriteLine();
         ViolationView.WriteHead(violation, terminal);
         ViolationView.Line(
@@ -64,8 +64,8 @@ internal sealed class CoyoteRun(IScenario scenario, string profile, CoyoteOption
         ViolationView.Line(terminal, "reproduce", ReproduceCommand.For(path, scenario));
         ViolationView.Line(
             terminal, "by Coyote",
-            $"{ReproduceCommand.For(beside + TraceEnding, scenario)} --scenario {scenario.Name} --profile {profile}");
-        ViolationView.Line(terminal, "report", beside + ReportEnding);
+            $"{ReproduceCommand.For(basePath + TraceEnding, scenario)} --scenario {scenario.Name} --profile {profile}");
+        ViolationView.Line(terminal, "report", basePath + ReportEnding);
         return (int)violation.Class;
     }
 

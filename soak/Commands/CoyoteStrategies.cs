@@ -2,7 +2,7 @@ using SimGraph.Properties.Coyote;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Names of Coyote's strategies on the command line; they are part of the names of its traces.</summary>
+/// <summary>Command-line names of Coyote's strategies. They also appear in the file names of traces.</summary>
 internal static class CoyoteStrategies
 {
     private const string QLearning = "q-learning";
@@ -14,10 +14,9 @@ internal static class CoyoteStrategies
         : name == QLearning ? CoyoteStrategy.QLearning
         : throw new UsageException($"--strategy: there is no '{name}'; there are: {string.Join(", ", Names)}");
 
-    /// <summary>What marks the files of a failed run.</summary>
+    /// <summary>The tag in the file names of a failed run.</summary>
     public static string MarkOf(CoyoteStrategy strategy) => strategy == CoyoteStrategy.QLearning ? "coyote-q-learning" : "coyote";
 
-    /// <summary>The strategy whose mark the name of a trace has.</summary>
     public static CoyoteStrategy OfTrace(string path) =>
         Path.GetFileNameWithoutExtension(path).EndsWith(MarkOf(CoyoteStrategy.QLearning), StringComparison.Ordinal)
             ? CoyoteStrategy.QLearning : CoyoteStrategy.Random;

@@ -5,7 +5,7 @@ using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph explore</c>: a campaign of a strategy, or of all of them in turns.</summary>
+/// <summary><c>simgraph explore</c>: runs a campaign with one strategy, or with all strategies in turn.</summary>
 internal static class ExploreCommand
 {
     public const string Name = "explore";

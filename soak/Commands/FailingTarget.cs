@@ -4,13 +4,9 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>A failed run that a command line names by its seed or by its recording.</summary>
-/// <param name="Scenario">What it is a run of.</param>
-/// <param name="Case">The run.</param>
-/// <param name="Profile">How rough its world is.</param>
 internal sealed record FailingTarget(IPlannedScenario Scenario, FailingCase Case, string Profile)
 {
-    /// <exception cref="UsageException">There is no such run, or it has no plan that could be changed.</exception>
+    /// <exception cref="UsageException">The run does not exist, or has no plan that can be changed.</exception>
     public static FailingTarget Of(ScenarioChoice scenarios, string target, string profile) =>
         ulong.TryParse(target, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed)
             ? OfSeed(scenarios.Wanted, profile, seed)

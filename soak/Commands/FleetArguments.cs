@@ -29,8 +29,8 @@ internal sealed class FleetArguments
 
     public IEnumerable<Option> Options => [_postgres, _campaign, _seeds, _lease];
 
-    /// <summary>Null for a machine that works alone.</summary>
-    /// <exception cref="UsageException">The options do not fit together.</exception>
+    /// <summary>Returns null for a machine that works alone.</summary>
+    /// <exception cref="UsageException">The options are incompatible.</exception>
     public FleetOptions? Of(ParseResult parsed) =>
         (parsed.GetValue(_postgres), parsed.GetValue(_campaign), parsed.GetValue(_seeds), parsed.GetValue(_lease)) switch
         {

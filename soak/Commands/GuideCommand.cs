@@ -27,7 +27,7 @@ internal static class GuideCommand
     {
         Option<TimeSpan?> time = CampaignArguments.Time();
         Option<long?> runs = Limit("--runs", "How many runs.");
-        Option<long?> flat = Limit("--until-flat", "End when so many runs in a row have shown nothing new.");
+        Option<long?> flat = Limit("--until-flat", "End when this many runs in a row have shown nothing new.");
         Option<ulong> from = CampaignArguments.From();
         Option<int?> jobs = CampaignArguments.Jobs();
         var fresh = new Option<int>("--fresh")

@@ -6,15 +6,15 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Judges files, one line for each, and then says why the broken ones are.</summary>
+/// <summary>Checks history files, prints one line for each, and then explains those that are not linearizable.</summary>
 internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeLimit, long memoryBytes, Terminal terminal)
 {
-    /// <summary>A verdict that did not come in time: the code of what should happen in time and does not.</summary>
+    /// <summary>The exit code for a history that was not decided within the limits; the same as for a liveness violation.</summary>
     private const int Unclear = 3;
 
     private const int NotLinearizable = 2;
 
-    /// <summary>For each explanation. A longer search seldom finds a smaller one.</summary>
+    /// <summary>The time spent on each explanation. A longer search seldom finds a smaller one.</summary>
     private static readonly TimeSpan ExplanationLimit = TimeSpan.FromSeconds(1);
 
     private readonly List<(string File, JudgedHistory History)> _judged = [];
@@ -88,7 +88,7 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeLimit, long 
             + $"  {Quantity.Count(report.States),9} states  {Quantity.Time(time),9}");
     }
 
-    /// <summary>Without a terminal there are no styles, and loading what renders them would take longer than most checks.</summary>
+    /// <summary>Skips styles when there is no terminal: loading the renderer would take longer than most checks.</summary>
     private void Write(string text, Style style)
     {
         if (terminal.IsInteractive)

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph host</c>: explores programs as they were built.</summary>
+/// <summary><c>simgraph host</c>: explores unmodified programs.</summary>
 internal static class HostCommand
 {
     public const string Name = "host";
@@ -66,7 +66,7 @@ internal static class HostCommand
                 throw new UsageException("--twice, --until, --break, --events, --output and --picture need --seed SEED");
             }
 
-            // A run has a limit of its own.
+            // Hosted runs enforce their own time limit.
             ExplorerOptions options = campaign.Of(parsed, profileName) with { RunTimeMax = TimeSpan.MaxValue };
             using WarmPool? pool = parsed.GetValue(warm) ? new WarmPool(terminal.Error.WriteLine) : null;
             HostedScenario scenario = HostedPrograms.Prepare(programs.Of(parsed, print: null, pool), terminal.Interrupted);

@@ -6,7 +6,7 @@ using SimGraph.Soak.Tools.Shipped;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The options that say which programs run, and how.</summary>
+/// <summary>The options that select the hosted programs and how they run.</summary>
 internal sealed class HostedArguments
 {
     private readonly Option<string[]> _machines = new("--machine")
@@ -24,7 +24,7 @@ internal sealed class HostedArguments
 
     private readonly Option<string[]> _unreliable = new("--unreliable")
     {
-        Description = "A machine that crashes, loses its power, is told to stop, hangs or is cut off at any moment, and comes back. "
+        Description = "A machine that crashes, loses its power, is stopped, hangs or is cut off at any moment, and comes back. "
             + "Repeat it for each.",
         HelpName = "NAME",
         DefaultValueFactory = static _ => [],
@@ -39,7 +39,7 @@ internal sealed class HostedArguments
     private readonly Option<bool> _races = new("--races")
     {
         Description = "Switch threads also at locks, interlocked operations and accesses to fields, in assemblies that have their .pdb "
-            + "file beside them.",
+            + "file in the same folder.",
     };
 
     private readonly Option<string[]> _allowed = new("--allow")
@@ -65,7 +65,6 @@ internal sealed class HostedArguments
         }
     }
 
-    /// <exception cref="UsageException">There are no such programs or machines.</exception>
     public HostedScenario Of(ParseResult parsed, Action<string>? print, WarmPool? warm)
     {
         var plan = new HostedPlan

@@ -7,11 +7,11 @@ using SimGraph.Soak.Tools.Shipped;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Scenarios of hosted programs, ready to run.</summary>
+/// <summary>Creates and prepares the scenarios of hosted programs.</summary>
 internal static class HostedPrograms
 {
-    /// <summary>The scenario of a recorded run; null if it is not one of hosted programs.</summary>
-    /// <exception cref="UsageException">The programs are gone, or cannot run here.</exception>
+    /// <summary>The scenario of a recorded run; null if the run did not use hosted programs.</summary>
+    /// <exception cref="UsageException">The programs no longer exist, or cannot run here.</exception>
     public static IScenario? Of(RunArtifact artifact, Action<string>? print)
     {
         if (artifact is not { Scenario: HostedScenario.ScenarioName or ShippedScenario.ShippedName, Plan: { } plan })
@@ -39,8 +39,8 @@ internal static class HostedPrograms
         return new ShippedScenario(new ShippedCluster(checkout.Root, "Release"), runLimit) { Print = print, Warm = warm };
     }
 
-    /// <summary>Creates the private runtime, if there is none yet.</summary>
-    /// <exception cref="UsageException">There can be none here, or the programs cannot share one.</exception>
+    /// <summary>Creates the private runtime if it does not exist yet.</summary>
+    /// <exception cref="UsageException">The runtime cannot be created here, or the programs cannot share one.</exception>
     public static HostedScenario Prepare(HostedScenario scenario, CancellationToken cancellation)
     {
         try

@@ -3,7 +3,6 @@ using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The options of <c>simgraph mutants</c>.</summary>
 internal sealed class MutantsArguments
 {
     private readonly Option<string[]> _only = new("--only")
@@ -31,14 +30,14 @@ internal sealed class MutantsArguments
 
     private readonly Option<int?> _generic = new("--generic")
     {
-        Description = "Instead of the patches, make this many small mistakes in the compiled system, such as negated conditions, "
+        Description = "Instead of the patches, make this many small mutations in the compiled system, such as negated conditions, "
             + "missing awaits and skipped flushes. Needs no checkout.",
         HelpName = "N",
         CustomParser = static result => Parsing.Number<int>(result, "--generic", 1, 100_000),
     };
 
     private readonly Option<int> _sample =
-        Parsing.Bound("--sample", "With --generic: another number draws other mistakes.", 0, 0, int.MaxValue);
+        Parsing.Bound("--sample", "With --generic: a different number selects different mutations.", 0, 0, int.MaxValue);
 
     private readonly Option<bool> _tests = new("--tests")
     {
@@ -77,12 +76,11 @@ internal sealed class MutantsArguments
         command.Add(_campaigns);
     }
 
-    /// <exception cref="UsageException">Options do not go together.</exception>
     public DefectChoice ChoiceOf(ParseResult parsed)
     {
         if (parsed.GetValue(_tests) && parsed.GetValue(_generic) is null)
         {
-            throw new UsageException("--tests: it goes with --generic; a planted defect names its test");
+            throw new UsageException("--tests: requires --generic; a planted defect names its test");
         }
 
         IEnumerable<string> names = (parsed.GetValue(_only) ?? [])
@@ -90,12 +88,11 @@ internal sealed class MutantsArguments
         return new DefectChoice([.. names], parsed.GetValue(_generic), parsed.GetValue(_sample), parsed.GetValue(_tests));
     }
 
-    /// <exception cref="UsageException">Options do not go together, or the edit is missing.</exception>
     public MutantsOptions OptionsOf(ParseResult parsed)
     {
         if (parsed.GetValue(_campaigns) > 1 && (parsed.GetValue(_generic) is not null || parsed.GetValue(_shrink) is not null))
         {
-            throw new UsageException("--campaigns: it does not go with --generic or --shrink");
+            throw new UsageException("--campaigns: cannot be combined with --generic or --shrink");
         }
 
         return new MutantsOptions(

@@ -7,7 +7,7 @@ using SimGraph.Soak.Tools.Mutants.Generic;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph mutants</c>: does the harness find what is known to be wrong?</summary>
+/// <summary><c>simgraph mutants</c>: checks whether the harness finds known defects.</summary>
 internal static class MutantsCommand
 {
     public const string Name = "mutants";
@@ -28,7 +28,7 @@ internal static class MutantsCommand
         new(
             "simgraph mutants --only V03 --time 10s --campaigns 20 --edit properties/planted/edits/no-triggers.patch",
             "how often a defect is found with and without faults at events"),
-        new("simgraph mutants --generic 120 --time 20s", "120 generated mistakes"),
+        new("simgraph mutants --generic 120 --time 20s", "120 generated mutants"),
         new("simgraph mutants --generic 120 --time 60s --tests", "the same, and unit tests try what no run finds"),
         new("simgraph mutants --markdown table.md", "all of them, with the table of docs/planted-defects.md"),
     ];

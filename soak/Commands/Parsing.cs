@@ -6,7 +6,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Options that several commands share, and parsers that say what they expect.</summary>
+/// <summary>Options that several commands share, and parsers whose errors state the expected format.</summary>
 internal static class Parsing
 {
     public static Option<string> ScenarioOption() => new("--scenario")
@@ -35,7 +35,6 @@ internal static class Parsing
         return option;
     }
 
-    /// <summary>How long something may take.</summary>
     public static Option<TimeSpan> TimeOption(TimeSpan usual, string description) => new("--time")
     {
         Description = description,
@@ -52,7 +51,6 @@ internal static class Parsing
         DefaultValueFactory = _ => standard,
     };
 
-    /// <summary>A length of time that may be left out.</summary>
     public static Option<TimeSpan?> DurationOption(string name, string description) => new(name)
     {
         Description = description,
@@ -60,16 +58,14 @@ internal static class Parsing
         CustomParser = result => Duration(result, name),
     };
 
-    /// <summary>The scenario of a name.</summary>
-    /// <exception cref="UsageException">There is none.</exception>
     public static IScenario Find(IReadOnlyList<IScenario> scenarios, string name) =>
         scenarios.FirstOrDefault(scenario => scenario.Name == name)
         ?? throw new UsageException($"there is no scenario '{name}'; there are: {ScenariosCommand.Names(scenarios)}");
 
     /// <summary>
-    /// A new file for output, opened before the work begins, so that a mistake shows at once; null when none is asked for.
+    /// Creates an output file before the work begins, so that a bad path fails immediately. Returns null if no path is given.
     /// </summary>
-    /// <exception cref="UsageException">It cannot be written.</exception>
+    /// <exception cref="UsageException">The file cannot be written.</exception>
     public static FileStream? Create(string option, string? path)
     {
         try
@@ -83,8 +79,6 @@ internal static class Parsing
         }
     }
 
-    /// <summary>All of a file of text.</summary>
-    /// <exception cref="UsageException">It cannot be read.</exception>
     public static string Read(string path)
     {
         try
@@ -98,7 +92,7 @@ internal static class Parsing
         }
     }
 
-    /// <summary>Parses a whole number; underscores and commas may group its digits.</summary>
+    /// <summary>Parses an integer; underscores and commas may group its digits.</summary>
     public static T Number<T>(ArgumentResult result, string what, T least, T most)
         where T : struct, IBinaryInteger<T>
     {
@@ -113,7 +107,7 @@ internal static class Parsing
         return default;
     }
 
-    /// <summary>Parses a length of time such as 500ms, 30s, 5m, 2h, 1d; a bare number is seconds.</summary>
+    /// <summary>Parses a duration such as 500ms, 30s, 5m, 2h, 1d; a bare number is seconds.</summary>
     public static TimeSpan Duration(ArgumentResult result, string what)
     {
         string text = result.Tokens[^1].Value;
@@ -126,7 +120,7 @@ internal static class Parsing
         return default;
     }
 
-    /// <summary>The same; null if the text is none.</summary>
+    /// <summary>Parses a duration; returns null if the text is not a valid one.</summary>
     public static TimeSpan? TryDuration(string text)
     {
         string digits = text.TrimEnd('a', 'b', 'c', 'd', 'h', 'm', 's');

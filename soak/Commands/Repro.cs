@@ -10,12 +10,11 @@ using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Shows one run and says how it ended.</summary>
+/// <summary>Replays one run, and prints its events and its outcome.</summary>
 internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal terminal)
 {
     private static readonly TimeSpan DebuggerPoll = TimeSpan.FromMilliseconds(100);
 
-    // Which run it is, in words.
     private string _heading = string.Empty;
 
     public int OfSeed(ulong seed, string profile)
@@ -86,7 +85,6 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             : ExitCode(outcome);
     }
 
-    /// <summary>Replays a trace of Coyote's by Coyote's engine.</summary>
     public int OfCoyote(string path, string profile)
     {
         string trace = Parsing.Read(path);
@@ -100,7 +98,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             return outcome is not null && finding.Failed == outcome.Result.Violation is not null
                 ? outcome
                 : throw new UsageException(
-                    $"{path}: this is no trace of scenario {scenario.Name} under profile {profile} and this build: "
+                    $"{path}: this is not a trace of scenario {scenario.Name} under profile {profile} and this build: "
                         + $"{finding.Report?.Split('\n')[0]}");
         }
 
@@ -167,7 +165,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
 
     private ScenarioOutcome ShowEvents(Func<ScenarioRequest, ScenarioOutcome> run, ScenarioRequest request)
     {
-        // Hosted programs run in another process, which waits itself.
+        // Hosted programs run in another process, which waits for the debugger itself.
         if (options.Break && scenario is not HostedScenario)
         {
             WaitForDebugger();
@@ -205,7 +203,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         }
     }
 
-    /// <summary>Writes how the run ended; an exit code when that is all there is to say.</summary>
+    /// <summary>Prints how the run ended. Returns an exit code if the run was interrupted, otherwise null.</summary>
     private int? WriteEnd(ScenarioOutcome outcome)
     {
         RunResult result = outcome.Result;

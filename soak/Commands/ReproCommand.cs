@@ -7,7 +7,7 @@ using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph repro</c>: one run again.</summary>
+/// <summary><c>simgraph repro</c>: replays one run.</summary>
 internal static class ReproCommand
 {
     public const string Name = "repro";
@@ -86,7 +86,7 @@ internal static class ReproCommand
         }
         catch (FormatException exception)
         {
-            throw new UsageException($"{path}: a damaged trace of the fine lane: {exception.Message}");
+            throw new UsageException($"{path}: a damaged trace: {exception.Message}");
         }
     }
 

@@ -1,6 +1,5 @@
 namespace SimGraph.Soak.Commands;
 
-/// <summary>How a run is shown.</summary>
 internal sealed record ReproOptions
 {
     public bool Twice { get; init; }
@@ -21,7 +20,6 @@ internal sealed record ReproOptions
 
     public bool StopsEarly => Until != long.MaxValue && !Break;
 
-    /// <exception cref="UsageException">They do not go together.</exception>
     public void Validate()
     {
         if (Break && Until == long.MaxValue)

@@ -27,7 +27,7 @@ internal static class RunCommand
         Option<string> profile = Parsing.ProfileOption();
         var campaign = new CampaignOptions();
 
-        // For `soak`, which bisects with it.
+        // Used by `soak` when it bisects.
         var variant = new Option<string>("--variant") { Hidden = true, DefaultValueFactory = static _ => Variant.Run };
         var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile, variant };
         campaign.AddTo(command);
@@ -37,7 +37,7 @@ internal static class RunCommand
         return command;
     }
 
-    /// <summary>Runs a campaign, shows where it is, and writes what it found.</summary>
+    /// <summary>Runs a campaign, shows its progress, and prints its findings.</summary>
     public static int Run(IScenario scenario, ExplorerOptions options, string? summaryPath, Terminal terminal)
     {
         try

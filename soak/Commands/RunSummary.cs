@@ -1,5 +1,5 @@
-// What `run --summary FILE` writes and other programs read, so that nobody has to read the text for people. A value that is not there is
-// left out; a reader takes what it knows and skips the rest.
+// Written by `run --summary FILE`, so that other programs need not parse the text output. Null values are omitted, and readers ignore
+// unknown members.
 
 using System.Text.Json;
 using SimGraph.Simulation.Exploration;
@@ -19,7 +19,7 @@ internal sealed record RunSummary
 
     public required long Runs { get; init; }
 
-    /// <summary>Of all events of all runs, in hexadecimal: equal for the same seeds and build.</summary>
+    /// <summary>The hash of all events of all runs, in hexadecimal. Equal for the same seeds and build.</summary>
     public string? Hash { get; init; }
 
     public required long RunsTwice { get; init; }
@@ -38,7 +38,7 @@ internal sealed record RunSummary
 
     public required IReadOnlyList<string> RequiredProbesMissed { get; init; }
 
-    /// <summary>In order of their first seeds.</summary>
+    /// <summary>Ordered by first seed.</summary>
     public required IReadOnlyList<RunSummaryViolation> Violations { get; init; }
 
     public static RunSummary Of(CampaignReport report, ExplorerOptions options) => new()
@@ -62,7 +62,7 @@ internal sealed record RunSummary
 
     public void WriteTo(Stream file) => JsonSerializer.Serialize(file, this, SoakJson.Default.RunSummary);
 
-    /// <summary>Reads a file; null when it is not there or is not a whole summary.</summary>
+    /// <summary>Returns null if the file is missing or is not a complete summary.</summary>
     public static RunSummary? TryRead(string path)
     {
         try

@@ -12,10 +12,9 @@ internal sealed record RunSummaryViolation
 
     public required string Message { get; init; }
 
-    /// <summary>The smallest seed that shows it.</summary>
+    /// <summary>The smallest seed that shows the violation.</summary>
     public required ulong Seed { get; init; }
 
-    /// <summary>How many runs show it.</summary>
     public required long Runs { get; init; }
 
     public string? Artifact { get; init; }

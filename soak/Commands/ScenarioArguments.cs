@@ -4,8 +4,8 @@ using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The options that say what is simulated.</summary>
-/// <param name="own">Scenarios of this program.</param>
+/// <summary>The options that select the scenario.</summary>
+/// <param name="own">The built-in scenarios.</param>
 internal sealed class ScenarioArguments(IReadOnlyList<IScenario> own)
 {
     public Option<string?> Assembly { get; } = new("--assembly")
@@ -24,7 +24,7 @@ internal sealed class ScenarioArguments(IReadOnlyList<IScenario> own)
             return new ScenarioChoice(own, parsed.GetValue(Scenario));
         }
 
-        // The usual scenario is one of this program.
+        // The default scenario is a built-in one, so it does not apply to another assembly.
         bool isNamed = parsed.GetResult(Scenario) is { Implicit: false };
         return new ScenarioChoice(ScenarioAssembly.Load(path), isNamed ? parsed.GetValue(Scenario) : null);
     }

@@ -2,12 +2,12 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The scenarios that a command line can mean.</summary>
-/// <param name="All">What there is.</param>
-/// <param name="Name">Of the one that is wanted; null for the only one.</param>
+/// <summary>The scenarios that a command line can refer to.</summary>
+/// <param name="All">All available scenarios.</param>
+/// <param name="Name">The name of the requested scenario; null selects the only one.</param>
 internal sealed record ScenarioChoice(IReadOnlyList<IScenario> All, string? Name)
 {
-    /// <exception cref="UsageException">There is none of this name, or more than one and no name.</exception>
+    /// <exception cref="UsageException">No scenario has this name, or there are several and no name is given.</exception>
     public IScenario Wanted => (Name, All) switch
     {
         (null, [IScenario only]) => only,
@@ -17,8 +17,8 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> All, string? Name
 
     /// <summary>The scenario of a recording.</summary>
     /// <param name="artifact">The recording.</param>
-    /// <param name="print">Is given what hosted programs print.</param>
-    /// <exception cref="UsageException">There is none of this name, or the hosted programs are gone.</exception>
+    /// <param name="print">Receives the output of hosted programs.</param>
+    /// <exception cref="UsageException">No scenario has the recorded name, or the hosted programs no longer exist.</exception>
     public IScenario Of(RunArtifact artifact, Action<string>? print = null)
     {
         bool isOwn = All.Any(one => one.Name == artifact.Scenario);

@@ -8,10 +8,10 @@ using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Shrinks one failure and says what became of it.</summary>
+/// <summary>Shrinks one failure and prints the result.</summary>
 internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Terminal terminal)
 {
-    /// <summary>Events that are kept to explain the failure: a shrunk run has some thousands.</summary>
+    /// <summary>The maximum number of events kept to explain the failure. A shrunk run has a few thousand.</summary>
     private const int EventsMax = 2_000_000;
 
     /// <summary>The events of the shrunk run, after <see cref="Run"/>.</summary>
@@ -61,7 +61,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
             ViolationView.Line(terminal, "test", testFile!);
         }
 
-        // What it had when it was interrupted is not lost.
+        // An interrupted search still saves its partial result.
         return terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted : ExitCodes.Held;
     }
 

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph shrink</c>: the smallest run that fails in the same way.</summary>
+/// <summary><c>simgraph shrink</c>: finds the smallest run that fails in the same way.</summary>
 internal static class ShrinkCommand
 {
     public const string Name = "shrink";
@@ -27,7 +27,7 @@ internal static class ShrinkCommand
         var target = new Argument<string>("SEED|FILE") { Description = "A seed, or a recorded run." };
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
-        Option<TimeSpan> time = Parsing.TimeOption(TimeSpan.FromSeconds(60), "For how long at most, such as 30s or 5m.");
+        Option<TimeSpan> time = Parsing.TimeOption(TimeSpan.FromSeconds(60), "Time limit, such as 30s or 5m.");
         Option<int?> jobs = CampaignArguments.Jobs();
         Option<string> artifacts = CampaignArguments.Artifacts("Folder for the recording of the shrunk run.");
         var test = new Option<string?>("--test") { Description = "Write an xunit test of it to this file.", HelpName = "FILE.cs" };

@@ -4,20 +4,19 @@ using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>What `shrink --summary FILE` writes and other programs read.</summary>
+/// <summary>The JSON that `shrink --summary FILE` writes for other programs.</summary>
 internal sealed record ShrinkSummary
 {
-    // What clients of any scenario ask for is counted under names that end in one of these.
+    // Every scenario counts its client operations under names with one of these suffixes.
     private static readonly string[] OperationEndings =
         [".writes", ".reads", ".forwards", ".submissions", ".subscriptions", ".operations-planned"];
 
-    // A run of many worlds that know nothing of each other tells how many lie on the way to its violation.
+    // A run of many independent worlds uses this counter to report how many faults led to its violation.
     private const string FaultsEnding = ".faults-to-violation";
 
-    /// <summary>What the clients of the shrunk run asked for.</summary>
+    /// <summary>Client operations in the shrunk run.</summary>
     public required long Operations { get; init; }
 
-    /// <summary>Faults that were injected into it.</summary>
     public required long Faults { get; init; }
 
     public required long Steps { get; init; }
@@ -40,7 +39,6 @@ internal sealed record ShrinkSummary
         IsFinished = report.IsFinished,
     };
 
-    /// <summary>What the clients of a run asked for.</summary>
     public static long OperationsOf(ScenarioOutcome outcome) =>
         outcome.Result.Counters.Where(
             static counter => Array.Exists(OperationEndings, ending => counter.Key.EndsWith(ending, StringComparison.Ordinal)))
@@ -49,13 +47,13 @@ internal sealed record ShrinkSummary
     /// <summary>Faults that led to the violation of a run.</summary>
     public static long FaultsOf(ScenarioOutcome outcome) =>
         outcome.Result.Counters.FirstOrDefault(
-            static counter => counter.Key.EndsWith(FaultsEnding, StringComparison.Ordinal)) is { Key: not null } told
-            ? told.Value
+            static counter => counter.Key.EndsWith(FaultsEnding, StringComparison.Ordinal)) is { Key: not null } reported
+            ? reported.Value
             : outcome.Result.Faults.Values.Sum();
 
     public void Write(Stream stream) => JsonSerializer.Serialize(stream, this, SoakJson.Default.ShrinkSummary);
 
-    /// <summary>Null when there is none.</summary>
+    /// <summary>Returns null if the file is missing or invalid.</summary>
     public static ShrinkSummary? TryRead(string path)
     {
         try

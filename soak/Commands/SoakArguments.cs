@@ -13,7 +13,7 @@ namespace SimGraph.Soak.Commands;
 /// <summary>The options of <c>simgraph soak</c>, except those of reports and fleets.</summary>
 internal sealed class SoakArguments
 {
-    /// <summary>Of the seeds of a machine or change.</summary>
+    /// <summary>Each machine or change gets a range of 2^SeedBits seeds.</summary>
     private const int SeedBits = 40;
 
     /// <summary>A session of this length has time to build other commits.</summary>
@@ -88,7 +88,6 @@ internal sealed class SoakArguments
         HelpName = "COMMAND",
     };
 
-    /// <summary>The file with the results of all sessions.</summary>
     public Option<string> State { get; } = new("--state")
     {
         Description = "The file with the results of all sessions.",
@@ -96,7 +95,6 @@ internal sealed class SoakArguments
         DefaultValueFactory = static _ => "soak.db",
     };
 
-    /// <summary>Files of other machines.</summary>
     public Option<string[]> Merge { get; } = new("--merge")
     {
         Description = "First add the sessions of this file. Repeat it for each.",
@@ -119,7 +117,7 @@ internal sealed class SoakArguments
             : [.. all.Except(InterleavingScenarios.Broken)];
     }
 
-    /// <exception cref="UsageException">The shard is none, or is given for a fleet.</exception>
+    /// <exception cref="UsageException">The shard is malformed, or is given for a fleet.</exception>
     public SoakOptions Of(ParseResult parsed, string revision, bool isFleet)
     {
         if (isFleet && (parsed.GetValue(_shard) is not null || parsed.GetResult(State) is { Implicit: false }))
@@ -176,7 +174,7 @@ internal sealed class SoakArguments
             : [];
     }
 
-    // Far from the seeds of the nights, and the same when the job is repeated.
+    // Far from the seeds of nightly sessions, and stable when the job is rerun.
     private static ulong FirstSeedOfChange(string revision) =>
         ulong.TryParse(revision, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out ulong number)
             ? (1UL << 62) | ((number & 0xFFFFF) << SeedBits) : 1UL << 62;

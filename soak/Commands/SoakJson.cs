@@ -3,7 +3,6 @@ using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>How the files of the command line are written and read.</summary>
 [JsonSourceGenerationOptions(
     WriteIndented = true,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

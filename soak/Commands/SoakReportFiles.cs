@@ -3,7 +3,7 @@ using SimGraph.Soak.Nightly.Reports;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The files for reports of a session. They are opened before it begins, so that a mistake shows at once.</summary>
+/// <summary>The report files of a session. They are opened before it begins, so that a bad path fails immediately.</summary>
 internal sealed class SoakReportFiles
 {
     private readonly (Option<string?> Option, Func<SoakReport, string> Format)[] _files =
@@ -21,8 +21,8 @@ internal sealed class SoakReportFiles
         }
     }
 
-    /// <returns>Writes a report to all of them, and closes them.</returns>
-    /// <exception cref="UsageException">One cannot be written.</exception>
+    /// <returns>An action that writes a report to all files and closes them.</returns>
+    /// <exception cref="UsageException">A file cannot be written.</exception>
     public Action<SoakReport> Open(ParseResult parsed)
     {
         Action<SoakReport> write = static _ => { };

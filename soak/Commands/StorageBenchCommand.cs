@@ -3,11 +3,11 @@ using SimGraph.Soak.Tools.Bench.Storage;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph bench storage</c>: logs and stores on this machine's disk, the floor beside them.</summary>
+/// <summary><c>simgraph bench storage</c>: measures logs and stores on this machine's disk, and compares them with the raw disk.</summary>
 internal static class StorageBenchCommand
 {
-    private const int KeysLeast = 1000;
-    private const int KeysMost = 100_000_000;
+    private const int KeysMin = 1000;
+    private const int KeysMax = 100_000_000;
 
     /// <summary>Adds options and action to a command.</summary>
     public static T Complete<T>(
@@ -21,7 +21,7 @@ internal static class StorageBenchCommand
             Description = "Keys in the stores.",
             HelpName = "N",
             DefaultValueFactory = static _ => 100_000,
-            CustomParser = static result => Parsing.Number(result, "--keys", KeysLeast, KeysMost),
+            CustomParser = static result => Parsing.Number(result, "--keys", KeysMin, KeysMax),
         };
         Option<string> folder = BenchArguments.Folder();
         var only = new Option<string[]>("--only")
@@ -63,7 +63,7 @@ internal static class StorageBenchCommand
                 parsed.GetValue(only) ?? [],
                 parsed.GetValue(parts));
 
-            // On a thread of the pool, as the database runs.
+            // Uses a thread pool thread, as the database does.
             await Task.Run(() => new StorageBenchRun(options, terminal).RunAsync(otherLogs, otherStores), CancellationToken.None);
             return ExitCodes.Held;
         });

@@ -24,7 +24,7 @@ internal static class StrategyBenchCommand
             CustomParser = static result => Parsing.Number<long>(result, "--schedules", 1, 10_000_000),
         };
         var command = new Command(
-            "strategies", "Schedules to the first failure, for each strategy and each known bug of order.") { trials, schedules };
+            "strategies", "Schedules to the first failure, for each strategy and each known ordering bug.") { trials, schedules };
         command.SetAction(parsed =>
         {
             BenchView.WriteMachine(terminal);

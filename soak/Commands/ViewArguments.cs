@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The options that say what is to be seen of one run.</summary>
+/// <summary>The options that select what is shown of one run.</summary>
 internal sealed class ViewArguments
 {
     private readonly Option<bool> _twice = new("--twice") { Description = "Run it twice and compare; exit code 5 if the two differ." };
@@ -37,14 +37,13 @@ internal sealed class ViewArguments
 
     private readonly Option<bool> _stacks = new("--stacks") { Description = "Show the stack that created each leaked object. Slow." };
 
-    /// <summary>For a command that repeats runs of scenarios, and prints their events unless it is told not to.</summary>
+    /// <summary>For a command that replays scenario runs and prints their events by default.</summary>
     public void AddAllTo(Command command) =>
         Add(command, _twice, _until, _break, _events, _noEvents, _output, _history, _picture, _stacks);
 
     /// <summary>For hosted programs, whose output is printed instead of the events.</summary>
     public void AddHostedTo(Command command) => Add(command, _twice, _until, _break, _events, _output, _picture);
 
-    /// <exception cref="UsageException">They do not go together.</exception>
     public ReproOptions Of(ParseResult parsed, bool printsEvents)
     {
         if (parsed.GetValue(_events) && parsed.GetValue(_noEvents))
@@ -52,13 +51,13 @@ internal sealed class ViewArguments
             throw new UsageException("--events and --no-events exclude each other");
         }
 
-        bool isWanted = parsed.GetValue(_events) || parsed.GetValue(_output) is not null;
+        bool eventsRequested = parsed.GetValue(_events) || parsed.GetValue(_output) is not null;
         var options = new ReproOptions
         {
             Twice = parsed.GetValue(_twice),
             Until = parsed.GetValue(_until) ?? long.MaxValue,
             Break = parsed.GetValue(_break),
-            Events = isWanted || (printsEvents && parsed.GetValue(_picture) is null && !parsed.GetValue(_noEvents)),
+            Events = eventsRequested || (printsEvents && parsed.GetValue(_picture) is null && !parsed.GetValue(_noEvents)),
             Output = parsed.GetValue(_output),
             History = parsed.GetValue(_history),
             Picture = parsed.GetValue(_picture),

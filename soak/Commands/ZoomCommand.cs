@@ -5,17 +5,17 @@ using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph zoom</c>: one component of a fast run, in the fine lane.</summary>
+/// <summary><c>simgraph zoom</c>: replays the calls of one component of a simulated run under Coyote.</summary>
 internal static class ZoomCommand
 {
     public const string Name = "zoom";
 
-    private const int SchedulesUsual = 1_000;
+    private const int DefaultSchedules = 1_000;
 
     private const string Description =
         """
         Replays a run, records the calls of one component of one machine, and repeats these calls under Coyote on many schedules, to find races between threads (docs/coyote.md).
-        Needs a checkout. Exit codes: 0 all checks passed, 1 wrong usage, 2 the component breaks a promise, 3 something waits for ever.
+        Needs a checkout. Exit codes: 0 all checks passed, 1 wrong usage, 2 the component breaks a promise, 3 a call never completes.
         """;
 
     public static Example[] Examples { get; } =
@@ -43,18 +43,18 @@ internal static class ZoomCommand
             HelpName = names,
         };
         Option<long?> from = Step("--from", "The window's first step. Without a window: the last calls of the run.");
-        Option<long?> until = Step("--until", "The step behind the window.");
+        Option<long?> until = Step("--until", "The first step after the window.");
         var schedules = new Option<int>("--schedules")
         {
-            Description = "Schedules under Coyote, for all lives of the component together.",
+            Description = "Schedules under Coyote, in total for all instances of the component.",
             HelpName = "N",
-            DefaultValueFactory = static _ => SchedulesUsual,
+            DefaultValueFactory = static _ => DefaultSchedules,
             CustomParser = static result => Parsing.Number(result, "--schedules", 1, 1_000_000),
         };
         var output = new Option<string?>("--output")
         {
             Description =
-                "Where the calls are written; a failing schedule goes into the same folder. Otherwise a name of its own in artifacts.",
+                "Where the calls are written; a failing schedule goes into the same folder. Default: a generated name in artifacts.",
             HelpName = "FILE",
         };
         var noBuild = new Option<bool>("--no-build") { Description = "Do not build the rewritten test program again." };
@@ -67,7 +67,7 @@ internal static class ZoomCommand
             var options = new ZoomOptions
             {
                 Machine = parsed.GetValue(machine)
-                    ?? (isOfFile ? string.Empty : throw new UsageException("say whose component with --machine NAME")),
+                    ?? (isOfFile ? string.Empty : throw new UsageException("say which machine with --machine NAME")),
                 Component = parsed.GetValue(component)
                     ?? (isOfFile ? ZoomFile.Components[0] : throw new UsageException($"say which component with --component {names}")),
                 From = parsed.GetValue(from),

@@ -1,9 +1,8 @@
 namespace SimGraph.Soak.Commands;
 
-/// <summary>What a zoom looks at.</summary>
 internal sealed record ZoomOptions
 {
-    /// <summary>Calls that are replayed if no window is given: the last ones.</summary>
+    /// <summary>How many of the last calls are replayed if no window is given.</summary>
     public const int UsualCalls = 200;
 
     public required string Machine { get; init; }
@@ -13,18 +12,18 @@ internal sealed record ZoomOptions
     /// <summary>The window's first step.</summary>
     public required long? From { get; init; }
 
-    /// <summary>The step behind the window.</summary>
+    /// <summary>The first step after the window.</summary>
     public required long? Until { get; init; }
 
     public required int Schedules { get; init; }
 
-    /// <summary>Where the calls are written; null for a name of its own in the folder of artifacts.</summary>
+    /// <summary>The file for the calls; null for a generated name in the artifacts folder.</summary>
     public required string? Output { get; init; }
 
     /// <summary>Whether the rewritten program is built first.</summary>
     public required bool Build { get; init; }
 
-    /// <exception cref="UsageException">They do not go together, or name nothing that there is.</exception>
+    /// <exception cref="UsageException">The component is unknown, or the window is empty.</exception>
     public void Validate(IReadOnlyList<string> components)
     {
         if (!components.Contains(Component))

@@ -8,7 +8,7 @@ using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Keeps what a component was asked in a fast run, and has it asked again in the fine lane.</summary>
+/// <summary>Records the calls of a component in a simulated run, and replays them under Coyote.</summary>
 internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
 {
     public Task<int> OfSeedAsync(IScenario scenario, ulong seed, string profile)
@@ -25,7 +25,6 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
         return OfRunAsync(scenario, view => Replayed(scenario, artifact, view), artifact.Seed, artifact.Profile);
     }
 
-    /// <summary>Makes the calls of a file again.</summary>
     public static async Task<int> OfFileAsync(string path, ZoomOptions options, Terminal terminal)
     {
         ZoomFile file;
@@ -46,7 +45,7 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
 
     private async Task<int> OfRunAsync(IScenario scenario, Func<ScenarioRequest, ScenarioOutcome> run, ulong seed, string profile)
     {
-        // What is missing shows before the run is made, which may take long.
+        // Report a missing test program before the run, which may take a long time.
         TestProgram program = OwnProgram();
         string path = options.Output
             ?? Path.Combine(

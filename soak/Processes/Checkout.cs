@@ -8,13 +8,13 @@ internal sealed record Checkout(string Root)
 
     public string PlantedFolder => PlantedFolderIn(Root);
 
-    /// <summary>Looks in a folder and above it.</summary>
-    /// <exception cref="UsageException">It is not in a checkout.</exception>
+    /// <summary>Searches a folder and its ancestors.</summary>
+    /// <exception cref="UsageException">The folder is not in a checkout.</exception>
     public static Checkout Find(string start) =>
         TryFind(start) ?? throw new UsageException($"this needs a checkout of SimGraph: there is no {Mark} in {start} or above it; run "
             + "this command in a clone of the repository");
 
-    /// <summary>As above; null when there is none.</summary>
+    /// <summary>Searches a folder and its ancestors; returns null if there is no checkout.</summary>
     public static Checkout? TryFind(string start)
     {
         for (DirectoryInfo? folder = new(start); folder is not null; folder = folder.Parent)
@@ -30,8 +30,8 @@ internal sealed record Checkout(string Root)
 
     public static string PlantedFolderIn(string root) => Path.Combine(root, "properties", "planted");
 
-    /// <summary>Paths of what git tracks and of what is new and not ignored, relative to the root.</summary>
-    /// <exception cref="UsageException">Git is missing or does not know this folder.</exception>
+    /// <summary>The paths, relative to the root, of tracked files and of untracked files that are not ignored.</summary>
+    /// <exception cref="UsageException">Git is missing, or the folder is not a repository.</exception>
     public async Task<IReadOnlyList<string>> FilesAsync(CancellationToken cancellation)
     {
         ChildResult listed = await ChildProcess.RunAsync(

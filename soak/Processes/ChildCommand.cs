@@ -1,15 +1,13 @@
 namespace SimGraph.Soak.Processes;
 
-/// <summary>A program to run, and for how long.</summary>
+/// <summary>A program to run, with its time limit.</summary>
 internal sealed record ChildCommand(string Program, IReadOnlyList<string> Arguments, string Folder, TimeSpan Limit)
 {
-    /// <summary>Name of the program that runs other programs of .NET.</summary>
     public static string Dotnet => System.Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
 
-    /// <summary>Variables that it sees differently; null takes one away.</summary>
+    /// <summary>Overrides of environment variables; a null value removes the variable.</summary>
     public IReadOnlyDictionary<string, string?> Environment { get; init; } = new Dictionary<string, string?>();
 
-    /// <summary>A command line for the shell of the platform.</summary>
     public static ChildCommand Shell(string line, string folder, TimeSpan limit) =>
         OperatingSystem.IsWindows() ? new("cmd", ["/c", line], folder, limit) : new("/bin/sh", ["-c", line], folder, limit);
 }

@@ -1,15 +1,14 @@
-// Programs that this one runs. They end before the call does: at an interrupt or at the limit the whole tree of processes is killed and
-// waited for.
+// A child never outlives the call: on an interrupt or a timeout, the entire process tree is killed and awaited.
 
 using System.ComponentModel;
 using System.Diagnostics;
 
 namespace SimGraph.Soak.Processes;
 
-/// <summary>Runs a program to its end.</summary>
+/// <summary>Runs a program to completion.</summary>
 internal static class ChildProcess
 {
-    /// <summary>Of each stream, the last lines are kept.</summary>
+    /// <summary>Only this many of the last lines of each stream are kept.</summary>
     private const int LinesMax = 500;
 
     private static readonly TimeSpan KillLimit = TimeSpan.FromSeconds(10);
@@ -37,20 +36,20 @@ internal static class ChildProcess
         process.BeginErrorReadLine();
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         ending.CancelAfter(command.Limit);
-        bool tookTooLong = false;
+        bool timedOut = false;
         try
         {
             await process.WaitForExitAsync(ending.Token);
         }
         catch (OperationCanceledException)
         {
-            tookTooLong = !cancellation.IsCancellationRequested;
+            timedOut = !cancellation.IsCancellationRequested;
             await KillAsync(process);
         }
 
-        // A Ctrl-C in a terminal reaches the children too, and what they then say means nothing.
+        // Ctrl-C in a terminal also reaches the children, so their result is meaningless.
         cancellation.ThrowIfCancellationRequested();
-        return new ChildResult(process.HasExited ? process.ExitCode : -1, tookTooLong, Kept(output), Kept(error));
+        return new ChildResult(process.HasExited ? process.ExitCode : -1, timedOut, Kept(output), Kept(error));
     }
 
     public static ProcessStartInfo StartInfoOf(ChildCommand command)
@@ -87,7 +86,7 @@ internal static class ChildProcess
         }
         catch (OperationCanceledException)
         {
-            // Killed, and the system has not taken it away yet: nothing is gained by waiting.
+            // The process was killed but has not exited yet. Waiting longer does not help.
         }
     }
 

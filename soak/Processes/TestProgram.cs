@@ -3,9 +3,9 @@ using System.Reflection;
 namespace SimGraph.Soak.Processes;
 
 /// <summary>A test program of the checkout.</summary>
-/// <param name="Name">Of the program, which is that of its assembly.</param>
+/// <param name="Name">The name of its assembly.</param>
 /// <param name="Configuration">Debug or Release.</param>
-/// <param name="Folder">Of its project.</param>
+/// <param name="Folder">The folder of its project.</param>
 internal sealed record TestProgram(string Name, string Configuration, string Folder)
 {
     private static readonly TimeSpan BuildLimit = TimeSpan.FromMinutes(20);
@@ -16,7 +16,7 @@ internal sealed record TestProgram(string Name, string Configuration, string Fol
         typeof(TestProgram).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration is { Length: > 0 } name ? name
             : "Release";
 
-    /// <exception cref="UsageException">This is no checkout, or it has no such program.</exception>
+    /// <exception cref="UsageException">The current folder is not in a checkout, or the checkout has no such program.</exception>
     public static TestProgram Of(string name, string configuration)
     {
         Checkout checkout = Checkout.Find(Environment.CurrentDirectory);
@@ -33,8 +33,8 @@ internal sealed record TestProgram(string Name, string Configuration, string Fol
         Folders.Select(folder => Path.Combine(root, folder)).Where(Directory.Exists)
             .SelectMany(folder => Directory.EnumerateFiles(folder, pattern, SearchOption.AllDirectories));
 
-    /// <summary>Builds it, so that it is the code that is there now.</summary>
-    /// <exception cref="UsageException">It does not build.</exception>
+    /// <summary>Builds the program, so that it matches the current source.</summary>
+    /// <exception cref="UsageException">The build fails.</exception>
     public async Task BuildAsync(CancellationToken cancellation)
     {
         ChildResult built = await ChildProcess.RunAsync(
@@ -48,7 +48,7 @@ internal sealed record TestProgram(string Name, string Configuration, string Fol
     }
 
     /// <summary>The path of its assembly.</summary>
-    /// <exception cref="UsageException">It is not built.</exception>
+    /// <exception cref="UsageException">The program has not been built.</exception>
     public string Find()
     {
         string binaries = Path.Combine(Folder, "bin", Configuration);

@@ -1,5 +1,5 @@
-// The folder in which defects are planted: a plain copy of the checkout's files and not a git worktree. So what is not committed yet is
-// tried as it is, and the checkout and its repository stay untouched, also when this process is killed.
+// Defects are planted in a plain copy of the checkout's files, not in a git worktree. This includes uncommitted changes, and leaves the
+// checkout and its repository untouched even if this process is killed.
 
 using System.Diagnostics;
 using System.Globalization;
@@ -21,8 +21,7 @@ internal sealed class Workspace : IDisposable
     private static readonly string BuildOutput = Path.Combine("bin", "Release", "net10.0");
 
     /// <summary>
-    /// A defect is found by one of the first runs as a rule. Code that is compiled quickly, and optimized soon after, halves the time of
-    /// those.
+    /// A defect is usually found in one of the first runs. Quick JIT with early optimization halves the time of those runs.
     /// </summary>
     private static readonly Dictionary<string, string?> ShortRuns = new()
     {
@@ -42,20 +41,20 @@ internal sealed class Workspace : IDisposable
         File.WriteAllText(recorder, CompilerCall.Recorder(CompilerCalls));
         _environment = new Dictionary<string, string?>
         {
-            // Git takes the copy for what it is, also inside of another working tree or when called from a hook.
+            // Git must treat the copy as a plain folder, even inside another working tree or when called from a hook.
             ["GIT_CEILING_DIRECTORIES"] = folder,
             ["GIT_DIR"] = null,
             ["GIT_WORK_TREE"] = null,
             ["GIT_INDEX_FILE"] = null,
 
-            // A build of continuous integration wants the root of a repository, which the copy is not.
+            // A CI build needs a repository root, which the copy lacks.
             ["CI"] = null,
 
-            // Nothing of the build outlives it.
+            // No build process may outlive the build.
             ["MSBUILDDISABLENODEREUSE"] = "1",
             ["DOTNET_CLI_USE_MSBUILD_SERVER"] = "0",
 
-            // A compiler is several times faster once it has run. This copy has one of its own, which ends with it.
+            // A warm compiler is several times faster. Each copy has its own compiler server, which stops with it.
             ["SharedCompilationId"] = CompilerServer,
             ["ProvideCommandLineArgs"] = "true",
 
@@ -65,7 +64,6 @@ internal sealed class Workspace : IDisposable
         };
     }
 
-    /// <summary>Where everything of it is.</summary>
     public string Folder { get; }
 
     /// <summary>The root of the copy.</summary>
@@ -74,16 +72,15 @@ internal sealed class Workspace : IDisposable
     /// <summary>The compiler makes a file of this name in the temporary folder, where the workspace usually is, too.</summary>
     private string CompilerServer => $"{Path.GetFileName(Folder)}-compiler";
 
-    /// <summary>That of the unchanged system.</summary>
+    /// <summary>The program built from the unchanged system.</summary>
     public string Unchanged => Path.Combine(Folder, "unchanged");
 
-    /// <summary>The program as it was built last.</summary>
+    /// <summary>The most recently built program.</summary>
     public string Built => Path.Combine(Tree, "soak", BuildOutput);
 
-    /// <summary>The calls of the compiler in the builds of this copy.</summary>
+    /// <summary>The folder with the recorded compiler invocations of this copy's builds.</summary>
     public string CompilerCalls => Path.Combine(Folder, "calls");
 
-    /// <exception cref="UsageException">The folder cannot be made.</exception>
     public static Workspace Create(string? keepFolder, TextWriter error)
     {
         try
@@ -95,7 +92,7 @@ internal sealed class Workspace : IDisposable
 
             if (File.Exists(keepFolder) || (Directory.Exists(keepFolder) && Directory.EnumerateFileSystemEntries(keepFolder).Any()))
             {
-                throw new UsageException($"--keep: {keepFolder} is there and not an empty folder");
+                throw new UsageException($"--keep: {keepFolder} exists and is not an empty folder");
             }
 
             return new Workspace(Directory.CreateDirectory(keepFolder).FullName, isKept: true, error);
@@ -106,7 +103,6 @@ internal sealed class Workspace : IDisposable
         }
     }
 
-    /// <exception cref="UsageException">A file cannot be copied.</exception>
     public async Task CopyAsync(Checkout checkout, CancellationToken cancellation)
     {
         IReadOnlyList<string> files = await checkout.FilesAsync(cancellation);
@@ -132,7 +128,7 @@ internal sealed class Workspace : IDisposable
         }
     }
 
-    /// <exception cref="UsageException">The SDK is missing or does not fit.</exception>
+    /// <exception cref="UsageException">The SDK is missing or has the wrong version.</exception>
     public async Task CheckSdkAsync(CancellationToken cancellation)
     {
         ChildResult version = await ChildProcess.RunAsync(new ChildCommand(Dotnet, ["--version"], Tree, GitLimit), cancellation);
@@ -142,12 +138,9 @@ internal sealed class Workspace : IDisposable
         }
     }
 
-    /// <summary>Builds the program.</summary>
     public Task<ChildResult> BuildAsync(int jobs, CancellationToken cancellation) => BuildAsync("soak", jobs, cancellation);
 
-    /// <summary>
-    /// Builds a project. Without analyzers and with warnings allowed: a defect need not be clean, it must only be there.
-    /// </summary>
+    /// <summary>Builds without analyzers and allows warnings, because a planted defect need not be clean code.</summary>
     public async Task<ChildResult> BuildAsync(string project, int jobs, CancellationToken cancellation)
     {
         string[] arguments =
@@ -159,7 +152,6 @@ internal sealed class Workspace : IDisposable
         return await RunInTreeAsync(Dotnet, arguments, BuildLimit, cancellation);
     }
 
-    /// <summary>Runs the compiler.</summary>
     public Task<ChildResult> CompileAsync(CompilerCall call, string responseFile, CancellationToken cancellation) => ChildProcess.RunAsync(
         new ChildCommand(
             Dotnet,
@@ -168,20 +160,18 @@ internal sealed class Workspace : IDisposable
             BuildLimit) { Environment = _environment },
         cancellation);
 
-    /// <summary>Puts what is built aside as the program of the unchanged system.</summary>
+    /// <summary>Saves the current build as the program of the unchanged system.</summary>
     public void KeepUnchanged() => CopyFolder(Built, Unchanged);
 
-    /// <summary>Applies a patch to files in a folder.</summary>
     public Task<ChildResult> ApplyAsync(string patch, string folder, CancellationToken cancellation) =>
         ChildProcess.RunAsync(new ChildCommand("git", ["apply", patch], folder, GitLimit) { Environment = _environment }, cancellation);
 
-    /// <summary>Runs the program in a folder.</summary>
     public Task<ChildResult> RunProgramAsync(
         string program, IReadOnlyList<string> arguments, TimeSpan limit, CancellationToken cancellation) => ChildProcess.RunAsync(
         new ChildCommand(Dotnet, ["exec", Path.Combine(program, "simgraph.dll"), .. arguments], Folder, limit) { Environment = ShortRuns },
         cancellation);
 
-    /// <summary>The project file of the tests in a class, which has a file of its own; null when there is no such file.</summary>
+    /// <summary>The project of a test class, found by the name of its source file; null if there is no such file.</summary>
     public string? FindTestProject(string testClass)
     {
         string? source = TestProgram.FilesIn(Tree, $"{testClass}.cs").FirstOrDefault();
@@ -197,8 +187,8 @@ internal sealed class Workspace : IDisposable
     }
 
     /// <summary>
-    /// Rewrites the assemblies in a folder as a build of a test project does. Most projects have none, and those that are rewritten
-    /// already stay as they are.
+    /// Rewrites the assemblies in a folder for Coyote, as the build of a test project does. Most projects need no rewriting, and assemblies
+    /// that are already rewritten stay unchanged.
     /// </summary>
     public Task<ChildResult> RewriteAsync(string project, string folder, CancellationToken cancellation) =>
         File.ReadAllText(project).Contains(RewriteTargets, StringComparison.Ordinal)
@@ -211,12 +201,6 @@ internal sealed class Workspace : IDisposable
     public Task<ChildResult> RunTestAsync(string project, string folder, string test, TimeSpan limit, CancellationToken cancellation) =>
         RunTestsAsync(project, folder, ["-method", $"*.{test}"], limit, cancellation);
 
-    /// <summary>Runs those tests of a project that the arguments choose.</summary>
-    /// <param name="project">Its project file.</param>
-    /// <param name="folder">Where it was built to.</param>
-    /// <param name="arguments">Of the test runner.</param>
-    /// <param name="limit">Time limit.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     public Task<ChildResult> RunTestsAsync(
         string project, string folder, IReadOnlyList<string> arguments, TimeSpan limit, CancellationToken cancellation)
     {
@@ -226,20 +210,17 @@ internal sealed class Workspace : IDisposable
             cancellation);
     }
 
-    /// <summary>Where a project is built to.</summary>
     public string OutputOf(string project) => Path.Combine(Path.GetDirectoryName(project)!, BuildOutput);
 
-    /// <summary>Where a file of the checkout is in the copy.</summary>
     public string PathInTree(string path) => Path.Combine(Tree, path);
 
-    /// <summary>The patch of a defect.</summary>
     public string PatchOf(PlantedDefect defect) => Path.Combine(Checkout.PlantedFolderIn(Tree), defect.Patch + PlantedIndex.PatchEnding);
 
-    /// <summary>A new folder for what comes of a defect. It is within the copy, where tests find the files of the checkout.</summary>
+    /// <summary>Creates a folder for a defect's trial. It is inside the copy, so that tests find the files of the checkout.</summary>
     public string NewTrialFolder(PlantedDefect defect) =>
         Directory.CreateDirectory(Path.Combine(Tree, "obj", "trials", defect.Patch)).FullName;
 
-    /// <summary>Removes what came of a defect, unless the copy is to be kept.</summary>
+    /// <summary>Deletes a trial folder, unless the copy is kept.</summary>
     public void EndTrial(string folder)
     {
         if (!_isKept)
@@ -260,7 +241,7 @@ internal sealed class Workspace : IDisposable
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
-                // A process that was killed may still be on its way out, and its last files with it.
+                // A killed process may still be exiting, and still be using its files.
                 if (attempt == DeleteAttempts)
                 {
                     _error.WriteLine($"simgraph: the copy {Folder} could not be removed: {exception.Message}");
@@ -272,7 +253,7 @@ internal sealed class Workspace : IDisposable
         }
     }
 
-    /// <summary>Copies all files of a folder and of those in it, over those that are there.</summary>
+    /// <summary>Copies a folder recursively, overwriting existing files.</summary>
     public static void CopyFolder(string source, string target)
     {
         foreach (string from in Directory.EnumerateFiles(source, "*", SearchOption.AllDirectories))
@@ -283,7 +264,7 @@ internal sealed class Workspace : IDisposable
         }
     }
 
-    /// <summary>Runs a command so that it takes the copy for a checkout of its own.</summary>
+    /// <summary>Runs a command in an environment that treats the copy as a separate checkout.</summary>
     public Task<ChildResult> RunAsync(ChildCommand command, CancellationToken cancellation) =>
         ChildProcess.RunAsync(command with { Environment = _environment }, cancellation);
 

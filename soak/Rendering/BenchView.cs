@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Measurements, each with its target.</summary>
+/// <summary>Prints measurements with their targets.</summary>
 internal static class BenchView
 {
     private const double StepsTarget = 1_000_000;
@@ -81,7 +81,7 @@ internal static class BenchView
     public static void WriteEngines(
         IReadOnlyList<(int Tasks, int Yields, (EngineRate Ours, EngineRate Coyote) Rates)> workloads, Terminal terminal)
     {
-        Head(terminal, $"Beside Coyote's engine (median of {CoyoteBench.Repetitions})");
+        Head(terminal, $"Compared with Coyote's engine (median of {CoyoteBench.Repetitions})");
         Grid grid = Columns(5);
         grid.AddRow("[grey]workload[/]", "[grey]engine[/]", "[grey]runs/s[/]", "[grey]steps/s[/]", "[grey]steps/run[/]");
         foreach ((int tasks, int yields, (EngineRate ours, EngineRate coyote)) in workloads)
@@ -96,7 +96,7 @@ internal static class BenchView
         }
 
         terminal.Console.Write(grid);
-        terminal.Out.WriteLine("  Coyote runs the code without rewriting, its cheaper way. Each engine counts its own steps.");
+        terminal.Out.WriteLine("  Coyote runs the code without rewriting, its faster mode. Each engine counts its own steps.");
         foreach ((int tasks, int yields, (EngineRate ours, EngineRate coyote)) in workloads)
         {
             double runs = ours.RunsPerSecond / coyote.RunsPerSecond;

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Which campaign this is, and how long it goes on.</summary>
+/// <summary>The title of a campaign, and its progress towards its limit.</summary>
 internal sealed class CampaignHeading(string scenario, ExplorerOptions options)
 {
     /// <summary>False if the runs are in other processes, whose CPU time is not counted.</summary>
@@ -13,7 +13,7 @@ internal sealed class CampaignHeading(string scenario, ExplorerOptions options)
         CultureInfo.InvariantCulture,
         $"{scenario}, profile {options.Profile}, seeds from {options.FromSeed}, {options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}");
 
-    /// <summary>What of the campaign is done, from 0 to 1; 0 when it has no limit.</summary>
+    /// <summary>The completed fraction, from 0 to 1; 0 if the campaign has no limit.</summary>
     public double Done(CampaignProgress progress) => Math.Min(
         1,
         Math.Max(

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Exploration.Causes;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Why a run failed, below its violation.</summary>
+/// <summary>Prints a run's violation, followed by its cause.</summary>
 internal static class CauseView
 {
     public static void Write(CauseReport report, Terminal terminal)

@@ -3,16 +3,16 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Soak.Rendering;
 
 /// <summary>
-/// Writes the events of a run, gathered to larger pieces unless somebody watches. Called from inside the run, where nothing may be thrown:
-/// what goes wrong with the output is kept and told at the end.
+/// Writes the events of a run, buffered unless the output is an interactive terminal. It is called from inside the run, which must not see
+/// exceptions, so an output error is stored and reported at the end.
 /// </summary>
 internal sealed class EventLog : IDisposable
 {
-    private const int GatheredCharsMax = 1 << 16;
+    private const int BufferedCharsMax = 1 << 16;
     private readonly TextWriter _output;
     private readonly bool _ownsOutput;
     private readonly bool _isWatched;
-    private readonly StringWriter _gathered = new();
+    private readonly StringWriter _buffer = new();
 
     private EventLog(TextWriter output, bool ownsOutput, bool isWatched)
     {
@@ -22,7 +22,7 @@ internal sealed class EventLog : IDisposable
         Line(EventLine.Head);
     }
 
-    /// <summary>What went wrong with the output; null while nothing has.</summary>
+    /// <summary>The output error, or null if there has been none.</summary>
     public string? Problem { get; private set; }
 
     /// <exception cref="UsageException">The file cannot be written.</exception>
@@ -54,13 +54,13 @@ internal sealed class EventLog : IDisposable
             _output.Dispose();
         }
 
-        _gathered.Dispose();
+        _buffer.Dispose();
     }
 
     private void Line(string line)
     {
-        _gathered.WriteLine(line);
-        if (_isWatched || _gathered.GetStringBuilder().Length >= GatheredCharsMax)
+        _buffer.WriteLine(line);
+        if (_isWatched || _buffer.GetStringBuilder().Length >= BufferedCharsMax)
         {
             Flush();
         }
@@ -72,7 +72,7 @@ internal sealed class EventLog : IDisposable
         {
             if (Problem is null)
             {
-                _output.Write(_gathered.GetStringBuilder());
+                _output.Write(_buffer.GetStringBuilder());
                 _output.Flush();
             }
         }
@@ -81,6 +81,6 @@ internal sealed class EventLog : IDisposable
             Problem = exception.Message;
         }
 
-        _gathered.GetStringBuilder().Clear();
+        _buffer.GetStringBuilder().Clear();
     }
 }

@@ -4,8 +4,8 @@ using SimGraph.Soak.Tools.Mutants;
 namespace SimGraph.Soak.Rendering;
 
 /// <summary>
-/// What became of mistakes that nobody chose: how many of each kind were found, and by name those that were not. The same for a terminal
-/// and a document.
+/// Prints the results of generated mutants: how many of each kind were found, and the names of the rest. Terminal and document use the same
+/// format.
 /// </summary>
 internal static class GenericMutantsView
 {

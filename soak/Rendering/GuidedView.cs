@@ -5,10 +5,10 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>What a guided campaign did, what it found, and what may be left.</summary>
+/// <summary>Prints the statistics and findings of a guided campaign, and an estimate of what remains unseen.</summary>
 internal static class GuidedView
 {
-    // An event that has not come in n independent runs has at most this probability, over n, with 95 % confidence.
+    // An event that has not occurred in n independent runs has a probability of at most 3/n, with 95 % confidence.
     private const double RuleOfThree = 3;
 
     public static void Write(GuidedReport report, IScenario scenario, string profile, Terminal terminal)
@@ -81,7 +81,7 @@ internal static class GuidedView
 
         if (report.Interrupted)
         {
-            terminal.Console.MarkupLine("[yellow bold]Interrupted.[/] The figures are those until then.");
+            terminal.Console.MarkupLine("[yellow bold]Interrupted.[/] The figures are partial.");
         }
 
         if (report.IsFlat)

@@ -5,7 +5,7 @@ using Spectre.Console.Rendering;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Progress as a view that renews itself, for a terminal. It leaves nothing behind: the summary follows.</summary>
+/// <summary>A self-updating progress view for a terminal. It clears itself at the end, because the summary follows.</summary>
 internal static class LiveView
 {
     private const int BarWidthMax = 50;

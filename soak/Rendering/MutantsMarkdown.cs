@@ -4,7 +4,7 @@ using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>The same table for a document.</summary>
+/// <summary>Writes the results of planted defects as a Markdown table.</summary>
 internal static class MutantsMarkdown
 {
     public static void Write(MutantsResult result, MutantsOptions options, TextWriter output)

@@ -3,7 +3,7 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>A line for each defect as it is done; on a terminal also one that says what goes on.</summary>
+/// <summary>Prints a line for each finished defect, and on a terminal also a status line with the current stage.</summary>
 internal sealed class MutantsProgress
 {
     private readonly Terminal _terminal;

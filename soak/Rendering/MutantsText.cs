@@ -4,7 +4,7 @@ using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>What is said of planted defects, in whatever form.</summary>
+/// <summary>The text about planted defects that all output formats share.</summary>
 internal static class MutantsText
 {
     private const int ShrunkOperationsTarget = 10;
@@ -13,7 +13,7 @@ internal static class MutantsText
     private static readonly TimeSpan MedianTarget = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LongestTarget = TimeSpan.FromMinutes(10);
 
-    /// <summary>As what it was found, or why it was not.</summary>
+    /// <summary>The violation or test that found the defect, or why it was not found.</summary>
     public static string FoundAs(DefectOutcome outcome) => outcome.Verdict switch
     {
         DefectVerdict.Found => $"{ClassOf(outcome)}: {outcome.Shown!.Name}",
@@ -45,7 +45,6 @@ internal static class MutantsText
         _ => "red bold",
     };
 
-    /// <summary>The totals, one a line.</summary>
     public static IEnumerable<string> Totals(MutantsResult result)
     {
         int byTest = result.Count(DefectVerdict.FoundByTest);
@@ -85,15 +84,14 @@ internal static class MutantsText
 
         if (result.Interrupted)
         {
-            yield return "Interrupted. What is above was done until then.";
+            yield return "Interrupted. The results above are partial.";
         }
     }
 
-    /// <summary>Those that were shrunk.</summary>
     public static DefectOutcome[] ShrunkOnes(MutantsResult result) =>
         [.. result.Outcomes.Where(static outcome => outcome.Shrunk is not null)];
 
-    /// <summary>How small it got; nothing when it was not shrunk.</summary>
+    /// <summary>The size of the shrunk failure; empty if it was not shrunk.</summary>
     public static string ShrunkTo(DefectOutcome outcome) => outcome.Shrunk is { } small
         ? string.Create(
             CultureInfo.InvariantCulture,
@@ -102,7 +100,7 @@ internal static class MutantsText
                 + $"s{(small.IsFinished ? string.Empty : ", not to its end")}")
         : string.Empty;
 
-    /// <summary>What is aimed at, and whether it is reached. Nothing when nothing was explored.</summary>
+    /// <summary>Each target, and whether it was met. Empty if no defect was tried.</summary>
     public static IEnumerable<(string Text, bool Met)> Targets(MutantsResult result)
     {
         int tested = result.Outcomes.Count(static outcome => outcome.Defect.Test is not null);

@@ -3,7 +3,7 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>What became of planted defects, as a table with totals and targets.</summary>
+/// <summary>Prints the results of planted defects as a table, with totals and targets.</summary>
 internal static class MutantsView
 {
     public static void WriteList(IReadOnlyList<PlantedDefect> defects, Terminal terminal)

@@ -2,15 +2,15 @@ using System.Globalization;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Numbers and times as people read them.</summary>
+/// <summary>Formats numbers and times for display.</summary>
 internal static class Quantity
 {
     public static string Count(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 
-    /// <summary>Exact while that is short.</summary>
+    /// <summary>Exact below 100,000, and rounded from there on.</summary>
     public static string ShortCount(long number) => number < 100_000 ? Count(number) : About(number);
 
-    /// <summary>A number that is good to about three digits.</summary>
+    /// <summary>Rounds to about three significant digits.</summary>
     public static string About(double number) => Math.Abs(number) switch
     {
         >= 1e9 => Text(number / 1e9, "0.00 G"),
@@ -29,7 +29,7 @@ internal static class Quantity
         _ => Text(number, "0.0 B"),
     };
 
-    /// <summary>A length of time to about three digits.</summary>
+    /// <summary>Formats a duration to about three significant digits.</summary>
     public static string Time(TimeSpan time) => time switch
     {
         { TotalDays: >= 1 } => $"{(long)time.TotalDays} d {time.Hours} h",

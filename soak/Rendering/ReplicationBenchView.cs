@@ -45,7 +45,7 @@ internal sealed class ReplicationBenchView(Terminal terminal)
         terminal.Console.Write(grid);
         WriteRate logs = Find(rates, LogCeiling.Three.Name);
         IEnumerable<string> ratios = rates.Where(rate => rate != logs).Select(rate => $"{rate.Name} {Quantity.About(rate.RatioTo(logs))}");
-        terminal.Out.WriteLine($"  beside three logs on this disk: {string.Join("; ", ratios)}");
+        terminal.Out.WriteLine($"  relative to three logs on this disk: {string.Join("; ", ratios)}");
         WriteRate ours = Find(rates, clients == 1 ? SimGraphCluster.Contender.Name : SimGraphCluster.Shared.Name);
         foreach (ClusterContender other in others)
         {
@@ -77,8 +77,8 @@ internal sealed class ReplicationBenchView(Terminal terminal)
             terminal, $"Fan-out over NetMQ: one member, {FanoutBench.Clients} clients that write at once, read replicas in this process");
         Grid grid = BenchView.Columns(5);
         grid.AddRow(
-            "[grey]read replicas[/]", "[grey]writes/s[/]", "[grey]entries/s applied[/]", "[grey]most behind[/]",
-            "[grey]last one after[/]");
+            "[grey]read replicas[/]", "[grey]writes/s[/]", "[grey]entries/s applied[/]", "[grey]largest lag[/]",
+            "[grey]catch-up time[/]");
         foreach (FanoutRate rate in rates)
         {
             grid.AddRow(

@@ -5,12 +5,12 @@ using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>The command that a person copies to bring a run back.</summary>
+/// <summary>Builds the command that a user copies to reproduce a run.</summary>
 internal static class ReproduceCommand
 {
     private const string Project = "soak";
 
-    /// <summary>Lies beside the programs of an installed tool.</summary>
+    /// <summary>An installed tool has this file in its program folder.</summary>
     private const string ToolSettings = "DotnetToolSettings.xml";
 
     public static string For(IScenario scenario, string profile, ulong seed) =>
@@ -27,13 +27,11 @@ internal static class ReproduceCommand
     /// <summary>For a batch of a test that a soak session has explored.</summary>
     public static string ForTest(string test, ulong seed) => $"{Invocation()} repro {seed} --scenario {test}";
 
-    /// <summary>For a recorded run.</summary>
     public static string For(string artifactPath, IScenario scenario) => $"{For(artifactPath)}{AssemblyOf(scenario)}";
 
-    /// <summary>For a trace that says itself what it is of.</summary>
+    /// <summary>For a trace that identifies its own test.</summary>
     public static string For(string tracePath) => $"{Invocation()} repro {tracePath}";
 
-    /// <summary>To make a recorded run small.</summary>
     public static string Shrink(string artifactPath, IScenario scenario) => $"{Invocation()} shrink {artifactPath}{AssemblyOf(scenario)}";
 
     private static string AssemblyOf(IScenario scenario) => ScenarioAssembly.PathOf(scenario) switch
@@ -43,7 +41,9 @@ internal static class ReproduceCommand
         { } path => $" --assembly {path}",
     };
 
-    /// <summary>How this process was likely called: through the project from a checkout, as an installed tool, or as a program.</summary>
+    /// <summary>
+    /// How this process was probably started: through the project in a checkout, as an installed tool, or as an executable.
+    /// </summary>
     private static string Invocation()
     {
         string folder = AppContext.BaseDirectory;

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Tells how a search around a failure gets on, a line every few seconds.</summary>
+/// <summary>Prints the progress of a search, one line every few seconds.</summary>
 internal sealed class SearchProgress(Terminal terminal) : IDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
@@ -10,10 +10,9 @@ internal sealed class SearchProgress(Terminal terminal) : IDisposable
     private TimeSpan _shown;
     private string? _last;
 
-    /// <summary>This is where it is now.</summary>
-    public void Show(string standing)
+    public void Show(string status)
     {
-        _last = $"{Quantity.Time(_clock.Elapsed)}: {standing}";
+        _last = $"{Quantity.Time(_clock.Elapsed)}: {status}";
         if (_clock.Elapsed - _shown >= Interval)
         {
             Write();

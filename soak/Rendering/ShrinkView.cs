@@ -5,7 +5,7 @@ using SimGraph.Soak.Commands;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>What a shrink came to: the violation, the plan that is left, and the events that lead to it.</summary>
+/// <summary>Prints the result of shrinking: the violation, the remaining plan, and the events that lead to the violation.</summary>
 internal static class ShrinkView
 {
     private const int SliceMax = 40;

@@ -38,7 +38,7 @@ internal sealed class StorageBenchView(Terminal terminal)
         terminal.Console.Write(grid);
     }
 
-    /// <summary>Ours against the floor, and against the best of the others.</summary>
+    /// <summary>Compares our rate with the raw disk's, and with the best competitor's.</summary>
     public void WriteTarget(string what, IReadOnlyList<MeasuredRate> rates, string ours, string floor)
     {
         double share = rates.First(measured => measured.Name == ours).RatioTo(rates.First(measured => measured.Name == floor));
@@ -70,7 +70,7 @@ internal sealed class StorageBenchView(Terminal terminal)
         }
     }
 
-    /// <summary>Memory of this process: of all contenders in it together.</summary>
+    /// <summary>Prints the memory of this process, which includes all contenders.</summary>
     public void WriteMemory()
     {
         using var process = Process.GetCurrentProcess();

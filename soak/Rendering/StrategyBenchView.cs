@@ -5,7 +5,7 @@ using SimGraph.Soak.Tools.Bench;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>The table of strategies and bugs, as Markdown, to be copied.</summary>
+/// <summary>Prints the table of strategies and bugs as Markdown.</summary>
 internal static class StrategyBenchView
 {
     public static void Write(StrategyBench bench, Terminal terminal)

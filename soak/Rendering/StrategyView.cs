@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>What strategies did, and which found what.</summary>
+/// <summary>Prints the statistics and findings of each strategy.</summary>
 internal static class StrategyView
 {
     public static void Write(StrategyCampaignReport report, IScenario scenario, string profile, Terminal terminal)
@@ -62,7 +62,7 @@ internal static class StrategyView
 
         if (report.Interrupted)
         {
-            terminal.Console.MarkupLine("[yellow bold]Interrupted.[/] The figures are those until then.");
+            terminal.Console.MarkupLine("[yellow bold]Interrupted.[/] The figures are partial.");
         }
 
         int kinds = report.Strategies.SelectMany(strategy => strategy.Findings)

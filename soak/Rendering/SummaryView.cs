@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>What a campaign did.</summary>
+/// <summary>Prints the summary of a campaign.</summary>
 internal static class SummaryView
 {
     public static void Write(CampaignReport report, CampaignHeading heading, Terminal terminal)
@@ -53,7 +53,7 @@ internal static class SummaryView
     }
 
     private static string Unfinished(CampaignReport report) =>
-        report.Unfinished > 0 ? $", {report.Unfinished} more given up at the end" : string.Empty;
+        report.Unfinished > 0 ? $", {report.Unfinished} more abandoned at the end" : string.Empty;
 
     private static void WriteFaults(CampaignReport report, IAnsiConsole console)
     {
@@ -110,7 +110,7 @@ internal static class SummaryView
 
         if (report.Interrupted)
         {
-            console.MarkupLine("[yellow bold]Interrupted.[/] The figures are those until then.");
+            console.MarkupLine("[yellow bold]Interrupted.[/] The figures are partial.");
         }
 
         if (report.Violations.Count == 0)

@@ -6,7 +6,7 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>What failed and how to bring it back. Written so that lines can be copied: nothing wraps them.</summary>
+/// <summary>Prints a violation and how to reproduce it. Lines are never wrapped, so that they can be copied.</summary>
 internal static class ViolationView
 {
     private const int MessageLinesMax = 40;
@@ -77,7 +77,7 @@ internal static class ViolationView
         int zeros = options.Count(option => option.Value == "0");
         foreach ((string key, string value) in options.Where(option => option.Value != "0"))
         {
-            // An element of a list, such as a step of the script of faults, reads best alone.
+            // A list element, such as a step of the fault script, gets its own line.
             bool alone = key.EndsWith(']');
             string option = $"{key}={value}";
             if (alone || line.Length + option.Length >= OptionsWidth)

@@ -1,5 +1,5 @@
-// Scenarios of other systems than the database. The user's assembly and the simulator here must agree on the simulator's types, so its
-// version is compared before anything is loaded: otherwise a missing member shows in the middle of a run.
+// Loads scenarios for systems other than the database. The user's assembly and this program must agree on the simulator's types, so the
+// versions are compared before loading; otherwise a missing member would surface in the middle of a run.
 
 using System.Diagnostics;
 using System.Reflection;
@@ -8,12 +8,11 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.UserScenarios;
 
-/// <summary>An assembly of the user with scenarios in it.</summary>
 internal static class ScenarioAssembly
 {
     private const string ScenarioClass = "public class that implements IScenario and has a public constructor without parameters";
 
-    /// <summary>One of each public type that is a scenario and has a constructor without parameters, in order of their names.</summary>
+    /// <summary>Creates an instance of each public scenario type that has a parameterless constructor, ordered by name.</summary>
     /// <exception cref="UsageException">There is no such assembly, it cannot be used, or it has no scenarios.</exception>
     public static IReadOnlyList<IScenario> Load(string path)
     {
@@ -39,7 +38,7 @@ internal static class ScenarioAssembly
         return scenarios;
     }
 
-    /// <summary>The path that the user gave for the assembly of a scenario; null when it is one of this program.</summary>
+    /// <summary>The path that the user gave for a scenario's assembly; null for a built-in scenario.</summary>
     public static string? PathOf(IScenario scenario) =>
         (AssemblyLoadContext.GetLoadContext(scenario.GetType().Assembly) as ScenarioLoadContext)?.Path;
 
@@ -48,13 +47,13 @@ internal static class ScenarioAssembly
         string file = Path.GetFullPath(path);
         try
         {
-            // Reads the head of the file: the resolver does not say whether there is an assembly at all.
+            // Reads the file's header, because the resolver does not check whether the file is an assembly.
             _ = AssemblyName.GetAssemblyName(file);
             var dependencies = new AssemblyDependencyResolver(file);
             CheckVersion(path, dependencies);
             var context = new ScenarioLoadContext(path, dependencies);
 
-            // Whoever loads assemblies by their names means those of the user too: the identity of a build has them.
+            // Loading by name must also find the user's assemblies, because they are part of a build's identity.
             context.EnterContextualReflection();
             return context.LoadFromAssemblyPath(file).GetExportedTypes();
         }

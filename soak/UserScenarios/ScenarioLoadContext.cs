@@ -5,10 +5,10 @@ using SimGraph.Simulation.Exploration;
 namespace SimGraph.Soak.UserScenarios;
 
 /// <summary>
-/// Loads an assembly of the user with its own dependencies. The simulator, and what it shows types of, are those of this program.
+/// Loads a user's assembly with its own dependencies. The simulator and the assemblies that it references are shared with this program.
 /// </summary>
-/// <param name="path">Of the assembly, as the user gave it.</param>
-/// <param name="dependencies">Finds what it refers to.</param>
+/// <param name="path">The assembly's path, as the user gave it.</param>
+/// <param name="dependencies">Resolves the assembly's dependencies.</param>
 internal sealed class ScenarioLoadContext(string path, AssemblyDependencyResolver dependencies) : AssemblyLoadContext(path)
 {
     private static readonly HashSet<string> Shared = FindShared();

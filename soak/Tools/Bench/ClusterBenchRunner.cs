@@ -12,7 +12,7 @@ internal sealed class ClusterBenchRunner(IClusterBench bench, CancellationToken 
     private static readonly TimeSpan WarmUpCpuTime = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan CpuTimeMin = TimeSpan.FromSeconds(15);
 
-    /// <summary>Runs seeds until the compiler has done its work, then others until enough CPU time was used.</summary>
+    /// <summary>Runs warm-up seeds for the JIT, and then measures other seeds until enough CPU time has been used.</summary>
     public ClusterRate Measure(string profile, ClusterBenchLoad load)
     {
         TimeSpan cold = Environment.CpuUsage.TotalTime;

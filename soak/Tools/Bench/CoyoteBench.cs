@@ -1,6 +1,6 @@
-// The same small workloads under Coyote's engine and under the simulator, in turns. Coyote runs the code as it is: plain async methods
-// that await Task.Yield are controlled through its SynchronizationContext, without rewriting, and that is its cheaper way (rewritten code
-// adds scheduling points and thread hand-overs). Each engine counts its own steps: Coyote counts scheduling decisions, the simulator
+// Runs the same small workloads alternately under Coyote's engine and under the simulator. Coyote runs the code without rewriting, which is
+// its faster mode (rewritten code adds scheduling points and thread handoffs): it controls plain async methods that await Task.Yield
+// through its SynchronizationContext. Each engine counts its own steps: Coyote counts scheduling decisions, and the simulator counts
 // continuations.
 
 using System.Diagnostics;
@@ -11,7 +11,6 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Soak.Tools.Bench;
 
-/// <summary>Compares with Coyote.</summary>
 internal sealed class CoyoteBench(CancellationToken abort)
 {
     public const int Repetitions = 3;

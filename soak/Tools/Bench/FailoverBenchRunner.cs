@@ -4,14 +4,13 @@ using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Tools.Bench;
 
-/// <summary>Crashes leaders in simulated clusters until enough is known.</summary>
+/// <summary>Crashes leaders in simulated clusters, and collects the failover times.</summary>
 internal sealed class FailoverBenchRunner(CancellationToken abort)
 {
     private const int Clients = 3;
     private const int CrashesPerRun = 50;
     private readonly FailoverBench _bench = new();
 
-    /// <summary>Measures one kind of crash.</summary>
     public FailoverRate Measure(string profile, int nodes, LeaderEnd end, int crashes)
     {
         var waits = new List<TimeSpan>();

@@ -1,12 +1,12 @@
-// Measures the kernel in one process and one run. Sizes take turns within each repetition, so that a slow moment of the machine meets all
-// of them, and the median of the repetitions is told. Hash, ledger and trace are on: they cannot be switched off.
+// Workloads alternate within each repetition, so that a slow period of the machine affects all of them, and the median of the repetitions
+// is reported. Hash, ledger and trace are included, because they cannot be switched off.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Soak.Tools.Bench;
 
-/// <summary>Steps a second, bytes a step, memory of a long run.</summary>
+/// <summary>Measures the kernel: steps per second, bytes per step, and the memory of a long run.</summary>
 internal sealed class KernelBench(CancellationToken abort)
 {
     public const int Repetitions = 5;
@@ -17,7 +17,7 @@ internal sealed class KernelBench(CancellationToken abort)
     public static IReadOnlyList<int> TaskCounts { get; } = [1, 16, 64, 1024];
 
     /// <summary>
-    /// One line of the table: yields with each number of tasks, then with 64 sleeps, and probes without and with coverage.
+    /// Returns the rows of the table: yields for each task count, and then, with 64 tasks, sleeps and probes without and with coverage.
     /// </summary>
     public IReadOnlyList<KernelRate> Rates()
     {

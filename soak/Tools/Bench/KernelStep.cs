@@ -1,14 +1,14 @@
 namespace SimGraph.Soak.Tools.Bench;
 
-/// <summary>What a task of the benchmark does in a step, besides giving way.</summary>
+/// <summary>The work that a benchmark task does in each step.</summary>
 internal enum KernelStep
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>Only yields.</summary>
     Yield,
 
-    /// <summary>It sleeps instead: a timer, its ledger entry, an event and a jump of virtual time more.</summary>
+    /// <summary>Sleeps instead of yielding, which adds a timer, its ledger entry, an event and a jump of virtual time.</summary>
     Sleep,
 
-    /// <summary>It hits a probe, which is what coverage notes.</summary>
+    /// <summary>Hits a probe, which coverage records, and yields.</summary>
     Probe,
 }

@@ -1,7 +1,7 @@
 namespace SimGraph.Soak.Tools.Bench;
 
-/// <summary>What a measurement runs.</summary>
-/// <param name="Tasks">How many at a time.</param>
-/// <param name="Step">What each does in a step, besides giving way.</param>
-/// <param name="Covers">Whether coverage is noted, as guided exploration has it.</param>
+/// <summary>The workload of a measurement.</summary>
+/// <param name="Tasks">The number of concurrent tasks.</param>
+/// <param name="Step">The work of each step.</param>
+/// <param name="Covers">Whether coverage is recorded, as in guided exploration.</param>
 internal readonly record struct KernelWork(int Tasks, KernelStep Step, bool Covers = false);

@@ -9,13 +9,12 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Soak.Tools.Bench;
 
 /// <summary>
-/// Tasks that do nothing but yield, so that what is measured is the scheduler: choice of the next task, hash, ledger, trace.
+/// Tasks that do almost no work, so that only the scheduler is measured: the choice of the next task, hash, ledger and trace.
 /// </summary>
 internal static class KernelWorkload
 {
     private const string Probe = "bench.step";
 
-    /// <summary>Runs a number of tasks, each of which makes a number of steps.</summary>
     public static RunResult Run(KernelWork work, int steps, ulong seed, CancellationToken abort)
     {
         var world = new World(
@@ -36,7 +35,7 @@ internal static class KernelWorkload
         return result.Violation is null ? result : throw new InvalidOperationException($"the workload failed: {result.Violation}");
     }
 
-    /// <summary>The body of a task: also what Coyote runs.</summary>
+    /// <summary>The body of a task. The Coyote benchmark runs it too.</summary>
     public static async Task YieldAsync(int yields)
     {
         for (int i = 0; i < yields; i++)

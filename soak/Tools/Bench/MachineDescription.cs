@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 
 namespace SimGraph.Soak.Tools.Bench;
 
-/// <summary>What a measurement was made on; without it a number says little.</summary>
+/// <summary>Describes the machine and runtime on which a measurement was made.</summary>
 internal static class MachineDescription
 {
     private const string LoadFile = "/proc/loadavg";

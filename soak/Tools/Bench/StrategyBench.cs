@@ -1,5 +1,5 @@
-// Counts schedules, not time, so the result is a function of the code and not of the machine. The run from which a strategy learns how
-// long runs are counts.
+// Counts schedules, not time, so the result depends only on the code and not on the machine. The count includes the run from which a
+// strategy learns the length of runs.
 
 using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
@@ -7,10 +7,10 @@ using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Soak.Tools.Bench;
 
-/// <summary>Schedules to the first failure.</summary>
+/// <summary>Measures the number of schedules until the first failure.</summary>
 internal sealed class StrategyBench(int trials, long schedulesMax, CancellationToken abort)
 {
-    /// <summary>Campaigns have seeds of their own: none has more schedules.</summary>
+    /// <summary>The size of each trial's seed range. No campaign has more schedules, so the ranges do not overlap.</summary>
     private const ulong SeedsOfTrial = 1UL << 32;
 
     public int Trials => trials;
@@ -19,7 +19,9 @@ internal sealed class StrategyBench(int trials, long schedulesMax, CancellationT
 
     public static IReadOnlyList<IScenario> Bugs => InterleavingScenarios.Broken;
 
-    /// <summary>The trials of a strategy with a bug. A search does the same in every trial, so it has one.</summary>
+    /// <summary>
+    /// Runs the trials of a strategy against a bug. Depth-first search behaves the same in every trial, so it runs only one.
+    /// </summary>
     public StrategyNeed Measure(string strategy, IScenario bug)
     {
         int count = strategy == StrategyCatalog.DepthFirst ? 1 : trials;

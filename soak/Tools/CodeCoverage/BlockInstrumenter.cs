@@ -5,7 +5,9 @@ using SimGraph.Soak.Tools.Mutants.Generic;
 
 namespace SimGraph.Soak.Tools.CodeCoverage;
 
-/// <summary>Makes each basic block of a module set its flag in a static array, which the caller creates after loading it.</summary>
+/// <summary>
+/// Makes each basic block of a module set its flag in a static array. The caller creates the array after loading the module.
+/// </summary>
 internal static class BlockInstrumenter
 {
     public const string FlagsName = "ReachedBlocks";
@@ -36,7 +38,8 @@ internal static class BlockInstrumenter
         return blocks;
     }
 
-    // The first instruction of each block that belongs to a statement. The others are the compiler's, such as those of an await.
+    // Returns the first instruction of each block that belongs to a statement. Other blocks are compiler-generated, such as those of an
+    // await.
     private static IEnumerable<(Instruction, SequencePoint)> StartsOf(MethodDefinition method)
     {
         HashSet<Instruction> targets = [.. method.Body.Instructions
@@ -58,7 +61,7 @@ internal static class BlockInstrumenter
         }
     }
 
-    // The first instruction stays in place with new content, so branches and handlers that refer to it stay right.
+    // Overwrite the first instruction in place, so that branches and handlers that refer to it remain valid.
     private static void Prepend(ILProcessor code, Instruction first, FieldDefinition flags, int number)
     {
         Instruction moved = code.Create(OpCodes.Nop);

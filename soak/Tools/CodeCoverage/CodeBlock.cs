@@ -1,9 +1,9 @@
 namespace SimGraph.Soak.Tools.CodeCoverage;
 
-/// <summary>Instructions that run one after the other: a method's start, or one side of a branch.</summary>
-/// <param name="File">From the folder <c>system</c>.</param>
-/// <param name="Method">As in the source, also for its lambdas and state machines.</param>
-/// <param name="Line">Of its statement.</param>
+/// <summary>A basic block, such as the start of a method or one side of a branch.</summary>
+/// <param name="File">The path, relative to the folder <c>system</c>.</param>
+/// <param name="Method">The method's name in the source, also for its lambdas and state machines.</param>
+/// <param name="Line">The line of the block's statement.</param>
 internal sealed record CodeBlock(string File, string Method, int Line)
 {
     public bool IsReached { get; init; }

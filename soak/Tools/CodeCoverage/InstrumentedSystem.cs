@@ -8,7 +8,7 @@ using SimGraph.Soak.Tools.Mutants.Generic;
 
 namespace SimGraph.Soak.Tools.CodeCoverage;
 
-/// <summary>A second copy of this program in this process, in which the database notes the blocks that it executes.</summary>
+/// <summary>A second copy of this program in this process, in which the database records the blocks that it executes.</summary>
 internal sealed class InstrumentedSystem : AssemblyLoadContext
 {
     private readonly List<(List<CodeBlock> Blocks, bool[] Flags)> _modules = [];

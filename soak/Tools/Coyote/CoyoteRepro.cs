@@ -1,19 +1,18 @@
-// Replays a schedule of the fine lane. Only code that Coyote has rewritten takes such a schedule, so the rewritten test program does it,
-// as a child.
+// A Coyote schedule can be replayed only by rewritten code, so the rewritten test program replays it in a child process.
 
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Coyote;
 
-/// <summary>Runs the test of a trace on the schedule of the trace.</summary>
+/// <summary>Replays the schedule of a trace in the test that produced it.</summary>
 internal sealed class CoyoteRepro(Terminal terminal)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
     public async Task<int> RunAsync(string path, CoyoteTrace trace)
     {
-        terminal.Out.WriteLine($"{trace.Name}, the fine lane, {trace.Test}, {trace.Configuration} build of {trace.Program}");
+        terminal.Out.WriteLine($"{trace.Name}, under Coyote, {trace.Test}, {trace.Configuration} build of {trace.Program}");
         string program = TestProgram.Of(trace.Program, trace.Configuration).Find();
         string verdict = Path.GetTempFileName();
         try
@@ -57,12 +56,11 @@ internal sealed class CoyoteRepro(Terminal terminal)
         return WriteBug(terminal, trace.Name, bug);
     }
 
-    /// <summary>The class of a bug that Coyote reports.</summary>
     public static ViolationClass ClassOf(string bug) =>
         bug.Contains("liveness", StringComparison.OrdinalIgnoreCase) || bug.StartsWith("Deadlock", StringComparison.Ordinal)
             ? ViolationClass.Liveness : ViolationClass.Safety;
 
-    /// <summary>Writes what failed in the fine lane; returns the exit code for it.</summary>
+    /// <summary>Prints a bug that Coyote found, and returns its exit code.</summary>
     public static int WriteBug(Terminal terminal, string name, string bug)
     {
         ViolationClass kind = ClassOf(bug);

@@ -1,24 +1,24 @@
-// The file of a failing schedule of the fine lane: Coyote's trace, behind lines that say whose it is. Written by the rewritten test
-// programs, which include this source, and read by them and by `simgraph repro`.
+// A trace file consists of header lines that identify the test, followed by Coyote's trace. The rewritten test programs, which compile this
+// source too, write it; they and `simgraph repro` read it.
 //
-// How the two talk: repro runs the test with the file's path in one variable of the environment; the test then runs that one schedule in
-// place of its search, and writes what came of it into the file that another variable names.
+// To replay it, `repro` runs the test with the file's path in an environment variable. The test then runs only that schedule, and writes
+// the result to the file that a second variable names.
 
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 
 namespace SimGraph.Soak.Tools.Coyote;
 
-/// <summary>A failing schedule and the test that it is one of.</summary>
+/// <summary>A failing schedule and the test that it belongs to.</summary>
 internal sealed record CoyoteTrace
 {
     /// <summary>Holds the path of the trace that a test replays.</summary>
     public const string ReplayVariable = "SIMGRAPH_COYOTE_REPLAY";
 
-    /// <summary>Holds the path of the file for what came of it.</summary>
+    /// <summary>Holds the path of the file for the result of the replay.</summary>
     public const string VerdictVariable = "SIMGRAPH_COYOTE_VERDICT";
 
-    /// <summary>Holds the folder for traces; otherwise they are written beside the test program.</summary>
+    /// <summary>Holds the folder for traces. The default is in the folder of the test program.</summary>
     public const string FolderVariable = "SIMGRAPH_COYOTE_TRACES";
 
     /// <summary>The first line of a verdict; the failure follows, if there is one.</summary>
@@ -27,22 +27,22 @@ internal sealed record CoyoteTrace
     private const string Head = "simgraph-fine-lane 1";
     private const int InputLine = 5;
 
-    /// <summary>Name of the test program, which is that of its assembly.</summary>
+    /// <summary>The assembly name of the test program.</summary>
     public required string Program { get; init; }
 
-    /// <summary>How it was built: Debug or Release. The other is other code, with other schedules.</summary>
+    /// <summary>Debug or Release. The two compile to different code, and so have different schedules.</summary>
     public required string Configuration { get; init; }
 
     /// <summary>The test method with its class.</summary>
     public required string Test { get; init; }
 
-    /// <summary>The scenario in it.</summary>
+    /// <summary>The scenario within the test.</summary>
     public required string Name { get; init; }
 
-    /// <summary>What the scenario was made from, if it is not in the program; it ends without a line break.</summary>
+    /// <summary>The scenario's input, if it is not part of the program. Has no trailing line break.</summary>
     public string? Input { get; init; }
 
-    /// <summary>Coyote's own text.</summary>
+    /// <summary>The trace in Coyote's format.</summary>
     public required string Trace { get; init; }
 
     public string ToText() => string.Join(
@@ -50,8 +50,8 @@ internal sealed record CoyoteTrace
         [Head, $"program {Program}", $"configuration {Configuration}", $"test {Test}", $"name {Name}", .. InputLines(), string.Empty,
         Trace]);
 
-    /// <summary>False if the text is something else.</summary>
-    /// <exception cref="FormatException">It says that it is such a trace, and is damaged.</exception>
+    /// <summary>Returns false if the text does not begin with the header of such a trace.</summary>
+    /// <exception cref="FormatException">The text has the header, but is malformed.</exception>
     public static bool TryParse(string text, [NotNullWhen(true)] out CoyoteTrace? parsed)
     {
         parsed = null;

@@ -1,5 +1,5 @@
-// Hears every call of every component of a run and keeps those of one component in a window. It runs inside the run's own calls, so it
-// looks at answers and waits for none.
+// Observes the calls of all components in a run, and keeps those of one component within a window. It executes inside the run's own calls,
+// so it polls their tasks and never awaits them.
 
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Inputs;
@@ -8,11 +8,11 @@ using SimGraph.Soak.Tools.Coyote.Zoom;
 namespace SimGraph.Soak.Tools.Coyote;
 
 /// <summary>Keeps the newest calls of a window.</summary>
-/// <param name="machine">Whose component.</param>
-/// <param name="component">Which component.</param>
+/// <param name="machine">The machine of the component.</param>
+/// <param name="component">The component to record.</param>
 /// <param name="from">The window's first step.</param>
-/// <param name="until">The step behind it.</param>
-/// <param name="callsMax">Older ones are left out.</param>
+/// <param name="until">The first step after the window.</param>
+/// <param name="callsMax">The maximum number of calls; older ones are dropped.</param>
 internal sealed class ZoomRecorder(string machine, string component, long from, long until, int callsMax)
 {
     private readonly Dictionary<int, Life> _lives = [];
@@ -20,7 +20,7 @@ internal sealed class ZoomRecorder(string machine, string component, long from, 
     private readonly List<Kept> _unanswered = [];
     private int _count;
 
-    /// <summary>Machines with the components that they have.</summary>
+    /// <summary>The components seen on each machine.</summary>
     public SortedDictionary<string, SortedSet<string>> Heard { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Calls in the window that are not kept.</summary>
@@ -40,7 +40,7 @@ internal sealed class ZoomRecorder(string machine, string component, long from, 
         }
 
         var call = new Kept(++_count, input);
-        LookAtAnswers(call.Number);
+        MarkCompletedCalls(call.Number);
         if (input.Answer is not null)
         {
             _unanswered.Add(call);
@@ -52,7 +52,7 @@ internal sealed class ZoomRecorder(string machine, string component, long from, 
         }
         else if (input.Step < from)
         {
-            Pass(call);
+            Skip(call);
         }
         else if (input.Step < until)
         {
@@ -60,10 +60,10 @@ internal sealed class ZoomRecorder(string machine, string component, long from, 
         }
     }
 
-    /// <summary>The lives that have calls in the window, when the run has ended.</summary>
+    /// <summary>Returns the calls in the window, and the calls that opened their instances. Call it after the run has ended.</summary>
     public IReadOnlyList<ZoomCall> Calls()
     {
-        LookAtAnswers(before: null);
+        MarkCompletedCalls(before: null);
         var calls = new List<Kept>(_window);
         calls.AddRange(_window.Select(call => call.Input.Life).Distinct().Select(life => _lives[life].Open));
         return [.. calls.OrderBy(static call => call.Number).Select(LineOf)];
@@ -74,13 +74,13 @@ internal sealed class ZoomRecorder(string machine, string component, long from, 
         _window.Enqueue(call);
         if (_window.Count > callsMax)
         {
-            Pass(_window.Dequeue());
+            Skip(_window.Dequeue());
             LeftOut++;
         }
     }
 
-    // A life that began before the window begins, when it is replayed, where the component stood then.
-    private void Pass(Kept call)
+    // An instance that was opened before the window is replayed from its position at the start of the window.
+    private void Skip(Kept call)
     {
         foreach (InputArgument argument in call.Input.Arguments)
         {
@@ -91,7 +91,7 @@ internal sealed class ZoomRecorder(string machine, string component, long from, 
         }
     }
 
-    private void LookAtAnswers(int? before)
+    private void MarkCompletedCalls(int? before)
     {
         for (int i = _unanswered.Count - 1; i >= 0; i--)
         {

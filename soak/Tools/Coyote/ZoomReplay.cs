@@ -1,5 +1,3 @@
-// Makes the calls of a file again, in the rewritten test program, as a child.
-
 using System.Globalization;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
@@ -7,10 +5,9 @@ using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Soak.Tools.Coyote;
 
-/// <summary>Runs the schedules of a zoom and says what came of them.</summary>
+/// <summary>Replays the calls of a zoom file in a child process of the rewritten test program, and reports the result.</summary>
 internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
 {
-    /// <summary>The test program that knows how.</summary>
     public const string Program = "SimGraph.Coyote.Tests";
 
     private const string Test = "SimGraph.Coyote.Tests.Zoom.ZoomTests.The_calls_of_a_file_are_answered_as_promised";
@@ -24,7 +21,7 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
         {
             string assembly = program.Find();
             terminal.Out.WriteLine(
-                $"Making them again in the fine lane, on {schedules} schedules ({program.Configuration} build of {program.Name}).");
+                $"Replaying the calls under Coyote, on {schedules} schedules ({program.Configuration} build of {program.Name}).");
             terminal.Out.Flush();
             ChildResult child = await ChildProcess.RunAsync(
                 new ChildCommand("dotnet", [assembly, "-noColor", "-method", Test], Path.GetDirectoryName(assembly)!, Limit)
@@ -41,7 +38,7 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
                 terminal.Interrupted);
             string text = await File.ReadAllTextAsync(verdictFile, terminal.Interrupted);
 
-            // The verdict is that of the lives so far: one that holds counts only when the child came to its end.
+            // The verdict covers only the instances replayed so far, so a pass counts only if the child ran to completion.
             return ZoomVerdict.TryParse(text, out ZoomVerdict? verdict) && (verdict.Bug is not null || child.Succeeded)
                 ? Report(verdict, file)
                 : throw new UsageException($"{path}: {assembly} did not make its calls: {ProblemOf(child)}");
@@ -52,7 +49,7 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
         }
     }
 
-    // A call that nobody can make is refused by whoever knows the component; schedules may be longer than their limit.
+    // Known causes: the component's replay code rejects an invalid call, or a schedule exceeds its step limit.
     private static string ProblemOf(ChildResult child) =>
         child.Out.FirstOrDefault(
             static line => Array.Exists(KnownProblems, problem => line.Contains(problem, StringComparison.Ordinal)))?.Trim()
@@ -69,7 +66,7 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
         }
 
         int code = CoyoteRepro.WriteBug(
-            terminal, $"{file.Head.Component} of {file.Head.Machine}, in the fine lane, schedule {Quantity.Count(verdict.Schedules)}",
+            terminal, $"{file.Head.Component} of {file.Head.Machine}, under Coyote, schedule {Quantity.Count(verdict.Schedules)}",
             bug.Trim());
         if (verdict.TraceFile is { } trace)
         {

@@ -1,12 +1,15 @@
 namespace SimGraph.Soak.Tools.Mutants;
 
-/// <summary>What several explorations of one defect came to, each from other seeds and with the same CPU time.</summary>
-/// <param name="Outcomes">At least one.</param>
+/// <summary>The outcomes of several explorations of one defect, each with different seeds and the same CPU time limit.</summary>
+/// <param name="Outcomes">At least one outcome.</param>
 internal sealed record CampaignTally(IReadOnlyList<DefectOutcome> Outcomes)
 {
     public int Found => Outcomes.Count(static outcome => outcome.Verdict == DefectVerdict.Found);
 
-    /// <summary>The time of all campaigns for each find; null without one. Unlike a median, it also counts those that ran out.</summary>
+    /// <summary>
+    /// The total CPU time divided by the number of finds; null if there are none. Unlike a median, this also counts campaigns that ran out
+    /// of time.
+    /// </summary>
     public TimeSpan? CpuTimePerFind =>
         Found == 0 ? null : TimeSpan.FromSeconds(Outcomes.Sum(static outcome => outcome.CpuTime.TotalSeconds) / Found);
 }

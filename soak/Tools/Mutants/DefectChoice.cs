@@ -6,13 +6,13 @@ using SimGraph.Soak.Tools.Mutants.Generic;
 namespace SimGraph.Soak.Tools.Mutants;
 
 /// <summary>Which defects <c>mutants</c> tries.</summary>
-/// <param name="Names">Only these; empty for all patches, or for a sample of generated mistakes.</param>
-/// <param name="Generated">How many mistakes are generated; null for the patches.</param>
+/// <param name="Names">The defects to try; empty for all patches, or for a sample of generated mutants.</param>
+/// <param name="Generated">The number of mutants to generate; null to use the patches.</param>
 /// <param name="Sample">Seed of the sample.</param>
-/// <param name="WithTests">Unit tests try the generated mistakes that no run finds.</param>
+/// <param name="WithTests">Whether unit tests are run against the generated mutants that no run finds.</param>
 internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, bool WithTests)
 {
-    /// <summary>The defects, and what tries them.</summary>
+    /// <summary>Returns the defects, and the trial that tests them.</summary>
     /// <exception cref="UsageException">A name is unknown, or the checkout is missing or does not build.</exception>
     public async Task<(IReadOnlyList<PlantedDefect> Defects, IDefectTrial Trial)> SelectAsync(
         Workspace workspace, MutantsOptions options, Terminal terminal)
@@ -23,7 +23,7 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
             return (PlantedIndex.Load(checkout.PlantedFolder).Select(Names), new DefectTrial(checkout, workspace, options));
         }
 
-        // The server is not part of this program, so its places are known only when the tests are built.
+        // The server is not part of this program, so its mutation sites are known only after the tests are built.
         UnitTests? tests = WithTests ? new UnitTests(Checkout.Find(Environment.CurrentDirectory), workspace, options) : null;
         if (tests is not null)
         {
@@ -44,7 +44,7 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
         if (Names.FirstOrDefault(id => !all.Any(mutation => mutation.Id == id)) is { } unknown)
         {
             throw new UsageException(
-                $"--only: there is no place for a mistake called '{unknown}'; `simgraph mutants --generic 100000 --list` lists them");
+                $"--only: there is no mutation called '{unknown}'; `simgraph mutants --generic 100000 --list` lists them");
         }
 
         IReadOnlyDictionary<string, string> equivalent = EquivalentMutations.Load(Environment.CurrentDirectory);

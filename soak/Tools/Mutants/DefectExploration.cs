@@ -1,5 +1,5 @@
-// Explores as a person would who knows nothing of a defect: the default profile, seeds from 1, until the time is over. What was found is
-// read from the summary of the run. It counts only if the unchanged system passes the same seed: otherwise the run shows something else.
+// Explores without any knowledge of the defect: the default profile and seeds from 1, until the time limit. The findings are read from the
+// campaign's summary file. A failure counts only if the unchanged system passes the same seed; otherwise it has another cause.
 
 using System.Collections.Concurrent;
 using System.Globalization;
@@ -15,21 +15,16 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
 {
     private const int SeedsPerCampaign = 1_000_000;
 
-    /// <summary>A run that is under way when the time is over may end; this long.</summary>
+    /// <summary>The extra time for a run that is in progress when the time limit expires.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromMinutes(10);
 
-    /// <summary>Whether the unchanged system passes a seed. Most defects are found by the same few.</summary>
+    /// <summary>Caches whether the unchanged system passes a seed. The same few seeds find most defects.</summary>
     private readonly ConcurrentDictionary<(string Scenario, ulong Seed), bool> _passes = new();
 
-    /// <summary>Explores a program, one run at a time, because defects are tried side by side.</summary>
-    /// <param name="defect">What is wrong with it.</param>
-    /// <param name="program">Its folder.</param>
-    /// <param name="onStage">Is told what goes on.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     public Task<DefectOutcome> ExploreAsync(PlantedDefect defect, string program, Action<string> onStage, CancellationToken cancellation) =>
         ExploreAsync(defect, program, firstSeed: 1, onStage, cancellation);
 
-    /// <summary>Explores it as often as the options say.</summary>
+    /// <summary>Explores the program in the configured number of campaigns.</summary>
     public async Task<CampaignTally> RepeatAsync(
         PlantedDefect defect, string program, Action<string> onStage, CancellationToken cancellation)
     {
@@ -44,7 +39,7 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
         return new CampaignTally(outcomes);
     }
 
-    /// <summary>Whether a program shows the same in the run of the same seed.</summary>
+    /// <summary>Whether the same seed produces the same violation in the given program.</summary>
     public async Task<bool> ShowsAgainAsync(DefectOutcome found, string program, CancellationToken cancellation)
     {
         RunSummaryViolation shown = found.Shown!;
@@ -52,7 +47,7 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
         return summary is { Violations: [var again, ..] } && again.Class == shown.Class && again.Name == shown.Name;
     }
 
-    /// <summary>Shrinks the run that was found; null when it has no plan that could be smaller.</summary>
+    /// <summary>Shrinks the failed run; returns null if it has no plan to shrink.</summary>
     public async Task<ShrinkSummary?> ShrinkAsync(DefectOutcome found, string program, TimeSpan time, CancellationToken cancellation)
     {
         if (found.Shown?.Artifact is not { } artifact)
@@ -83,7 +78,7 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
             outcome = outcome with { Scenario = scenario };
             if (child.TookTooLong)
             {
-                // Also a run without end hides the defect: nobody learns of it.
+                // A run that never ends reports nothing, so the defect counts as survived.
                 return outcome with { WallTime = outcome.WallTime + time + Grace };
             }
 
@@ -146,7 +141,7 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
         string path = Path.Combine(
             workspace.Folder, $"{defect.Patch}-{scenario}{(program == workspace.Unchanged ? "-unchanged" : string.Empty)}.json");
 
-        // A child that ends without a summary must not pass for the one before it.
+        // If the child writes no summary, the previous child's must not be read instead.
         File.Delete(path);
         string[] arguments =
             ["run", "--scenario", scenario, "--profile", Profiles.Swarm, .. limits, "--artifacts", ArtifactsOf(defect), "--summary", path];

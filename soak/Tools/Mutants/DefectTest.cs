@@ -1,6 +1,6 @@
-// For a defect that no run shows: builds the project of the test that does, and runs that one test, on the unchanged system and on a copy
-// with the defect. It is found only if the test passes the first and fails the second; a test that is not there, or that both fail, proves
-// nothing.
+// Handles a defect that no run reveals: builds the project of its test, and runs that test on the unchanged system and on a copy with the
+// defect. The defect counts as found only if the test passes on the first and fails on the second. A missing test, or one that fails on
+// both, proves nothing.
 
 using System.Collections.Concurrent;
 using System.Globalization;
@@ -27,12 +27,6 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
         NotRun,
     }
 
-    /// <summary>Tries the test on the system as it is, and on a copy with the defect.</summary>
-    /// <param name="defect">A defect with a test.</param>
-    /// <param name="build">Builds the copy.</param>
-    /// <param name="folder">An empty folder for it.</param>
-    /// <param name="onStage">Is told what goes on.</param>
-    /// <param name="cancellation">Interrupts it.</param>
     public async Task<DefectOutcome> TryAsync(
         PlantedDefect defect, PatchBuild build, string folder, Action<string> onStage, CancellationToken cancellation)
     {
@@ -49,16 +43,16 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
             return DefectOutcome.NotTried(defect, $"{Path.GetFileName(project)} does not build: {problem}");
         }
 
-        (Ending before, string said, _) = await RunAsync(project, workspace.OutputOf(project), test, cancellation);
+        (Ending before, string detail, _) = await RunAsync(project, workspace.OutputOf(project), test, cancellation);
         if (before != Ending.Passed)
         {
-            return DefectOutcome.NotTried(defect, $"the unchanged system does not pass {test}: {said}");
+            return DefectOutcome.NotTried(defect, $"the unchanged system does not pass {test}: {detail}");
         }
 
         onStage($"builds and runs {test} with the defect");
-        if (await build.BuildAsync([workspace.PatchOf(defect)], workspace.OutputOf(project), folder, cancellation) is { } mistake)
+        if (await build.BuildAsync([workspace.PatchOf(defect)], workspace.OutputOf(project), folder, cancellation) is { } buildError)
         {
-            return DefectOutcome.NotTried(defect, mistake);
+            return DefectOutcome.NotTried(defect, buildError);
         }
 
         string program = PatchBuild.ProgramIn(folder);
@@ -67,10 +61,10 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
             return DefectOutcome.NotTried(defect, $"its assemblies cannot be rewritten: {failure}");
         }
 
-        (Ending after, said, TimeSpan time) = await RunAsync(project, program, test, cancellation);
+        (Ending after, detail, TimeSpan time) = await RunAsync(project, program, test, cancellation);
 
-        // Also a test without end hides the defect: nobody learns of it.
-        return after == Ending.NotRun ? DefectOutcome.NotTried(defect, said) : new DefectOutcome
+        // A test that never ends reports nothing, so the defect counts as survived.
+        return after == Ending.NotRun ? DefectOutcome.NotTried(defect, detail) : new DefectOutcome
         {
             Defect = defect,
             Verdict = after == Ending.Failed ? DefectVerdict.FoundByTest : DefectVerdict.Survived,
@@ -78,7 +72,7 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
         };
     }
 
-    /// <summary>One command at a time may use the projects of the copy. Returns what went wrong.</summary>
+    /// <summary>Runs a command with exclusive access to the projects of the copy. Returns its error, or null.</summary>
     private async Task<string?> InTreeAsync(Func<Task<ChildResult>> command, CancellationToken cancellation)
     {
         await _tree.WaitAsync(cancellation);
@@ -93,7 +87,7 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
         }
     }
 
-    private async Task<(Ending Ending, string Said, TimeSpan Time)> RunAsync(
+    private async Task<(Ending Ending, string Detail, TimeSpan Time)> RunAsync(
         string project, string folder, string test, CancellationToken cancellation)
     {
         ChildResult run = await workspace.RunTestAsync(project, folder, test, Limit, cancellation);

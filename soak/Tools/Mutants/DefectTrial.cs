@@ -67,7 +67,7 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
             : outcome;
     }
 
-    /// <summary>Many campaigns, and as many with the edit. The first that finds the defect stands for them in the table.</summary>
+    /// <summary>Runs several campaigns, and as many with the edit. The table shows the first campaign that finds the defect.</summary>
     private async Task<DefectOutcome> CompareAsync(
         PlantedDefect defect, string folder, Action<string> onStage, CancellationToken cancellation)
     {
@@ -93,7 +93,7 @@ internal sealed class DefectTrial(Checkout checkout, Workspace workspace, Mutant
             };
     }
 
-    /// <summary>Whether the seed still shows the defect when something else is edited; null when the edit does not go with it.</summary>
+    /// <summary>Whether the seed still reveals the defect after an unrelated edit; null if the two patches do not build together.</summary>
     private async Task<bool?> SurvivesAsync(
         DefectOutcome found, string edit, string folder, Action<string> onStage, CancellationToken cancellation)
     {

@@ -3,9 +3,9 @@ namespace SimGraph.Soak.Tools.Mutants;
 /// <summary>Tries planted defects.</summary>
 internal interface IDefectTrial
 {
-    /// <summary>Makes ready; once, before the first.</summary>
+    /// <summary>Called once, before the first trial.</summary>
     Task PrepareAsync(Action<string> onStage, CancellationToken cancellation);
 
-    /// <summary>Plants a defect, explores, and takes it out again.</summary>
+    /// <summary>Plants a defect, explores it, and removes it again.</summary>
     Task<DefectOutcome> TryAsync(PlantedDefect defect, Action<string> onStage, CancellationToken cancellation);
 }

@@ -1,11 +1,12 @@
 namespace SimGraph.Soak.Tools.Mutants;
 
 /// <param name="Time">Processor time for the exploration of each defect.</param>
-/// <param name="Jobs">Defects that are tried at a time.</param>
-/// <param name="KeepFolder">Where the copy of the checkout is made and stays; null for one that goes.</param>
-/// <param name="Edit">A patch that has nothing to do with any defect: does the seed that showed one still show it with the patch on top?
-/// Null for no such question.</param>
-/// <param name="ShrinkTime">For how long what was found is shrunk; null for not at all.</param>
+/// <param name="Jobs">The number of defects tried concurrently.</param>
+/// <param name="KeepFolder">The folder in which the copy of the checkout is kept; null for a temporary copy.</param>
+/// <param name="Edit">
+/// An unrelated patch, to check whether the seed that revealed a defect still does so with this patch applied; null to skip the check.
+/// </param>
+/// <param name="ShrinkTime">The time limit for shrinking each failure; null to skip shrinking.</param>
 internal sealed record MutantsOptions(TimeSpan Time, int Jobs, string? KeepFolder, string? Edit = null, TimeSpan? ShrinkTime = null)
 {
     /// <summary>How often each defect is explored. With more than one, <see cref="Edit"/> is compared in as many campaigns.</summary>

@@ -1,13 +1,13 @@
 namespace SimGraph.Soak.Tools.Mutants;
 
-/// <summary>What became of all of them.</summary>
-/// <param name="Outcomes">In the order in which they were tried.</param>
-/// <param name="Interrupted">There were more.</param>
+/// <summary>The outcomes of all defects.</summary>
+/// <param name="Outcomes">In the order in which the defects were tried.</param>
+/// <param name="Interrupted">Whether an interrupt left some defects untried.</param>
 internal sealed record MutantsResult(IReadOnlyList<DefectOutcome> Outcomes, bool Interrupted)
 {
     public IReadOnlyList<DefectOutcome> Explored => [.. Outcomes.Where(outcome => outcome.WasExplored)];
 
-    /// <summary>Processor time of the middle one of those that were found; null when none was.</summary>
+    /// <summary>The median processor time of the defects that were found; null if none was.</summary>
     public TimeSpan? MedianCpuTime => Count(DefectVerdict.Found) == 0
         ? null
         : TimeSpan.FromSeconds(

@@ -3,14 +3,13 @@ using SimGraph.Soak.Rendering;
 namespace SimGraph.Soak.Tools.Mutants;
 
 /// <summary>
-/// Tries defects, some at a time, and keeps what became of each, in their order. Also when it is interrupted, or the trial itself fails,
-/// what was done until then is reported.
+/// Tries defects concurrently, and keeps their outcomes in order. Partial results are reported after an interrupt or a failed trial.
 /// </summary>
 internal sealed class MutantsRun(IReadOnlyList<PlantedDefect> defects, IDefectTrial trial, int jobs, Terminal terminal)
 {
     private readonly DefectOutcome?[] _outcomes = new DefectOutcome?[defects.Count];
 
-    /// <summary>Tries all of them, reports, and returns the exit code.</summary>
+    /// <summary>Tries all defects, reports the result, and returns the exit code.</summary>
     public async Task<int> RunAsync(Action<MutantsResult> report)
     {
         bool begun = false;

@@ -6,27 +6,27 @@ namespace SimGraph.Soak.Tools.Mutants;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record PlantedDefect
 {
-    /// <summary>Name of the patch without its ending: the id, a dash, and what is wrong in a few words.</summary>
+    /// <summary>The patch's file name without its extension: the id, a dash, and a short description.</summary>
     public required string Patch { get; init; }
 
     public required string Title { get; init; }
 
-    /// <summary>What explores it. Empty when no run can show it: then <see cref="Test"/> does.</summary>
+    /// <summary>The scenarios to explore. Empty if no run can reveal the defect, in which case <see cref="Test"/> does.</summary>
     public IReadOnlyList<string> Scenarios
     {
         get;
 
-        // The generated reader of JSON sets also what a row leaves out, to null.
+        // The generated JSON reader sets omitted properties to null.
         init => field = value ?? [];
     } = [];
 
-    /// <summary>The test that fails, for what only a test shows: its class and its name.</summary>
+    /// <summary>The class and name of the failing test, for a defect that only a test reveals.</summary>
     public string? Test { get; init; }
 
-    /// <summary>Why no run shows it.</summary>
+    /// <summary>Why no run reveals the defect.</summary>
     public string? Note { get; init; }
 
-    /// <summary>Its row in the catalogue of defects; several patches may be ways to make the same mistake.</summary>
+    /// <summary>The row in the catalogue of defects. Several patches may be variants of the same defect.</summary>
     [JsonIgnore]
     public string Id => Patch.Split('-')[0];
 }

@@ -1,14 +1,12 @@
-// What is planted, and what is expected to find it. The rows are data beside the patches (docs/decisions/0004): who adds a patch says
-// there how it is found.
+// Lists the planted defects and what is expected to find each. The index is a data file in the folder of the patches (docs/decisions/0004),
+// so the author of a patch also records how it is found.
 
 using System.Text.Json;
 using SimGraph.Soak.Commands;
 
 namespace SimGraph.Soak.Tools.Mutants;
 
-/// <summary>
-/// The rows of <c>index.json</c> in a folder of patches, in their order; each has its patch, and each patch has its row.
-/// </summary>
+/// <summary>The rows of <c>index.json</c> in a folder of patches, in file order. Rows and patches correspond one to one.</summary>
 internal sealed class PlantedIndex
 {
     public const string FileName = "index.json";
@@ -18,7 +16,7 @@ internal sealed class PlantedIndex
 
     public IReadOnlyList<PlantedDefect> Defects { get; }
 
-    /// <exception cref="UsageException">The index is missing or damaged, or it and the patches do not belong together.</exception>
+    /// <exception cref="UsageException">The index is missing or damaged, or does not match the patches.</exception>
     public static PlantedIndex Load(string folder)
     {
         string path = Path.Combine(folder, FileName);
@@ -28,8 +26,8 @@ internal sealed class PlantedIndex
             string[] patches =
                 [.. Directory.EnumerateFiles(folder, $"*{PatchEnding}").Select(file => Path.GetFileNameWithoutExtension(file)!)
                     .Order(StringComparer.Ordinal)];
-            string? mistake = MistakeIn(defects, patches);
-            return mistake is null ? new PlantedIndex(defects) : throw new UsageException($"{path}: {mistake}");
+            string? problem = ProblemIn(defects, patches);
+            return problem is null ? new PlantedIndex(defects) : throw new UsageException($"{path}: {problem}");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or JsonException)
         {
@@ -37,7 +35,7 @@ internal sealed class PlantedIndex
         }
     }
 
-    /// <summary>The defects of these names: an id (all its patches), or the name of a patch. All of them when none is named.</summary>
+    /// <summary>Selects defects by id (all its patches) or by patch name. Selects all defects if no name is given.</summary>
     /// <exception cref="UsageException">There is no such defect.</exception>
     public IReadOnlyList<PlantedDefect> Select(IReadOnlyList<string> names)
     {
@@ -51,7 +49,7 @@ internal sealed class PlantedIndex
         string.Equals(defect.Id, name, StringComparison.OrdinalIgnoreCase)
             || string.Equals(defect.Patch, name, StringComparison.OrdinalIgnoreCase);
 
-    private static string? MistakeIn(PlantedDefect[] defects, string[] patches)
+    private static string? ProblemIn(PlantedDefect[] defects, string[] patches)
     {
         foreach (PlantedDefect defect in defects)
         {

@@ -6,16 +6,15 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
-/// <summary>Sees how far a node or a read replica has applied.</summary>
+/// <summary>Tracks the applied index of a node or a read replica.</summary>
 internal sealed class AppliedWatch(ulong wanted) : IReplicaObserver, IReadReplicaObserver
 {
     private readonly TaskCompletionSource _reached = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ulong _applied;
 
-    /// <summary>The last entry that was applied.</summary>
     public ulong Applied => Volatile.Read(ref _applied);
 
-    /// <summary>Ends when the wanted entry was.</summary>
+    /// <summary>Completes when the wanted entry has been applied.</summary>
     public Task Reached => _reached.Task;
 
     public void Started(HardState hard, LogPosition last, ReplicatedStateMachine state) => Note(state);

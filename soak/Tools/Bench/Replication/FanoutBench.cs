@@ -1,5 +1,5 @@
-// One member publishes over NetMQ to read replicas in the same process, while clients write as fast as they can: how much of that reaches
-// every replica, and how far behind they get.
+// One member publishes over NetMQ to read replicas in the same process, while clients write as fast as they can. Measures how fast the
+// replicas apply the writes, and how far they lag.
 
 using System.Collections.Immutable;
 using System.Diagnostics;
@@ -10,14 +10,12 @@ using SimGraph.ZeroMq;
 
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
-/// <summary>Measures the fan-out.</summary>
 internal sealed class FanoutBench(TimeSpan length)
 {
     public const int Clients = 64;
 
     private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Floods so many read replicas.</summary>
     public async Task<FanoutRate> MeasureAsync(string folder, int replicas)
     {
         await using var sockets = new NetMqSockets();

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
-/// <summary>Ports of the loopback interface that nobody uses.</summary>
+/// <summary>Finds unused ports on the loopback interface.</summary>
 internal static class FreePorts
 {
     public static int[] Take(int count)

@@ -1,14 +1,14 @@
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
-/// <summary>A cluster that runs.</summary>
+/// <summary>A running cluster under measurement.</summary>
 internal interface IMeasuredCluster : IAsyncDisposable
 {
-    /// <summary>CPU time so far of the processes that it has started.</summary>
+    /// <summary>The CPU time used so far by the processes that the cluster has started.</summary>
     TimeSpan CpuOfOtherProcesses => TimeSpan.Zero;
 
     /// <summary>
-    /// A new client of it: each call writes the payload and returns when it is acknowledged. Used by one caller at a time; lives as long
-    /// as the cluster.
+    /// Creates a client, as a function that writes a payload and completes when the write is acknowledged. The client supports one caller
+    /// at a time, and lives as long as the cluster.
     /// </summary>
     Func<byte[], Task> Connect();
 }

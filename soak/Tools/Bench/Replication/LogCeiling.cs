@@ -4,8 +4,8 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
 /// <summary>
-/// What the log alone does with the same payloads and as many writers: on one disk, or three logs side by side, of which each writer waits
-/// for two.
+/// The upper bound that the log alone reaches with the same payloads and writers: either one log, or three parallel logs of which each
+/// writer waits for two.
 /// </summary>
 internal sealed class LogCeiling(IReadOnlyList<IMeasuredLog> logs) : IMeasuredCluster
 {

@@ -1,5 +1,5 @@
-// How long a node takes from its start until it has applied everything that its log holds, and leads. The log is written by the log
-// itself, entries as clients make them; the state is empty, as if nothing had been flushed: the worst that the option FlushEntries allows.
+// Measures the time from a node's start until it leads and has applied its entire log. The log is filled directly, with entries like those
+// of clients. The state is empty, as if it had never been flushed: the worst case that the option FlushEntries allows.
 
 using System.Buffers;
 using System.Collections.Immutable;
@@ -16,14 +16,14 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
-/// <summary>Measures recovery against the length of the log.</summary>
+/// <summary>Measures recovery time as a function of the log's length.</summary>
 internal static class RecoveryBench
 {
     public const int PayloadBytes = 100;
 
     private const int BatchEntries = 1024;
 
-    /// <summary>Starts a node of one on a log of so many entries.</summary>
+    /// <summary>Starts a single-node cluster on a log with this many entries.</summary>
     public static async Task<RecoveryTime> MeasureAsync(string folder, int entries)
     {
         var platform = new ProductionPlatform("recovery", new SocketNetwork(), new FileSystemDisk(folder), NullLoggerFactory.Instance);

@@ -1,8 +1,8 @@
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
-/// <summary>How long a start took.</summary>
-/// <param name="Entries">In the log, none of them in the state.</param>
-/// <param name="LogBytes">Bytes of the log's files.</param>
-/// <param name="Opened">Until the log was read and the node took part.</param>
-/// <param name="Applied">Until it led and everything was applied: an election of 40 to 80 ms is in it.</param>
+/// <summary>The duration of a node's recovery.</summary>
+/// <param name="Entries">The entries in the log, none of which is in the state yet.</param>
+/// <param name="LogBytes">The size of the log's files.</param>
+/// <param name="Opened">The time until the node had read its log and started.</param>
+/// <param name="Applied">The time until the node was leader and had applied all entries. Includes an election of 40 to 80 ms.</param>
 internal sealed record RecoveryTime(int Entries, long LogBytes, TimeSpan Opened, TimeSpan Applied);

@@ -4,7 +4,7 @@ using SimGraph.Soak.Tools.Bench.Storage;
 
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
-/// <summary>The messages and flushes that a replicated write needs at least, without consensus and state. For one client.</summary>
+/// <summary>The minimum of messages and flushes that a replicated write needs, without consensus or state. Supports one client.</summary>
 internal sealed class RelayedLogs(IReadOnlyList<IMeasuredLog> logs) : IMeasuredCluster
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -54,7 +54,7 @@ internal sealed class RelayedLogs(IReadOnlyList<IMeasuredLog> logs) : IMeasuredC
         }
         catch (NetworkException)
         {
-            // The benchmark is over.
+            // The benchmark has ended.
         }
     }
 

@@ -5,7 +5,7 @@ using SimGraph.Soak.Tools.Bench.Storage;
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
 /// <summary>
-/// The replication benchmark: acknowledged writes beside the log alone and whoever else takes part, the fan-out, recovery.
+/// The replication benchmark: acknowledged writes, compared with the log alone and with competitors; then the fan-out and recovery.
 /// </summary>
 internal sealed class ReplicationBenchRun(ReplicationBenchOptions options, Terminal terminal)
 {

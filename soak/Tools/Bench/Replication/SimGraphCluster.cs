@@ -10,7 +10,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Soak.Tools.Bench.Replication;
 
-/// <summary>Our cluster, with clients that reach it as any client does.</summary>
+/// <summary>A SimGraph cluster, with ordinary clients.</summary>
 internal sealed class SimGraphCluster : IMeasuredCluster
 {
     private readonly string _folder;
@@ -41,10 +41,8 @@ internal sealed class SimGraphCluster : IMeasuredCluster
             return cluster;
         });
 
-    /// <summary>The nodes.</summary>
     public List<ReplicaNode> Nodes { get; } = [];
 
-    /// <summary>Opens one with observers.</summary>
     public static async Task<SimGraphCluster> OpenAsync(
         string folder, int nodes, Func<NodeId, ProductionPlatform, IReplicaObserver?> observer, IMessageSockets? sockets)
     {
@@ -71,10 +69,9 @@ internal sealed class SimGraphCluster : IMeasuredCluster
         };
     }
 
-    /// <summary>How clients reach it.</summary>
     public ClientOptions ClientOptions() => new() { Addresses = [.. _members.Values], OperationsMax = 1 };
 
-    /// <summary>A platform with a folder of its own.</summary>
+    /// <summary>Creates a platform with its own folder.</summary>
     public ProductionPlatform Platform(string name, IMessageSockets? sockets)
     {
         var disk = new FileSystemDisk(Path.Join(_folder, name));

@@ -1,5 +1,5 @@
-// Closed loops: each client writes again as soon as its write is acknowledged. The contenders take turns as in the storage benchmark; all
-// of them stay open meanwhile, idle but for their signs of life.
+// The load is closed-loop: each client writes again as soon as its write is acknowledged. The contenders take turns, as in the storage
+// benchmark. All of them stay open throughout, idle except for heartbeats.
 
 using System.Diagnostics;
 
@@ -12,7 +12,6 @@ internal sealed class WriteBench(int rounds, TimeSpan slice, CancellationToken a
 
     private static readonly TimeSpan WarmUp = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Measures all of them with so many clients.</summary>
     public async Task<IReadOnlyList<WriteRate>> MeasureAsync(
         IReadOnlyList<(string Name, IMeasuredCluster Cluster)> contenders, int clients)
     {
@@ -50,7 +49,7 @@ internal sealed class WriteBench(int rounds, TimeSpan slice, CancellationToken a
     private static async Task<(double PerSecond, List<TimeSpan> Latencies, TimeSpan Cpu)> MeasureOnceAsync(
         Func<byte[], Task>[] writers, byte[] payload, TimeSpan length)
     {
-        // The garbage of one is not to be collected on the time of another.
+        // Do not charge one contender for collecting another's garbage.
         GC.Collect();
         TimeSpan before = Environment.CpuUsage.TotalTime;
         long begun = Stopwatch.GetTimestamp();

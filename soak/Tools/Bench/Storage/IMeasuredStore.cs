@@ -4,22 +4,24 @@ namespace SimGraph.Soak.Tools.Bench.Storage;
 internal interface IMeasuredStore : IAsyncDisposable
 {
     /// <summary>
-    /// Writes pairs as one batch, as durable as the store was opened for. One caller at a time; the arrays stay as they are.
+    /// Writes pairs as one batch, with the store's configured durability. Allows one caller at a time. The arrays are not modified.
     /// </summary>
     Task PutAllAsync(IReadOnlyList<(byte[] Key, byte[] Value)> pairs);
 
-    /// <summary>Writes one pair, as durable as the store was opened for. Many callers at a time if the contender takes them.</summary>
+    /// <summary>
+    /// Writes one pair, with the store's configured durability. Allows concurrent callers if the contender supports them.
+    /// </summary>
     Task PutAsync(byte[] key, byte[] value);
 
-    /// <summary>Length of the value of a key; -1 if there is none.</summary>
+    /// <summary>Returns the length of a key's value, or -1 if the key is absent.</summary>
     ValueTask<int> GetAsync(byte[] key);
 
-    /// <summary>Reads pairs in the order of keys, from the first, until the end or until it shall not go on; says how many.</summary>
+    /// <summary>Reads pairs in key order, from the first one until the store or the slice ends. Returns the number read.</summary>
     Task<long> ScanAsync(TimeSlice slice);
 
-    /// <summary>Waits until nothing is left to be done in the background.</summary>
+    /// <summary>Waits until all background work has finished.</summary>
     Task SettleAsync();
 
-    /// <summary>What else there is to say by now; none for most.</summary>
+    /// <summary>Additional notes for the report; empty for most stores.</summary>
     IEnumerable<string> Remarks { get; }
 }

@@ -1,5 +1,5 @@
-// A disk has moods: its flushes are several times faster in one minute than in the next. So the contenders take turns, a slice of time
-// each, in every round, each round begins with another of them, and the median of the rounds is told. The first round only warms up.
+// A disk's flush latency can vary severalfold from one minute to the next. So in every round each contender gets one time slice, each round
+// starts with a different contender, and the median of the rounds is reported. The first round is only a warm-up.
 
 using System.Diagnostics;
 
@@ -10,7 +10,9 @@ internal sealed class InterleavedRunner(int rounds, TimeSpan slice, Cancellation
 {
     private readonly TimeSpan _warmUp = TimeSpan.FromSeconds(Math.Min(0.5, slice.TotalSeconds));
 
-    /// <summary>Measures each contender's <paramref name="work"/>: it works as long as its slice goes and says what it did.</summary>
+    /// <summary>
+    /// Measures <paramref name="work"/> for each contender. The function runs until its slice ends, and returns the work done.
+    /// </summary>
     public async Task<IReadOnlyList<MeasuredRate>> MeasureAsync<T>(
         IReadOnlyList<T> contenders, Func<T, string> name, Func<T, TimeSlice, Task<WorkDone>> work, bool warmsUp = true)
     {
@@ -35,7 +37,7 @@ internal sealed class InterleavedRunner(int rounds, TimeSpan slice, Cancellation
     private async Task<(double PerSecond, double BytesPerOperation)> MeasureOnceAsync<T>(
         T contender, TimeSpan length, Func<T, TimeSlice, Task<WorkDone>> work)
     {
-        // The garbage of one is not to be collected on the time of another.
+        // Do not charge one contender for collecting another's garbage.
         GC.Collect();
         long allocated = GC.GetTotalAllocatedBytes();
         long begun = Stopwatch.GetTimestamp();

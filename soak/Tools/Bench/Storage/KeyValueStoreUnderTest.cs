@@ -6,7 +6,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>Our tree: with its log as a store, without it as it is inside of a replica.</summary>
+/// <summary>SimGraph's LSM tree, either with its log as a standalone store, or without the log as in a replica.</summary>
 internal sealed class KeyValueStoreUnderTest : IMeasuredStore
 {
     private readonly TaskScope _scope;

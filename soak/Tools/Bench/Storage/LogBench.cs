@@ -1,5 +1,5 @@
-// Logs side by side: the same bytes, and one durability: the device was flushed before an append is over. Batches and writers show what
-// group commit makes of the one flush.
+// All logs get the same bytes and the same durability: the device is flushed before an append completes. The batch and multi-writer
+// workloads show how much group commit gains from each flush.
 
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
@@ -23,7 +23,7 @@ internal sealed class LogBench(StorageBenchOptions options, StorageFolders folde
             return appends;
         });
 
-    /// <summary>One writer that hands over many records at once: records a second.</summary>
+    /// <summary>One writer that appends batches. The rate is in records per second.</summary>
     public Task<IReadOnlyList<MeasuredRate>> BatchAsync(IReadOnlyList<LogContender> logs) =>
         MeasureAsync(logs, static (_, log, payload, slice) => AppendBatchesAsync(log, payload, slice));
 

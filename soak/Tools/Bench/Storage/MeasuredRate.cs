@@ -1,6 +1,6 @@
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>How fast a contender was in each round, and what it allocated for an operation (the median of the rounds).</summary>
+/// <summary>A contender's rate in each round, and its median allocation per operation.</summary>
 internal sealed record MeasuredRate(string Name, IReadOnlyList<double> Rounds, double BytesPerOperation)
 {
     public double PerSecond => Median.Of(Rounds);
@@ -12,6 +12,6 @@ internal sealed record MeasuredRate(string Name, IReadOnlyList<double> Rounds, d
     public static MeasuredRate Of(string name, IReadOnlyCollection<(double PerSecond, double BytesPerOperation)> rounds) =>
         new(name, [.. rounds.Select(round => round.PerSecond)], Median.Of(rounds.Select(round => round.BytesPerOperation)));
 
-    /// <summary>How many times faster than another that was measured in the same rounds: the median of what the rounds say.</summary>
+    /// <summary>The median of the per-round ratios to another contender that was measured in the same rounds.</summary>
     public double RatioTo(MeasuredRate other) => Median.Of(Rounds.Zip(other.Rounds, static (mine, its) => mine / its));
 }

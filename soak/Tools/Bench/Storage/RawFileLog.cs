@@ -3,7 +3,8 @@ using Microsoft.Win32.SafeHandles;
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
 /// <summary>
-/// The floor: one positional write and one flush of the device, and nothing else. With zeros ahead, the flush has no metadata to write.
+/// The baseline ("floor"): one positional write and one device flush. If the file is prefilled with zeros, the flush has no metadata to
+/// write.
 /// </summary>
 internal sealed class RawFileLog(string folder, bool zerosAhead) : IMeasuredLog
 {

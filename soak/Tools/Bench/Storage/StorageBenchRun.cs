@@ -3,7 +3,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>The storage benchmark: ours, the floor beneath, and whoever else takes part.</summary>
+/// <summary>The storage benchmark: compares SimGraph with the raw disk and with competitors.</summary>
 internal sealed class StorageBenchRun(StorageBenchOptions options, Terminal terminal)
 {
     public async Task RunAsync(IReadOnlyList<LogContender> otherLogs, IReadOnlyList<StoreContender> otherStores)

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>Fresh folders for contenders, below one that disappears at the end.</summary>
+/// <summary>Creates folders for contenders under a root that is deleted at the end.</summary>
 internal sealed class StorageFolders : IDisposable
 {
     private readonly string _root;
@@ -24,7 +24,7 @@ internal sealed class StorageFolders : IDisposable
         _root = root;
     }
 
-    /// <summary>The file system, as the operating system names it: a flush means little on some.</summary>
+    /// <summary>The name of the file system, which matters because a flush guarantees little on some.</summary>
     public string FileSystem => new DriveInfo(_root).DriveFormat;
 
     public string New() =>

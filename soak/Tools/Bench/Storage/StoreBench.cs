@@ -1,17 +1,16 @@
-// Stores side by side: the same pairs, inserted in random order. Loads begin with an empty store in every round; what comes after them
-// shares one store for each contender, loaded once and left alone until its background work was done.
+// All stores get the same pairs, inserted in random order. The load workloads start with an empty store in every round. The other workloads
+// share one store per contender, which is loaded once and left idle until its background work has finished.
 
 using System.Diagnostics;
 using System.Globalization;
 
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>Measures stores of keys and values.</summary>
 internal sealed class StoreBench(StorageBenchOptions options, StorageFolders folders, CancellationToken abort)
 {
     public const int BatchPairs = 1000;
     public const int Writers = 64;
-    private const int ScanAgainBelow = 1_000_000;
+    private const int WarmUpKeysLimit = 1_000_000;
     private readonly StoreData _data = new();
     private readonly InterleavedRunner _runner = new(options.Rounds, options.Slice, abort);
     private readonly List<(StoreContender Contender, IMeasuredStore Store)> _loaded = [];
@@ -33,9 +32,9 @@ internal sealed class StoreBench(StorageBenchOptions options, StorageFolders fol
                     return done;
                 }
             },
-            warmsUp: options.Keys < ScanAgainBelow);
+            warmsUp: options.Keys < WarmUpKeysLimit);
 
-    /// <summary>Loads a durable store for each contender and lets it come to rest. Returns what they say.</summary>
+    /// <summary>Loads a durable store for each contender and waits for its background work. Returns remarks for the report.</summary>
     public async Task<IReadOnlyList<string>> OpenLoadedAsync(IReadOnlyList<StoreContender> stores)
     {
         var remarks = new List<string>();
@@ -56,7 +55,6 @@ internal sealed class StoreBench(StorageBenchOptions options, StorageFolders fol
         return [.. remarks, .. Remarks()];
     }
 
-    /// <summary>What the stores say by now.</summary>
     public IReadOnlyList<string> Remarks() =>
         [.. _loaded.SelectMany(loaded => loaded.Store.Remarks.Select(remark => $"{loaded.Contender.Name}: {remark}"))];
 
@@ -70,7 +68,7 @@ internal sealed class StoreBench(StorageBenchOptions options, StorageFolders fol
             StoreData.WriteKey(key, random.NextInt64(options.Keys));
             if (await store.GetAsync(key) != StoreData.ValueBytes)
             {
-                throw new InvalidOperationException("a store does not find what it was given");
+                throw new InvalidOperationException("a store did not return a value that was written to it");
             }
         }
 

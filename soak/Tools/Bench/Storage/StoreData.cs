@@ -2,9 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>
-/// The pairs of the stores, the same for all: keys of 16 bytes that ascend in no order, values of 100 bytes that do not compress.
-/// </summary>
+/// <summary>The pairs that all stores get: 16-byte keys in pseudorandom order, and incompressible 100-byte values.</summary>
 internal sealed class StoreData
 {
     public const int KeyBytes = 16;

@@ -1,11 +1,11 @@
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>What a write promises when it is over.</summary>
+/// <summary>The durability of a completed write.</summary>
 internal enum StoreDurability
 {
-    /// <summary>Nothing: no log is written; a crash of the process loses what is only in memory.</summary>
+    /// <summary>No log is written, so a process crash loses the data that is only in memory.</summary>
     None,
 
-    /// <summary>The device was flushed: power loss loses nothing.</summary>
+    /// <summary>The device has been flushed, so the write survives a power loss.</summary>
     Flushed,
 }

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>The time in which a contender shows what it can do.</summary>
+/// <summary>The period during which a contender is measured.</summary>
 internal sealed class TimeSlice(TimeSpan length, CancellationToken abort)
 {
     private readonly long _end = Stopwatch.GetTimestamp() + (long)(length.TotalSeconds * Stopwatch.Frequency);

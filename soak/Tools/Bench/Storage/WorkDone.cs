@@ -1,6 +1,6 @@
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>What a contender did in its slice.</summary>
-/// <param name="Operations">How many.</param>
-/// <param name="Time">In how much time; null for the whole call.</param>
+/// <summary>The work that a contender did in its slice.</summary>
+/// <param name="Operations">The number of operations.</param>
+/// <param name="Time">The time they took; null means the duration of the entire call.</param>
 internal readonly record struct WorkDone(long Operations, TimeSpan? Time = null);

@@ -5,7 +5,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Soak.Tools.Bench.Storage;
 
-/// <summary>Our log, as a replica or a store uses it.</summary>
+/// <summary>SimGraph's write-ahead log, as a replica or a store uses it.</summary>
 internal sealed class WriteAheadLogUnderTest : IMeasuredLog
 {
     private readonly TaskScope _scope;

@@ -1,7 +1,7 @@
-// What a component was asked in a window of a fast run, as JSON lines: the head, then the calls in their order. Written by `simgraph
-// zoom`; read by it and by the rewritten test program, which includes this source, and which makes the calls again.
+// The calls of a component in a window of a simulated run, as JSON lines: the header, then the calls in order. `simgraph zoom` writes and
+// reads the file. The rewritten test program, which compiles this source too, reads it and replays the calls.
 //
-// How the two talk: the paths of the file and of one for the verdict, and the number of schedules, are in variables of the environment.
+// Environment variables pass the path of the file, the path for the verdict, and the number of schedules to the test program.
 
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -11,22 +11,21 @@ namespace SimGraph.Soak.Tools.Coyote.Zoom;
 /// <summary>The calls of one component of one machine.</summary>
 internal sealed record ZoomFile(ZoomHead Head, IReadOnlyList<ZoomCall> Calls)
 {
-    /// <summary>Ending of the file names.</summary>
     public const string Extension = ".zoom";
 
     /// <summary>Holds the path of the file that is replayed.</summary>
     public const string FileVariable = "SIMGRAPH_ZOOM_FILE";
 
-    /// <summary>Holds how many schedules are made, of all lives together.</summary>
+    /// <summary>Holds the total number of schedules for all instances of the component.</summary>
     public const string SchedulesVariable = "SIMGRAPH_ZOOM_SCHEDULES";
 
-    /// <summary>Holds the path of the file for what came of it.</summary>
+    /// <summary>Holds the path of the file for the result of the replay.</summary>
     public const string VerdictVariable = "SIMGRAPH_ZOOM_VERDICT";
 
-    /// <summary>More calls would make schedules so long that few are made.</summary>
+    /// <summary>More calls would make schedules so long that few could be explored.</summary>
     public const int CallsMax = 1000;
 
-    /// <summary>What is known to the fine lane.</summary>
+    /// <summary>The components that can be replayed under Coyote.</summary>
     public static IReadOnlyList<string> Components { get; } = ["wal", "inbox"];
 
     /// <summary>How often the component was opened.</summary>
@@ -37,7 +36,7 @@ internal sealed record ZoomFile(ZoomHead Head, IReadOnlyList<ZoomCall> Calls)
             Calls.Select(static call => JsonSerializer.Serialize(call, ZoomJson.Default.ZoomCall))
                 .Prepend(JsonSerializer.Serialize(Head, ZoomJson.Default.ZoomHead)).Select(static line => line + "\n"));
 
-    /// <exception cref="FormatException">Says which line is damaged, and how.</exception>
+    /// <exception cref="FormatException">A line is malformed.</exception>
     public static ZoomFile Parse(string text)
     {
         string[] lines = text.ReplaceLineEndings("\n").TrimEnd('\n').Split('\n');

@@ -1,6 +1,6 @@
 namespace SimGraph.Soak.Tools.Coyote.Zoom;
 
-/// <summary>Which calls of which run a file holds; its first line.</summary>
+/// <summary>The first line of a zoom file, which identifies the run and the window.</summary>
 internal sealed record ZoomHead
 {
     public const string PresentFormat = "simgraph-zoom 1";
@@ -13,7 +13,7 @@ internal sealed record ZoomHead
 
     public required ulong Seed { get; init; }
 
-    /// <summary>What did not hold in the fast run; null if all did.</summary>
+    /// <summary>The violation of the simulated run; null if it passed.</summary>
     public string? Violation { get; init; }
 
     public required string Machine { get; init; }
@@ -23,9 +23,9 @@ internal sealed record ZoomHead
     /// <summary>The window's first step.</summary>
     public required long From { get; init; }
 
-    /// <summary>The step behind the window.</summary>
+    /// <summary>The first step after the window.</summary>
     public required long Until { get; init; }
 
-    /// <summary>Calls in the window that are not in the file: the older ones.</summary>
+    /// <summary>The number of older calls in the window that the file omits.</summary>
     public required int LeftOut { get; init; }
 }

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 
 namespace SimGraph.Soak.Tools.Coyote.Zoom;
 
-/// <summary>How the lines of a file are written and read.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     UseStringEnumConverter = true,

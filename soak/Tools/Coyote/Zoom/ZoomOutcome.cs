@@ -1,17 +1,14 @@
 namespace SimGraph.Soak.Tools.Coyote.Zoom;
 
-/// <summary>How a call of the fast run ended. For a reader; but one that was cancelled is cancelled in the fine lane, too.</summary>
+/// <summary>How a call ended in the simulated run. Informational, except that a cancelled call is also cancelled under Coyote.</summary>
 internal enum ZoomOutcome
 {
-    /// <summary>It had not ended when the run did, or the machine crashed.</summary>
+    /// <summary>The call was still pending when the run ended or the machine crashed.</summary>
     Pending,
 
-    /// <summary>Without an exception.</summary>
     Done,
 
-    /// <summary>By an exception.</summary>
     Failed,
 
-    /// <summary>By its token.</summary>
     Cancelled,
 }

@@ -3,10 +3,10 @@ using System.Globalization;
 
 namespace SimGraph.Soak.Tools.Coyote.Zoom;
 
-/// <summary>What came of making the calls again.</summary>
-/// <param name="Schedules">Schedules that were run.</param>
-/// <param name="TraceFile">The failing one; null if all held.</param>
-/// <param name="Bug">Coyote's report of it.</param>
+/// <summary>The result of replaying the calls.</summary>
+/// <param name="Schedules">The number of schedules that were run.</param>
+/// <param name="TraceFile">The trace of the failing schedule; null if all passed.</param>
+/// <param name="Bug">Coyote's report of the failure.</param>
 internal sealed record ZoomVerdict(int Schedules, string? TraceFile, string? Bug)
 {
     private const string Head = "simgraph-zoom-verdict 1";

@@ -1,7 +1,7 @@
 namespace SimGraph.Soak.Tools.Mutants.Compilation;
 
-/// <summary>One call of the C# compiler, as a build of the project made it.</summary>
-/// <param name="ProjectFolder">Where it runs; relative paths begin there.</param>
+/// <summary>One invocation of the C# compiler, as recorded during a build.</summary>
+/// <param name="ProjectFolder">The working directory, against which relative paths resolve.</param>
 /// <param name="Compiler">Path of csc.dll.</param>
 /// <param name="Arguments">Lines of its response file.</param>
 internal sealed record CompilerCall(string ProjectFolder, string Compiler, IReadOnlyList<string> Arguments)
@@ -11,19 +11,18 @@ internal sealed record CompilerCall(string ProjectFolder, string Compiler, IRead
     private const string OutputOption = "/out:";
     private const string ReferenceOption = "/reference:";
 
-    // The build passes these on its own command line, or they are given anew for each output.
+    // The build passes these on its own command line, or they are set separately for each output.
     private static readonly string[] OptionsLeftOut = ["/noconfig", OutputOption, "/refout:", "/doc:", "/pathmap:"];
 
-    /// <summary>The name of the assembly's file.</summary>
     public string AssemblyFile =>
         Path.GetFileName(Arguments.First(static argument => argument.StartsWith(OutputOption, StringComparison.Ordinal)).Trim('"'));
 
-    /// <summary>The names of the files of all assemblies that it refers to.</summary>
+    /// <summary>The file names of the referenced assemblies.</summary>
     public IEnumerable<string> References => Arguments.Where(IsReference).Select(static argument => Path.GetFileName(argument.Trim('"')));
 
     /// <summary>
-    /// A project file for the build that writes the calls: it runs after the compiler, in each project. A project that is up to date
-    /// is not compiled, and keeps the call that was written before.
+    /// Returns an MSBuild target that records each project's compiler invocation. An up-to-date project is not compiled, and keeps its
+    /// earlier record.
     /// </summary>
     public static string Recorder(string folder) =>
         $"""
@@ -35,11 +34,11 @@ internal sealed record CompilerCall(string ProjectFolder, string Compiler, IRead
         </Project>
         """;
 
-    /// <summary>The compiler of the calls in a folder; null if there was none.</summary>
+    /// <summary>The compiler of the invocations recorded in a folder; null if there are none.</summary>
     public static string? FindCompiler(string folder) => !Directory.Exists(folder) ? null
         : Directory.EnumerateFiles(folder, $"*{FileEnding}").SelectMany(static file => File.ReadLines(file).Skip(1)).FirstOrDefault();
 
-    /// <summary>The calls in a folder, each after those of the projects that it refers to.</summary>
+    /// <summary>Reads the invocations recorded in a folder, in dependency order.</summary>
     public static IReadOnlyList<CompilerCall> ReadAll(string folder)
     {
         var calls = new SortedDictionary<string, CompilerCall>(StringComparer.Ordinal);
@@ -64,9 +63,9 @@ internal sealed record CompilerCall(string ProjectFolder, string Compiler, IRead
         return ordered;
     }
 
-    /// <summary>The arguments for other sources and references. The output options are left out.</summary>
-    /// <param name="sources">New places of source files, by their full paths; null for one that is gone.</param>
-    /// <param name="references">New places of assemblies, by the names of their files.</param>
+    /// <summary>Returns the arguments with sources and references replaced, and without the output options.</summary>
+    /// <param name="sources">New paths of source files, by their original full paths; null for a deleted file.</param>
+    /// <param name="references">New paths of assemblies, by file name.</param>
     public IEnumerable<string> With(IReadOnlyDictionary<string, string?> sources, IReadOnlyDictionary<string, string> references)
     {
         var unknown = new HashSet<string>(

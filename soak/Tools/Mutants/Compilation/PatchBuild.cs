@@ -1,13 +1,13 @@
-// A patch changes one or two files, and a build of the whole program takes twenty times as long as the compiler needs for their
-// assemblies. So the calls of the compiler are recorded when the unchanged system is built, and only those are repeated whose sources
-// differ, or whose references show other members than before.
+// A patch changes one or two files, and a full build takes twenty times as long as compiling only their assemblies. So the compiler
+// invocations are recorded while the unchanged system is built, and an invocation is repeated only if its sources or the API of its
+// references have changed.
 
 using System.Text.RegularExpressions;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Mutants.Compilation;
 
-/// <summary>Makes copies of a built program with patches in it. May be used by several tasks at a time.</summary>
+/// <summary>Creates patched copies of a built program. Supports concurrent calls.</summary>
 #pragma warning disable CA1001 // The semaphore has no handle.
 internal sealed partial class PatchBuild(Workspace workspace)
 #pragma warning restore CA1001
@@ -18,9 +18,9 @@ internal sealed partial class PatchBuild(Workspace workspace)
     /// <summary>Copies a program and replaces the assemblies that the patches change.</summary>
     /// <param name="patches">Applied in this order.</param>
     /// <param name="program">Folder of the unchanged program.</param>
-    /// <param name="folder">A new folder for everything that comes of it.</param>
-    /// <param name="cancellation">Interrupts it.</param>
-    /// <returns>What went wrong; null when the program is in <see cref="ProgramIn"/>.</returns>
+    /// <param name="folder">A new folder for all output.</param>
+    /// <param name="cancellation">Cancels the build.</param>
+    /// <returns>An error message, or null if the patched program is in <see cref="ProgramIn"/>.</returns>
     public async Task<string?> BuildAsync(IReadOnlyList<string> patches, string program, string folder, CancellationToken cancellation)
     {
         string sources = Path.Combine(folder, "source");
@@ -51,7 +51,6 @@ internal sealed partial class PatchBuild(Workspace workspace)
         return await CompileAsync(files, folder, cancellation);
     }
 
-    /// <summary>Where the program with the patches is.</summary>
     public static string ProgramIn(string folder) => Path.Combine(folder, "program");
 
     private async Task<string?> CompileAsync(string[] files, string folder, CancellationToken cancellation)
@@ -89,12 +88,12 @@ internal sealed partial class PatchBuild(Workspace workspace)
         return null;
     }
 
-    /// <summary>The project that a file belongs to: the innermost folder around it.</summary>
+    /// <summary>The project with the innermost folder that contains the file.</summary>
     private CompilerCall? OwnerOf(string file, IReadOnlyList<CompilerCall> calls) => calls
         .Where(call => workspace.PathInTree(file).StartsWith(call.ProjectFolder + Path.DirectorySeparatorChar, StringComparison.Ordinal))
         .MaxBy(static call => call.ProjectFolder.Length);
 
-    /// <summary>What other assemblies see of the unchanged one, compiled in the same way; null if that fails.</summary>
+    /// <summary>The hash of the unchanged reference assembly, compiled in the same way; null if it does not compile.</summary>
     private async Task<string?> UnchangedReferenceAsync(CompilerCall call, CancellationToken cancellation)
     {
         await _referencesGate.WaitAsync(cancellation);
@@ -122,10 +121,10 @@ internal sealed partial class PatchBuild(Workspace workspace)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(ReferenceOf(output))!);
 
-        // Paths are part of some names that the compiler makes up: mapped to the same ones, equal sources give equal assemblies.
+        // Some compiler-generated names contain paths. Mapping the paths makes equal sources produce equal assemblies.
         string[] options =
         [
-            // They take most of the time, and the unchanged code has passed them.
+            // Analyzers take most of the time, and the unchanged code has already passed them.
             "/skipanalyzers+",
             $"/out:\"{output}\"", $"/refout:\"{ReferenceOf(output)}\"",
             $"/pathmap:\"{Path.GetDirectoryName(output)}=/compiled,{sources}={workspace.PathInTree(string.Empty)}\"",

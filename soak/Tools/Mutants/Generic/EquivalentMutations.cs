@@ -4,15 +4,12 @@ using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
-/// <summary>
-/// Mutations that change nothing that anybody can observe, each with the reason why: rows of <c>properties/planted/equivalent.json</c>, by
-/// id.
-/// </summary>
+/// <summary>Mutations without an observable effect. <c>properties/planted/equivalent.json</c> maps each id to the reason.</summary>
 internal static class EquivalentMutations
 {
     private const string FileName = "equivalent.json";
 
-    /// <summary>Of a checkout; none outside of one.</summary>
+    /// <summary>Loads the file of the enclosing checkout; returns an empty map outside a checkout.</summary>
     /// <exception cref="UsageException">The file is damaged.</exception>
     public static IReadOnlyDictionary<string, string> Load(string start)
     {

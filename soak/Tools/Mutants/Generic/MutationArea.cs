@@ -1,10 +1,12 @@
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
-/// <summary>A part of the system in which mistakes are made, and what tests it.</summary>
-/// <param name="Assembly">Name of the file without its ending.</param>
-/// <param name="Namespace">Types in it and in those below it, unless an area with a longer namespace has them.</param>
-/// <param name="Scenarios">In order; they share the time. Empty for code that only real processes run.</param>
-/// <param name="Tests">Namespaces below <c>SimGraph.Tests</c>, in the order in which they are tried. A star includes those below.</param>
+/// <summary>A part of the system to mutate, with the scenarios and tests that cover it.</summary>
+/// <param name="Assembly">The file name without its extension.</param>
+/// <param name="Namespace">Includes nested namespaces, except those that belong to a more specific area.</param>
+/// <param name="Scenarios">Explored in this order, sharing the time. Empty for code that only real processes run.</param>
+/// <param name="Tests">
+/// Namespaces under <c>SimGraph.Tests</c>, in the order in which they are tried. A trailing star includes nested namespaces.
+/// </param>
 internal sealed record MutationArea(string Assembly, string Namespace, string[] Scenarios, string[] Tests)
 {
     private const string Cluster = "SimGraph.Cluster";

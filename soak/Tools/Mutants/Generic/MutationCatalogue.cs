@@ -1,5 +1,5 @@
-// All mistakes that the operators can make in the compiled assemblies, and a sample of them that takes from every area and operator in
-// turn, in an order that only a seed and the ids decide. So a change of one method does not change the mutants of the others.
+// Lists all mutations that the operators can make in the compiled assemblies. A sample takes from each area and operator in turn, in an
+// order that depends only on a seed and the ids, so changing one method does not change the mutants of the others.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -8,16 +8,16 @@ using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
-/// <summary>Finds, samples and makes mutations. Not thread-safe.</summary>
+/// <summary>Finds, samples and applies mutations. Not thread-safe.</summary>
 internal sealed class MutationCatalogue(string programFolder)
 {
-    // What these do shows to readers only, or is made by the compiler.
-    private static readonly HashSet<string> Quiet = new(StringComparer.Ordinal)
+    // These methods only affect text for humans, or are compiler-generated.
+    private static readonly HashSet<string> ExcludedMethods = new(StringComparer.Ordinal)
     {
         "ToString", "PrintMembers", "GetHashCode", "Equals", "Describe", "Validate", "Dispose", "DisposeAsync",
     };
 
-    /// <summary>Every mutation in some areas, in the order of areas, types, methods and instructions.</summary>
+    /// <summary>All mutations in the given areas, ordered by area, type, method and instruction.</summary>
     public IReadOnlyList<Mutation> FindAll(IEnumerable<MutationArea> areas)
     {
         var found = new List<Mutation>();
@@ -38,7 +38,7 @@ internal sealed class MutationCatalogue(string programFolder)
         return found;
     }
 
-    /// <summary>So many of them: one of each area and operator in turn, until there are enough.</summary>
+    /// <summary>Takes one mutation from each area and operator in turn, until the sample is large enough.</summary>
     public static IReadOnlyList<Mutation> Sample(IReadOnlyList<Mutation> all, int count, ulong seed = 0)
     {
         var queues = all
@@ -63,7 +63,7 @@ internal sealed class MutationCatalogue(string programFolder)
         return sample;
     }
 
-    /// <summary>Writes the assembly with one mistake in it.</summary>
+    /// <summary>Writes the assembly with the mutation applied.</summary>
     public void Write(Mutation mutation, string targetFolder)
     {
         using ModuleDefinition module = Read(mutation.Area.Assembly);
@@ -75,7 +75,7 @@ internal sealed class MutationCatalogue(string programFolder)
         module.Write(Path.Combine(targetFolder, $"{mutation.Area.Assembly}.dll"));
     }
 
-    /// <summary>Writes the assembly as <see cref="Write"/> does, with no mistake in it.</summary>
+    /// <summary>Writes the assembly as <see cref="Write"/> does, but without a mutation.</summary>
     public void WriteUnchanged(string assembly, string targetFolder)
     {
         using ModuleDefinition module = Read(assembly);
@@ -90,7 +90,7 @@ internal sealed class MutationCatalogue(string programFolder)
         MutationArea area, MethodDefinition method, Dictionary<(string Source, MutationOperator Operator), int> numbers)
     {
         string name = SourceMethods.NameOf(method);
-        if (!SourceMethods.IsWritten(method) || Quiet.Contains(name) || name.StartsWith("op_", StringComparison.Ordinal))
+        if (!SourceMethods.IsWritten(method) || ExcludedMethods.Contains(name) || name.StartsWith("op_", StringComparison.Ordinal))
         {
             yield break;
         }
@@ -112,12 +112,12 @@ internal sealed class MutationCatalogue(string programFolder)
     private static IEnumerable<MutationSite> Sites(MethodDefinition method) =>
         MutationSites.Of(method).Where(site => LineOf(method, site) is not null);
 
-    /// <summary>The line of the statement that a place belongs to; null for what the compiler added.</summary>
+    /// <summary>The source line of a site; null for compiler-generated code.</summary>
     private static int? LineOf(MethodDefinition method, MutationSite site)
     {
         IEnumerable<SequencePoint> points = method.DebugInformation.SequencePoints;
 
-        // An exception that nobody catches is taken by code that the compiler added, around the whole method.
+        // Uncaught exceptions go to a compiler-generated handler around the entire method, so use the method's first line.
         SequencePoint? point = site.Operator == MutationOperator.SwallowedException
             ? points.FirstOrDefault(static candidate => !candidate.IsHidden)
             : points.LastOrDefault(candidate => candidate.Offset <= site.At.Offset);

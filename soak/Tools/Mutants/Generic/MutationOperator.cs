@@ -1,26 +1,25 @@
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
-/// <summary>A way to make a mistake in compiled code. Names are part of the ids of mutants.</summary>
+/// <summary>A kind of mutation of compiled code. The names are part of mutant ids.</summary>
 internal enum MutationOperator
 {
-    /// <summary>A condition is turned around.</summary>
+    /// <summary>A condition is negated.</summary>
     NegatedGuard,
 
-    /// <summary>A comparison includes its limit, or leaves it out, where it did not before.</summary>
+    /// <summary>A strict comparison becomes inclusive, or the reverse.</summary>
     Boundary,
 
-    /// <summary>A constant that is added, subtracted or divided by is one more: quorums, next indexes.</summary>
+    /// <summary>A constant in an addition, subtraction or division is incremented, as in quorums and next indexes.</summary>
     OffByOne,
 
-    /// <summary>What is begun is not awaited.</summary>
+    /// <summary>A task is started but not awaited.</summary>
     DroppedAwait,
 
-    /// <summary>Something is not flushed.</summary>
     SkippedFlush,
 
-    /// <summary>An exception that an asynchronous method ends with is swallowed.</summary>
+    /// <summary>An async method completes successfully instead of throwing.</summary>
     SwallowedException,
 
-    /// <summary>A call is not told when to give up.</summary>
+    /// <summary>A call gets no cancellation token.</summary>
     SkippedCancellation,
 }

@@ -1,31 +1,29 @@
-// Where in a method which mistake can be made, and how it is made. Works on bodies whose short forms are written out (SimplifyMacros).
-// What the compiler adds is left alone: the dispatch of an asynchronous method has no source line, and the test whether an await is done
-// already is known by its call.
+// Works on method bodies whose short instruction forms are expanded (SimplifyMacros). Compiler-generated code is skipped: the dispatch of
+// an async method has no source line, and the completion check of an await is recognized by its IsCompleted call.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
-/// <summary>Finds and makes mistakes in intermediate language.</summary>
+/// <summary>Finds mutation sites in IL, and applies mutations.</summary>
 internal static class MutationSites
 {
     private const int ConstantMax = 64;
     private const string Tasks = "System.Threading.Tasks";
 
-    /// <summary>All places of a method, in the order of its instructions.</summary>
+    /// <summary>All sites of a method, in instruction order.</summary>
     public static IEnumerable<MutationSite> Of(MethodDefinition method)
     {
         foreach (Instruction instruction in method.Body.Instructions)
         {
-            if (OperatorAt(method, instruction) is { } mistake)
+            if (OperatorAt(method, instruction) is { } mutationOperator)
             {
-                yield return new MutationSite(mistake, instruction);
+                yield return new MutationSite(mutationOperator, instruction);
             }
         }
     }
 
-    /// <summary>Makes the mistake.</summary>
     public static void Apply(MethodDefinition method, MutationSite site)
     {
         ILProcessor il = method.Body.GetILProcessor();
@@ -79,7 +77,7 @@ internal static class MutationSites
         }
     }
 
-    /// <summary>The comparison that differs where both sides are equal; null for what is no comparison.</summary>
+    /// <summary>The comparison that differs only when both sides are equal; null for other opcodes.</summary>
     private static OpCode? OtherAtLimit(OpCode code) => code.Code switch
     {
         Code.Bge => OpCodes.Bgt,
@@ -141,12 +139,12 @@ internal static class MutationSites
 
     private static bool IsArithmetic(Instruction? next)
     {
-        // The constant may be made wider first.
+        // The constant may be widened first.
         Instruction? operation = next?.OpCode is { } code && (code == OpCodes.Conv_I8 || code == OpCodes.Conv_U8) ? next.Next : next;
         return operation?.OpCode.Code is Code.Add or Code.Sub or Code.Div or Code.Add_Ovf or Code.Sub_Ovf or Code.Div_Un;
     }
 
-    // Kept for later, it may be the field of a state machine or of an object; passed on, it ends something.
+    // A token that is stored may only be a field of a state machine or object. A token that is passed to a call cancels work.
     private static bool IsArgument(Instruction at) => at.Next?.OpCode.Code is Code.Call or Code.Callvirt or Code.Newobj;
 
     private static bool IsAwaited(Instruction at) =>
@@ -165,7 +163,7 @@ internal static class MutationSites
         var called = (MethodReference)call.Operand;
         int arguments = called.Parameters.Count + (called.HasThis ? 1 : 0);
 
-        // The call itself becomes the first of what replaces it: branches lead to it.
+        // Overwrite the call with the first replacement instruction, because branches may target it.
         call.OpCode = arguments > 0 ? OpCodes.Pop : OpCodes.Nop;
         call.Operand = null;
         Instruction last = call;

@@ -3,8 +3,7 @@ using SimGraph.Soak.Processes;
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
 /// <summary>
-/// Makes mistakes in copies of this program, without a build, and explores each. What no run shows goes to the unit tests, if there are
-/// any.
+/// Mutates copies of this program without rebuilding, and explores each. Survivors are tried against the unit tests, if those are enabled.
 /// </summary>
 internal sealed class MutationTrial(
     IReadOnlyList<Mutation> mutations, Workspace workspace, UnitTests? tests, MutantsOptions options) : IDefectTrial

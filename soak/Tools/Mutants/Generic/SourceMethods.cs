@@ -14,10 +14,10 @@ internal static class SourceMethods
             new ReaderParameters { AssemblyResolver = resolver, InMemory = true, ReadSymbols = true });
     }
 
-    /// <summary>Whether a person wrote its code.</summary>
+    /// <summary>Whether the method has a body that comes from handwritten source.</summary>
     public static bool IsWritten(MethodDefinition method) => method.HasBody && !IsGenerated(method);
 
-    // The code of an async method is in a type that is named after it, and that of a lambda in a method that is.
+    // The compiler names an async method's state machine, and a lambda's method, after the source method.
     public static string NameOf(MethodDefinition method)
     {
         string name = method.Name == "MoveNext" ? method.DeclaringType.Name : method.Name;

@@ -1,6 +1,5 @@
-// For mistakes that no run showed: the unit tests of the area, built from the checkout, with the same mistake in the assemblies beside
-// them. A failure counts only if that very test fails again with the mistake and passes without it, so that a test that fails by itself
-// now and then finds nothing.
+// For mutants that no run revealed: builds the unit tests from the checkout, and applies the mutation to their copy of the assemblies. To
+// rule out flaky tests, a failure counts only if the same test fails again with the mutation and passes without it.
 
 using System.Text.RegularExpressions;
 using SimGraph.Soak.Commands;
@@ -8,7 +7,7 @@ using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 
-/// <summary>Runs the unit tests of its area against a mistake, until one fails.</summary>
+/// <summary>Runs the unit tests of a mutant's area until one fails.</summary>
 internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, MutantsOptions options)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
@@ -24,7 +23,7 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
     /// <summary>The folder with the unchanged tests of all projects. It has every assembly of the system.</summary>
     public string Built => Path.Combine(workspace.Folder, "tests");
 
-    /// <exception cref="UsageException">They do not build.</exception>
+    /// <exception cref="UsageException">The tests do not build.</exception>
     public async Task BuildAsync(CancellationToken cancellation)
     {
         await workspace.CopyAsync(checkout, cancellation);
@@ -41,7 +40,7 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
         }
     }
 
-    /// <summary>Tries a mistake that survived the runs, in a new folder.</summary>
+    /// <summary>Tries a mutant that survived the runs, in a new folder.</summary>
     public async Task<DefectOutcome> TryAsync(
         Mutation mutation, DefectOutcome survived, string folder, Action<string> onStage, CancellationToken cancellation)
     {
@@ -67,7 +66,7 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
                 return DefectOutcome.NotTried(survived.Defect, $"{test} failed once, and then passed");
             }
 
-            // Written by the same code as a mistake, so that a test that dislikes that finds nothing.
+            // Write the assembly with the same code as the mutant, so that a test that fails on any rewritten assembly does not count.
             catalogue.WriteUnchanged(mutation.Area.Assembly, folder);
             return (await RunAsync(project, folder, ["-method", test], cancellation)).Succeeded
                 ? survived with { Defect = survived.Defect with { Test = test }, Verdict = DefectVerdict.FoundByTest }
