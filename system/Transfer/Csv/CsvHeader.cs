@@ -21,7 +21,7 @@ internal sealed class CsvHeader
         Labels = [.. columns.Select(static column => column.Label).OfType<string>()];
         if (!HasEdges && (Has(CsvRole.From) || Has(CsvRole.To)))
         {
-            throw new FormatException("the header has one end of edges only: they need :START_ID and :END_ID");
+            throw new FormatException("the header names only one end of an edge: they need :START_ID and :END_ID");
         }
 
         if (!HasEdges && Has(CsvRole.Type))

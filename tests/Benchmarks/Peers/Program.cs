@@ -29,7 +29,7 @@ return SimGraphApp.Invoke(
     () =>
     {
         RootCommand root = StorageBenchCommand.Complete(
-            new RootCommand("Measures SimGraph's log and stores beside others, in turns, on this machine's disk. Takes some minutes; use "
+            new RootCommand("Measures SimGraph's log and stores against other products, in turns, on this disk. Takes a few minutes; use "
                 + "a Release build."),
             logs,
             stores,

@@ -11,10 +11,10 @@ var repairs = new Option<bool>("--repairs")
     Description = "After the kills a round with faults that need an operator: a disk that fails each fsync (by strace), second starts, "
         + "a wiped disk, new addresses for all.",
 };
-var clients = new Option<int>("--clients") { Description = "Clients at the same time.", DefaultValueFactory = _ => defaults.Clients };
+var clients = new Option<int>("--clients") { Description = "Concurrent clients.", DefaultValueFactory = _ => defaults.Clients };
 var seed = new Option<int>("--seed")
 {
-    Description = "Draws the script of faults. The same seed gives the same script, but real processes not the same run.",
+    Description = "Selects the fault script. A seed repeats the script, but not the timing of real processes.",
     DefaultValueFactory = _ => defaults.Seed,
 };
 var electionTimeout = new Option<int>("--election-timeout-ms")
@@ -24,7 +24,7 @@ var electionTimeout = new Option<int>("--election-timeout-ms")
 };
 var folder = new Option<string>("--folder")
 {
-    Description = "Where the run's folder is made; it stays there only if the run fails.",
+    Description = "Where the run's folder is created. It is kept only if the run fails.",
     DefaultValueFactory = _ => defaults.Folder,
 };
 var root = new RootCommand(

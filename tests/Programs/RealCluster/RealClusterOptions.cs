@@ -49,13 +49,13 @@ internal sealed record RealClusterOptions
 
     public void Validate()
     {
-        Require(Nodes is >= 3 and <= 9, $"there are 3 to 9 nodes, not {Nodes}: fewer do not survive a kill");
-        Require(Kills >= (Repairs ? 0 : 1) && KillsPerRound >= 1, "there is at least one kill, and one in a round");
+        Require(Nodes is >= 3 and <= 9, $"3 to 9 nodes are required, not {Nodes}: fewer do not survive a kill");
+        Require(Kills >= (Repairs ? 0 : 1) && KillsPerRound >= 1, "at least one kill is required, in total and per round");
         Require(!Repairs || Nodes == 3, "repairs are made on 3 nodes");
-        Require(Clients is >= 1 and <= 64, $"there are 1 to 64 clients, not {Clients}");
+        Require(Clients is >= 1 and <= 64, $"1 to 64 clients are required, not {Clients}");
         Require(ElectionTimeout >= TimeSpan.FromMilliseconds(50), "the election time-out is below 50 ms");
         Require(ThinkTimeMax >= TimeSpan.Zero, "the think time is negative");
-        Require(OperationsPerKeyMax >= 1, "there is at least one operation for each key");
+        Require(OperationsPerKeyMax >= 1, "at least one operation per key is required");
         Require(RecoveryLimit > TimeSpan.Zero && CheckLimit > TimeSpan.Zero && StopLimit > TimeSpan.Zero, "limits are positive");
     }
 

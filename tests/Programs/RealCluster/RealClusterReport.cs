@@ -32,7 +32,7 @@ internal sealed record RealClusterReport(
             $"{Rounds} histories linearizable, {Partitions:N0} parts, judged in {CheckTime.TotalSeconds:0.0} s");
         yield return string.Create(
             CultureInfo.InvariantCulture,
-            $"{Compared:N0} elements equal on each of {options.Nodes} replicas, digests equal, exit codes 0, nothing left behind");
+            $"{Compared:N0} elements equal on each of {options.Nodes} replicas, digests equal, exit codes 0, nothing leaked");
         if (Kills.Count == 0)
         {
             yield break;

@@ -17,7 +17,7 @@ internal static class RefusedForms
     private const string Clock = "wait on the clock of the platform: clock.DelayAsync or Deadline.After";
     private const string Awaited = "make the method async and await the call";
     private const string Primitive = "use lock(object), AsyncLock, AsyncSignal or Mailbox";
-    private const string FalseDeadlock = "Coyote does not see who waits and reports a deadlock that is none";
+    private const string FalseDeadlock = "Coyote does not see the wait, and reports a false deadlock";
 
     /// <summary>The assemblies of Coyote itself, whose methods it does not intercept.</summary>
     private const string Coyote = "Microsoft.Coyote";
@@ -44,7 +44,7 @@ internal static class RefusedForms
 
     private static IEnumerable<RefusedForm> Crashing()
     {
-        const string Confusion = "the value has another layout than rewritten code expects: the process dies";
+        const string Confusion = "rewritten code expects a different layout of the value, and the process crashes";
         yield return OfMember(
             Tasks + "Task", "ConfigureAwait", Harm.Crash, Confusion, "use a plain await",
             static method => Takes(method, Tasks + "ConfigureAwaitOptions"));
@@ -130,7 +130,7 @@ internal static class RefusedForms
         yield return new RefusedForm(
             Threading + "Interlocked on 8 or 16 bits",
             Harm.Misread,
-            "Coyote does not know the form: nothing is let in between",
+            "Coyote does not know this overload, so it never switches tasks there",
             "keep an int",
             static (_, method) => TypeOf(method) == Threading + "Interlocked" && method is not GenericInstanceMethod
                 && method.Parameters is [{ } first, ..]
@@ -139,7 +139,7 @@ internal static class RefusedForms
 
     private static IEnumerable<RefusedForm> Unrepeatable()
     {
-        const string Why = "no trace replays what it answers";
+        const string Why = "a trace cannot replay its result";
         foreach ((string type, string member) in ((string, string)[])
         [
             ("System.DateTime", "get_Now"), ("System.DateTime", "get_UtcNow"), ("System.DateTime", "get_Today"),
@@ -150,19 +150,19 @@ internal static class RefusedForms
             ("System.Diagnostics.Stopwatch", ".ctor"),
         ])
         {
-            yield return OfMember(type, member, Harm.Unrepeatable, Why, "ask the clock of the platform");
+            yield return OfMember(type, member, Harm.Unrepeatable, Why, "use the clock of the platform");
         }
 
         foreach ((string type, string member) in ((string, string)[])
             [("System.Guid", "NewGuid"), ("System.Guid", "CreateVersion7"), ("System.Random", "get_Shared"), ("System.Random", ".ctor")])
         {
             yield return OfMember(
-                type, member, Harm.Unrepeatable, Why, "ask the random source of the platform (in tests: CoyoteRandom)");
+                type, member, Harm.Unrepeatable, Why, "use the random source of the platform (in tests: CoyoteRandom)");
         }
 
         yield return OfType(
             "System.Security.Cryptography.RandomNumberGenerator", Harm.Unrepeatable, Why,
-            "ask the random source of the platform (in tests: CoyoteRandom)");
+            "use the random source of the platform (in tests: CoyoteRandom)");
     }
 
     private static bool Takes(MethodReference method, string type) =>

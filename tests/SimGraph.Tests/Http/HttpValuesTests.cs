@@ -70,7 +70,7 @@ public sealed class HttpValuesTests
 
     [Theory]
     [InlineData("""{"labels":["x"],"labels":["y"]}""", "'labels' twice")]
-    [InlineData("""{"properties":{"a":1,"a":2}}""", "'a' comes twice")]
+    [InlineData("""{"properties":{"a":1,"a":2}}""", "'a' is duplicated")]
     [InlineData("""{"properties":{"a":1e400}}""", "property 'a': 1e400 is not a number")]
     [InlineData(
         "{\"properties\":{\n\"a\":NaN}}",

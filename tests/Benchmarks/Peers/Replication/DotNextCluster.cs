@@ -22,7 +22,7 @@ internal sealed class DotNextCluster : IMeasuredCluster
 
     public static ClusterContender Contender { get; } = new(
         "DotNext 6.12.0",
-        "its log flushes before a commit is over: the leader's disk is flushed before it is acknowledged, the followers' when they hear "
+        "the leader flushes its log before it acknowledges a write, and the followers flush when they learn "
             + "of the commit; applied to nothing; writes made in the leader's own process",
         OpenAsync);
 

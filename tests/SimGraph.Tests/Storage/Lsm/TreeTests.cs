@@ -266,12 +266,11 @@ public sealed class TreeTests
     private static async Task UntilAsync(TreeLab lab, Func<bool> condition)
     {
         // Polls, because the file is deleted in the background.
-        for (int i = 0; i < 10_000 && !condition(); i++)
+        while (!condition())
         {
+            TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
             await lab.GetAsync("a");
             await Task.Yield();
         }
-
-        Assert.True(condition());
     }
 }
