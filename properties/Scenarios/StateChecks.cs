@@ -29,7 +29,7 @@ internal static class StateChecks
     /// After a stop has timed out, every remaining task must have been cancelled: one slow task must not keep the others from being
     /// stopped.
     /// </summary>
-    public static void RequireAllToldToStop(Machine machine)
+    public static void RequireAllCancelled(Machine machine)
     {
         if (machine.Process?.Ledger.Snapshot().FirstOrDefault(IsRunningOn) is { } task)
         {

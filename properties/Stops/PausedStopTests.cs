@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Stops;
 /// <summary>A process that is paused while a scope stops cannot end its tasks, so the pause alone must not cause a timeout.</summary>
 public sealed class PausedStopTests
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(10);
 
     [Theory]
@@ -32,7 +32,7 @@ public sealed class PausedStopTests
                         await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(100), CancellationToken.None);
                     }
                 });
-                failure = await Record.ExceptionAsync(() => scope.StopAsync(Limit));
+                failure = await Record.ExceptionAsync(() => scope.StopAsync(Timeout));
                 end = world.Now;
                 await scope.StopAsync(TimeSpan.FromHours(1));
             });

@@ -43,5 +43,5 @@ internal abstract class StopComponent
     public virtual Task CloseAsync() => Task.CompletedTask;
 
     /// <summary>Whether the exception is a disk failure or wraps one.</summary>
-    protected static bool IsOfDisk(Exception exception) => exception is DiskException || exception.InnerException is DiskException;
+    protected static bool IsDiskFailure(Exception exception) => exception is DiskException || exception.InnerException is DiskException;
 }

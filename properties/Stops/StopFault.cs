@@ -9,7 +9,7 @@ internal enum StopFault
     Partition,
 
     /// <summary>Outgoing traffic is lost; incoming traffic still arrives.</summary>
-    Deaf,
+    Mute,
 
     /// <summary>Every other machine is paused: their kernels accept bytes, but no process reads them.</summary>
     SilentPeers,

@@ -48,7 +48,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
             case StopFault.Partition:
                 world.Network.CutAll(Machine);
                 break;
-            case StopFault.Deaf:
+            case StopFault.Mute:
                 ForEachPeer(peer => world.Network.Partition(Machine, peer, PartitionDirection.FirstToSecond));
                 break;
             case StopFault.SilentPeers:

@@ -201,7 +201,7 @@ internal sealed class StopRun
     // A stopped component does no more work, so a caller that is still waiting would wait forever.
     private async Task EndOperationsAsync(IPlatform platform, TaskScope operations)
     {
-        await DelayAsync(platform, Grace + _subject.AnswerLimit);
+        await DelayAsync(platform, Grace + _subject.AnswerTimeout);
         Assert.Empty(operations.SnapshotAlive());
         await operations.StopAsync();
     }

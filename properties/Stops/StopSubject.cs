@@ -7,7 +7,7 @@ internal abstract class StopSubject
 {
     protected static readonly StopFault[] NetworkFaults =
     [
-        StopFault.Partition, StopFault.Deaf, StopFault.SilentPeers, StopFault.DeadPeers, StopFault.SlowLinks, StopFault.BadNetwork,
+        StopFault.Partition, StopFault.Mute, StopFault.SilentPeers, StopFault.DeadPeers, StopFault.SlowLinks, StopFault.BadNetwork,
     ];
 
     protected static readonly StopFault[] DiskFaults =
@@ -24,7 +24,7 @@ internal abstract class StopSubject
     public abstract TimeSpan Bound { get; }
 
     /// <summary>How long after a stop an interrupted call may take to complete.</summary>
-    public virtual TimeSpan AnswerLimit => TimeSpan.Zero;
+    public virtual TimeSpan AnswerTimeout => TimeSpan.Zero;
 
     /// <summary>The faults that can be injected.</summary>
     public abstract IReadOnlyList<StopFault> Faults { get; }

@@ -132,7 +132,7 @@ public sealed class HostedWorld
             ChecksLeaks = ChecksLeaks,
             FindsRaces = FindsRaces,
             AllowedCalls = [.. AllowedCalls],
-            RunLimit = RunLimit,
+            RunTimeout = RunLimit,
         };
         return new HostedScenario(plan)
         {

@@ -31,7 +31,7 @@ internal sealed class BackgroundCampaign
         }
     }
 
-    public bool Wait(TimeSpan limit) => _thread.Join(limit);
+    public bool Wait(TimeSpan timeout) => _thread.Join(timeout);
 
     private void Run(CancellationToken cancellation)
     {

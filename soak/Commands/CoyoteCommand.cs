@@ -13,7 +13,8 @@ internal static class CoyoteCommand
 
     private const string Description =
         """
-        Lets Coyote make every choice of simulated runs, with seeds of its own. A failed run is kept as a recording and as Coyote's trace; `repro` replays both.
+        Lets Coyote make every choice of simulated runs, with seeds of its own. A failed run is kept as a recording and as
+        Coyote's trace; `repro` replays both.
         Tests in which Coyote controls tasks and locks: `dotnet test --project properties/Coyote`. Exit codes are those of `run`.
         """;
 

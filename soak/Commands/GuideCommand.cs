@@ -12,7 +12,8 @@ internal static class GuideCommand
 
     private const string Description =
         """
-        Explores like `run`, keeps runs in which events follow each other in a new way, and runs variants of them, with other seeds or other faults.
+        Explores like `run`, keeps runs in which events follow each other in a new way, and runs variants of them, with other
+        seeds or other faults.
         Estimates at the end what remains unseen (docs/strategies.md). Exit codes are those of `run`.
         """;
 

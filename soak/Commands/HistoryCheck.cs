@@ -7,7 +7,7 @@ using Spectre.Console;
 namespace SimGraph.Soak.Commands;
 
 /// <summary>Checks history files, prints one line for each, and then explains those that are not linearizable.</summary>
-internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeLimit, long memoryBytes, Terminal terminal)
+internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long memoryBytes, Terminal terminal)
 {
     /// <summary>The exit code for a history that was not decided within the limits; the same as for a liveness violation.</summary>
     private const int Unclear = 3;
@@ -15,7 +15,7 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeLimit, long 
     private const int NotLinearizable = 2;
 
     /// <summary>The time spent on each explanation. A longer search seldom finds a smaller one.</summary>
-    private static readonly TimeSpan ExplanationLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ExplanationTimeout = TimeSpan.FromSeconds(1);
 
     private readonly List<(string File, JudgedHistory History)> _judged = [];
 
@@ -53,7 +53,7 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeLimit, long 
     {
         try
         {
-            JudgedHistory judged = model.Judge(Path.GetFileName(file), File.ReadLines(file), Limits(time, timeLimit));
+            JudgedHistory judged = model.Judge(Path.GetFileName(file), File.ReadLines(file), Limits(time, timeout));
             terminal.Interrupted.ThrowIfCancellationRequested();
             return judged;
         }
@@ -67,10 +67,10 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeLimit, long 
         }
     }
 
-    private CheckLimits Limits(Stopwatch time, TimeSpan limit) => new()
+    private CheckLimits Limits(Stopwatch time, TimeSpan timeout) => new()
     {
         MemoryBytesMax = memoryBytes,
-        IsTimeUp = () => time.Elapsed > limit || terminal.Interrupted.IsCancellationRequested,
+        IsTimeUp = () => time.Elapsed > timeout || terminal.Interrupted.IsCancellationRequested,
     };
 
     private void WriteLine(string file, HistoryReport report, TimeSpan time)
@@ -112,7 +112,7 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeLimit, long 
                 continue;
             }
 
-            HistoryReport report = judged.Explain(Limits(Stopwatch.StartNew(), ExplanationLimit), picture is not null && drawing is null);
+            HistoryReport report = judged.Explain(Limits(Stopwatch.StartNew(), ExplanationTimeout), picture is not null && drawing is null);
             terminal.Interrupted.ThrowIfCancellationRequested();
             drawing ??= report.Picture;
             terminal.Out.WriteLine();

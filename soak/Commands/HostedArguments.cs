@@ -74,12 +74,12 @@ internal sealed class HostedArguments
             ChecksLeaks = parsed.GetValue(_leaks),
             FindsRaces = parsed.GetValue(_races),
             AllowedCalls = parsed.GetRequiredValue(_allowed),
-            RunLimit = parsed.GetValue(_limit) ?? new HostedPlan().RunLimit,
+            RunTimeout = parsed.GetValue(_limit) ?? new HostedPlan().RunTimeout,
         };
         if (parsed.GetValue(_shipped))
         {
             return plan is { Machines: [], Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false }
-                ? HostedPrograms.Shipped(parsed.GetValue(_limit) ?? ShippedScenario.DefaultRunLimit, print, warm)
+                ? HostedPrograms.Shipped(parsed.GetValue(_limit) ?? ShippedScenario.DefaultRunTimeout, print, warm)
                 : throw new UsageException("--shipped cannot be combined with --machine, --unreliable, --allow, --leaks or --races");
         }
 

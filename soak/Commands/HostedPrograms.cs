@@ -23,7 +23,7 @@ internal static class HostedPrograms
         {
             HostedScenario recorded = HostedScenario.Of(plan, print: print);
             bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
-            return Prepare(isShipped ? Shipped(ShippedScenario.DefaultRunLimit, print, warm: null) : recorded, CancellationToken.None);
+            return Prepare(isShipped ? Shipped(ShippedScenario.DefaultRunTimeout, print, warm: null) : recorded, CancellationToken.None);
         }
         catch (FormatException exception)
         {
@@ -32,11 +32,11 @@ internal static class HostedPrograms
     }
 
     /// <exception cref="UsageException">The current folder is not in a built checkout.</exception>
-    public static HostedScenario Shipped(TimeSpan runLimit, Action<string>? print, WarmPool? warm)
+    public static HostedScenario Shipped(TimeSpan runTimeout, Action<string>? print, WarmPool? warm)
     {
         Checkout checkout = Checkout.TryFind(Environment.CurrentDirectory)
             ?? throw new UsageException("--shipped must be run in a checkout of SimGraph");
-        return new ShippedScenario(new ShippedCluster(checkout.Root, "Release"), runLimit) { Print = print, Warm = warm };
+        return new ShippedScenario(new ShippedCluster(checkout.Root, "Release"), runTimeout) { Print = print, Warm = warm };
     }
 
     /// <summary>Creates the private runtime if it does not exist yet.</summary>

@@ -11,8 +11,10 @@ internal static class ShrinkCommand
 
     private const string Description =
         """
-        Makes a failed run as small as possible: fewer machines, clients, operations, faults, unusual options and random choices, while the same check still fails.
-        Writes a recording, which can be shrunk further, and an xunit test. Exit codes: 0 shrunk, 1 wrong usage, or the run does not fail, 130 interrupted.
+        Makes a failed run as small as possible: fewer machines, clients, operations, faults, unusual options and random choices,
+        while the same check still fails.
+        Writes a recording, which can be shrunk further, and an xunit test. Exit codes: 0 shrunk, 1 wrong usage, or the run does
+        not fail, 130 interrupted.
         """;
 
     public static Example[] Examples { get; } =

@@ -149,7 +149,7 @@ internal sealed class SoakArguments
             Folder = parsed.GetRequiredValue(_artifacts),
             OnNew = parsed.GetValue(_onNew),
             Assembly = assembly,
-            RunLimit = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
+            RunTimeout = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
             MemoryLimit = (parsed.GetValue(_memoryLimit) << 20) ?? (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2),
             BisectTime = parsed.GetValue(_bisect) ?? (isNight ? Night / 2 : null),
             Planted = parsed.GetValue(_planted) ?? (plantsOwn ? Checkout.TryFind(Environment.CurrentDirectory)?.PlantedFolder : null),

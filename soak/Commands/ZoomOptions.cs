@@ -3,7 +3,7 @@ namespace SimGraph.Soak.Commands;
 internal sealed record ZoomOptions
 {
     /// <summary>How many of the last calls are replayed if no window is given.</summary>
-    public const int UsualCalls = 200;
+    public const int DefaultCalls = 200;
 
     public required string Machine { get; init; }
 

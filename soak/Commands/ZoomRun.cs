@@ -56,15 +56,15 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
         bool hasWindow = options.From is not null || options.Until is not null;
         var recorder = new ZoomRecorder(
             options.Machine, options.Component, options.From ?? 0, options.Until ?? long.MaxValue,
-            hasWindow ? ZoomFile.CallsMax : ZoomOptions.UsualCalls);
+            hasWindow ? ZoomFile.CallsMax : ZoomOptions.DefaultCalls);
         ScenarioOutcome outcome = run(
-            new ScenarioRequest { Seed = seed, Profile = profile, InputListener = recorder.Hear, Abort = terminal.Interrupted });
+            new ScenarioRequest { Seed = seed, Profile = profile, InputListener = recorder.Record, Abort = terminal.Interrupted });
         terminal.Interrupted.ThrowIfCancellationRequested();
         WriteEnd(outcome.Result);
         var file = new ZoomFile(
             new ZoomHead
             {
-                Format = ZoomHead.PresentFormat,
+                Format = ZoomHead.CurrentFormat,
                 Scenario = scenario.Name,
                 Profile = profile,
                 Seed = seed,
@@ -102,11 +102,11 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
 
     private IReadOnlyList<ZoomCall> CallsOf(ZoomRecorder recorder, RunResult result)
     {
-        if (!recorder.Heard.TryGetValue(options.Machine, out SortedSet<string>? components))
+        if (!recorder.SeenComponents.TryGetValue(options.Machine, out SortedSet<string>? components))
         {
-            throw new UsageException(recorder.Heard.Count == 0
+            throw new UsageException(recorder.SeenComponents.Count == 0
                 ? "no component of this run records its calls"
-                : $"--machine: '{options.Machine}' has no component that records its calls; there are: {string.Join(", ", recorder.Heard.Select(static machine => $"{machine.Key} ({string.Join(", ", machine.Value)})"))}");
+                : $"--machine: '{options.Machine}' has no component that records its calls; there are: {string.Join(", ", recorder.SeenComponents.Select(static machine => $"{machine.Key} ({string.Join(", ", machine.Value)})"))}");
         }
 
         if (!components.Contains(options.Component))

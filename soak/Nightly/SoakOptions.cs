@@ -39,7 +39,7 @@ internal sealed record SoakOptions
     public required string? Assembly { get; init; }
 
     /// <summary>Real time for one run.</summary>
-    public required TimeSpan RunLimit { get; init; }
+    public required TimeSpan RunTimeout { get; init; }
 
     /// <summary>Managed memory for all runs at a time, in bytes.</summary>
     public required long MemoryLimit { get; init; }

@@ -12,7 +12,7 @@ namespace SimGraph.Soak.Nightly;
 internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState state, SoakOptions options, Terminal terminal)
     : IAsyncDisposable
 {
-    private static readonly TimeSpan CommandLimit = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan CommandTimeout = TimeSpan.FromMinutes(5);
 
     private readonly Canary? _canary = Canary.Draw(scenarios, options);
     private readonly IsolatedRuns _runs = new(options);
@@ -101,7 +101,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
             return;
         }
 
-        ChildCommand command = ChildCommand.Shell(line, Environment.CurrentDirectory, CommandLimit) with
+        ChildCommand command = ChildCommand.Shell(line, Environment.CurrentDirectory, CommandTimeout) with
         {
             Environment = new Dictionary<string, string?>
             {

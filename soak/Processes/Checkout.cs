@@ -4,7 +4,7 @@ namespace SimGraph.Soak.Processes;
 internal sealed record Checkout(string Root)
 {
     private const string Mark = "SimGraph.sln";
-    private static readonly TimeSpan ListLimit = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(1);
 
     public string PlantedFolder => PlantedFolderIn(Root);
 
@@ -35,7 +35,7 @@ internal sealed record Checkout(string Root)
     public async Task<IReadOnlyList<string>> FilesAsync(CancellationToken cancellation)
     {
         ChildResult listed = await ChildProcess.RunAsync(
-            new ChildCommand("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"], Root, ListLimit), cancellation);
+            new ChildCommand("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"], Root, ListTimeout), cancellation);
         return listed.Succeeded
             ? string.Join('\n', listed.Out).Split('\0', StringSplitOptions.RemoveEmptyEntries)
             : throw new UsageException($"the files of {Root} cannot be listed: {listed.Explanation}");

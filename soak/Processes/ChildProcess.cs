@@ -11,7 +11,7 @@ internal static class ChildProcess
     /// <summary>Only this many of the last lines of each stream are kept.</summary>
     private const int LinesMax = 500;
 
-    private static readonly TimeSpan KillLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(10);
 
     /// <exception cref="UsageException">There is no such program.</exception>
     public static async Task<ChildResult> RunAsync(ChildCommand command, CancellationToken cancellation)
@@ -35,7 +35,7 @@ internal static class ChildProcess
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        ending.CancelAfter(command.Limit);
+        ending.CancelAfter(command.Timeout);
         bool timedOut = false;
         try
         {
@@ -79,7 +79,7 @@ internal static class ChildProcess
     public static async Task KillAsync(Process process)
     {
         process.Kill(entireProcessTree: true);
-        using var limit = new CancellationTokenSource(KillLimit);
+        using var limit = new CancellationTokenSource(KillTimeout);
         try
         {
             await process.WaitForExitAsync(limit.Token);

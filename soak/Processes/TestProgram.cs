@@ -8,7 +8,7 @@ namespace SimGraph.Soak.Processes;
 /// <param name="Folder">The folder of its project.</param>
 internal sealed record TestProgram(string Name, string Configuration, string Folder)
 {
-    private static readonly TimeSpan BuildLimit = TimeSpan.FromMinutes(20);
+    private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
     private static readonly string[] Folders = ["properties", "tests"];
 
     /// <summary>The configuration of this program, which the test programs that it starts share.</summary>
@@ -39,7 +39,7 @@ internal sealed record TestProgram(string Name, string Configuration, string Fol
     {
         ChildResult built = await ChildProcess.RunAsync(
             new ChildCommand(
-                "dotnet", ["build", Folder, "-c", Configuration, "-v", "q", "-nologo", "-nodeReuse:false"], Folder, BuildLimit),
+                "dotnet", ["build", Folder, "-c", Configuration, "-v", "q", "-nologo", "-nodeReuse:false"], Folder, BuildTimeout),
                 cancellation);
         if (!built.Succeeded)
         {

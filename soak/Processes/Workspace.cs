@@ -15,8 +15,8 @@ internal sealed class Workspace : IDisposable
     private const int DeleteAttempts = 20;
     private const string RewriteTargets = "CoyoteRewrite.targets";
     private static readonly TimeSpan DeleteInterval = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan GitLimit = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan BuildLimit = TimeSpan.FromMinutes(20);
+    private static readonly TimeSpan GitTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
 
     private static readonly string BuildOutput = Path.Combine("bin", "Release", "net10.0");
 
@@ -131,7 +131,7 @@ internal sealed class Workspace : IDisposable
     /// <exception cref="UsageException">The SDK is missing or has the wrong version.</exception>
     public async Task CheckSdkAsync(CancellationToken cancellation)
     {
-        ChildResult version = await ChildProcess.RunAsync(new ChildCommand(Dotnet, ["--version"], Tree, GitLimit), cancellation);
+        ChildResult version = await ChildProcess.RunAsync(new ChildCommand(Dotnet, ["--version"], Tree, GitTimeout), cancellation);
         if (!version.Succeeded)
         {
             throw new UsageException($"the .NET SDK that global.json asks for is missing: {version.Explanation}");
@@ -149,7 +149,7 @@ internal sealed class Workspace : IDisposable
             string.Create(CultureInfo.InvariantCulture, $"-maxCpuCount:{jobs}"),
             "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false", "-p:Precompile=false",
         ];
-        return await RunInTreeAsync(Dotnet, arguments, BuildLimit, cancellation);
+        return await RunInTreeAsync(Dotnet, arguments, BuildTimeout, cancellation);
     }
 
     public Task<ChildResult> CompileAsync(CompilerCall call, string responseFile, CancellationToken cancellation) => ChildProcess.RunAsync(
@@ -157,18 +157,19 @@ internal sealed class Workspace : IDisposable
             Dotnet,
             ["exec", call.Compiler, $"/shared:{CompilerServer}", "/nologo", "/noconfig", $"@{responseFile}"],
             call.ProjectFolder,
-            BuildLimit) { Environment = _environment },
+            BuildTimeout) { Environment = _environment },
         cancellation);
 
     /// <summary>Saves the current build as the program of the unchanged system.</summary>
     public void KeepUnchanged() => CopyFolder(Built, Unchanged);
 
     public Task<ChildResult> ApplyAsync(string patch, string folder, CancellationToken cancellation) =>
-        ChildProcess.RunAsync(new ChildCommand("git", ["apply", patch], folder, GitLimit) { Environment = _environment }, cancellation);
+        ChildProcess.RunAsync(new ChildCommand("git", ["apply", patch], folder, GitTimeout) { Environment = _environment }, cancellation);
 
     public Task<ChildResult> RunProgramAsync(
-        string program, IReadOnlyList<string> arguments, TimeSpan limit, CancellationToken cancellation) => ChildProcess.RunAsync(
-        new ChildCommand(Dotnet, ["exec", Path.Combine(program, "simgraph.dll"), .. arguments], Folder, limit) { Environment = ShortRuns },
+        string program, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation) => ChildProcess.RunAsync(
+        new ChildCommand(Dotnet, ["exec", Path.Combine(program, "simgraph.dll"), .. arguments], Folder, timeout) { Environment =
+            ShortRuns },
         cancellation);
 
     /// <summary>The project of a test class, found by the name of its source file; null if there is no such file.</summary>
@@ -194,19 +195,19 @@ internal sealed class Workspace : IDisposable
         File.ReadAllText(project).Contains(RewriteTargets, StringComparison.Ordinal)
             ? RunInTreeAsync(
                 Dotnet, ["msbuild", project, "-nologo", "-t:CoyoteRewrite", "-p:Configuration=Release", $"-p:OutDir={folder}/"],
-                BuildLimit, cancellation)
-            : Task.FromResult(new ChildResult(0, TookTooLong: false, [], []));
+                BuildTimeout, cancellation)
+            : Task.FromResult(new ChildResult(0, TimedOut: false, [], []));
 
     /// <summary>Runs one test of a project, given as its class and its name.</summary>
-    public Task<ChildResult> RunTestAsync(string project, string folder, string test, TimeSpan limit, CancellationToken cancellation) =>
-        RunTestsAsync(project, folder, ["-method", $"*.{test}"], limit, cancellation);
+    public Task<ChildResult> RunTestAsync(string project, string folder, string test, TimeSpan timeout, CancellationToken cancellation) =>
+        RunTestsAsync(project, folder, ["-method", $"*.{test}"], timeout, cancellation);
 
     public Task<ChildResult> RunTestsAsync(
-        string project, string folder, IReadOnlyList<string> arguments, TimeSpan limit, CancellationToken cancellation)
+        string project, string folder, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation)
     {
         string program = Path.Combine(folder, $"{Path.GetFileNameWithoutExtension(project)}.dll");
         return ChildProcess.RunAsync(
-            new ChildCommand(Dotnet, ["exec", program, "-noColor", .. arguments], folder, limit) { Environment = _environment },
+            new ChildCommand(Dotnet, ["exec", program, "-noColor", .. arguments], folder, timeout) { Environment = _environment },
             cancellation);
     }
 
@@ -274,11 +275,11 @@ internal sealed class Workspace : IDisposable
         {
             string server = Path.Combine(Path.GetDirectoryName(compiler)!, "VBCSCompiler.dll");
             using var stop = Process.Start(Dotnet, ["exec", server, "-shutdown", $"-pipename:{CompilerServer}"]);
-            stop.WaitForExit(GitLimit);
+            stop.WaitForExit(GitTimeout);
         }
     }
 
     private Task<ChildResult> RunInTreeAsync(
-        string program, IReadOnlyList<string> arguments, TimeSpan limit, CancellationToken cancellation) =>
-        RunAsync(new ChildCommand(program, arguments, Tree, limit), cancellation);
+        string program, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation) =>
+        RunAsync(new ChildCommand(program, arguments, Tree, timeout), cancellation);
 }

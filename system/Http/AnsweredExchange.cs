@@ -6,7 +6,7 @@ namespace SimGraph.Http;
 /// Records the response status, omits the body for HEAD requests, and disconnects a client that stops reading for too long, since it may
 /// have vanished without closing the connection.
 /// </summary>
-internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider clock, TimeSpan writeLimit) : IHttpExchange
+internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider clock, TimeSpan writeTimeout) : IHttpExchange
 {
     private readonly bool _isHead = exchange.Method == "HEAD";
     private bool _isStream;
@@ -15,7 +15,7 @@ internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider cloc
     public int Status { get; private set; }
 
     /// <summary>True once the connection has been aborted.</summary>
-    public bool IsOver { get; private set; }
+    public bool IsAborted { get; private set; }
 
     /// <summary>True once the headers for a HEAD request are sent, so the code that would write the body can stop.</summary>
     public bool IsHeadAnswered => _isHead && Status != 0;
@@ -58,14 +58,14 @@ internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider cloc
     {
         if (!IsHeadAnswered)
         {
-            IsOver = true;
+            IsAborted = true;
             exchange.Cut();
         }
     }
 
     private async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
     {
-        using Deadline deadline = Deadline.After(clock, writeLimit, cancellationToken);
+        using Deadline deadline = Deadline.After(clock, writeTimeout, cancellationToken);
         try
         {
             await exchange.WriteAsync(bytes, deadline.Token);

@@ -68,7 +68,7 @@ public sealed record HttpOptions
     /// <summary>
     /// Bytes of an export to buffer before sending. Configurable because simulated graphs would never fill a default chunk.
     /// </summary>
-    internal int ExportPieceBytes { get; init; } = 32 * 1024;
+    internal int ExportChunkBytes { get; init; } = 32 * 1024;
 
     /// <summary>The worker pool for parallel queries.</summary>
     public WorkerPoolOptions Workers { get; init; } = new();

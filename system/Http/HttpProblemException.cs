@@ -32,10 +32,10 @@ internal sealed class HttpProblemException(int status, string code, string detai
     public string? Challenge { get; init; }
 
     /// <summary>True if a retry of the same request may succeed.</summary>
-    public bool MayPass => Status == 503;
+    public bool IsRetryable => Status == 503;
 
     public ImmutableArray<KeyValuePair<string, string>> Headers =>
-        MayPass ? [new("Retry-After", "1")]
+        IsRetryable ? [new("Retry-After", "1")]
         : Allow is { } allow ? [new("Allow", allow)]
         : Challenge is { } challenge ? [new("WWW-Authenticate", challenge)]
         : [];

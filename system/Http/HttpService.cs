@@ -215,7 +215,7 @@ public sealed class HttpService
         {
             _platform.Probes.Reachable("http.head-of-stream");
         }
-        catch (Exception) when (exchange.IsOver || exchange.Aborted.IsCancellationRequested)
+        catch (Exception) when (exchange.IsAborted || exchange.Aborted.IsCancellationRequested)
         {
             _platform.Probes.Reachable("http.client-gone");
         }

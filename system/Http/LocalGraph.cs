@@ -7,7 +7,7 @@ namespace SimGraph.Http;
 /// The state of this node or read replica, which may lag the cluster. There is no state until the first entry is applied. Reads are refused
 /// until then, because the graph would look empty regardless of what the cluster holds.
 /// </summary>
-internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?> graph, TimeProvider clock, TimeSpan requestLimit)
+internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?> graph, TimeProvider clock, TimeSpan requestTimeout)
 {
     public const string AtLeast = "at-least";
 
@@ -73,7 +73,7 @@ internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?>
             throw NoState(refused);
         }
 
-        using (Deadline deadline = Deadline.After(clock, LeaderTimeout < requestLimit ? LeaderTimeout : requestLimit / 2, cancellation))
+        using (Deadline deadline = Deadline.After(clock, LeaderTimeout < requestTimeout ? LeaderTimeout : requestTimeout / 2, cancellation))
         {
             try
             {
@@ -97,7 +97,7 @@ internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?>
 
     private async Task WaitForFirstStateAsync(CancellationToken cancellation)
     {
-        using Deadline deadline = Deadline.After(clock, requestLimit, cancellation);
+        using Deadline deadline = Deadline.After(clock, requestTimeout, cancellation);
         try
         {
             while (progress() is { Applied: 0, IsRefused: false })

@@ -66,7 +66,7 @@ internal sealed class RequestGate(int requestsMax)
     }
 
     /// <summary>Refuses new requests and waits for those in progress; returns false on timeout. May be called again.</summary>
-    public Task<bool> CloseAsync(TimeProvider clock, TimeSpan limit)
+    public Task<bool> CloseAsync(TimeProvider clock, TimeSpan timeout)
     {
         bool isEmpty;
         lock (_gate)
@@ -80,6 +80,6 @@ internal sealed class RequestGate(int requestsMax)
             _drained.Set();
         }
 
-        return _drained.WaitAsync(clock, limit);
+        return _drained.WaitAsync(clock, timeout);
     }
 }

@@ -53,13 +53,13 @@ internal sealed class MemberConnection
         Func<ParseResult, ClusterAdministrator, CancellationToken, Task> job,
         CancellationToken cancellationToken)
     {
-        TimeSpan limit = NodeArguments.ReadDuration("--time-limit", parsed.GetValue(_timeLimit)!);
+        TimeSpan timeout = NodeArguments.ReadDuration("--time-limit", parsed.GetValue(_timeLimit)!);
         var waiting = new WaitingReport(TimeProvider.System);
         var options = new ClientOptions
         {
             Addresses = [.. parsed.GetValue(_from)!.Select(NetworkAddress.Parse)],
             ClusterId = parsed.GetValue(_cluster)!,
-            OperationLimit = limit,
+            OperationLimit = timeout,
             Waiting = waiting,
         };
         TlsOptions? tls = _tls.Read(parsed);
@@ -68,14 +68,14 @@ internal sealed class MemberConnection
         INetwork network = await TlsArguments.OpenAsync(tls, logging, cancellationToken);
         var platform = new ProductionPlatform("member", network, new FileSystemDisk(Path.GetTempPath()), logging);
         var administrator = new ClusterAdministrator(platform, options);
-        using var deadline = Deadline.After(platform.Clock, limit, cancellationToken);
+        using var deadline = Deadline.After(platform.Clock, timeout, cancellationToken);
         try
         {
             await job(parsed, administrator, deadline.Token);
         }
         catch (Exception exception) when (exception is TimeoutException || (exception is OperationCanceledException && deadline.Expired))
         {
-            throw new TimeoutException(waiting.ExplainTimeout(limit, usesTls: tls is not null), exception);
+            throw new TimeoutException(waiting.ExplainTimeout(timeout, usesTls: tls is not null), exception);
         }
         finally
         {

@@ -12,7 +12,7 @@ internal sealed class PortWarnings(ReplicaOptions node, Publishing? publishing, 
 {
     private const string UseTls = "--tls-certificate";
     private const string UseCurve = "--curve-key";
-    private static readonly TimeSpan ResolveLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ResolveTimeout = TimeSpan.FromSeconds(5);
 
     public async Task LogAsync(ILogger logger, INameResolver names, TimeProvider clock)
     {
@@ -23,7 +23,7 @@ internal sealed class PortWarnings(ReplicaOptions node, Publishing? publishing, 
             return;
         }
 
-        using var limit = Deadline.After(clock, ResolveLimit, CancellationToken.None);
+        using var limit = Deadline.After(clock, ResolveTimeout, CancellationToken.None);
         foreach ((string port, NetworkAddress address, string access, string option) in ListUnprotected())
         {
             if (await IsReachableAsync(address.Host, names, limit.Token))

@@ -10,13 +10,13 @@ internal sealed class WaitingReport(TimeProvider clock, TextWriter? error = null
     private bool _sawHandshake;
 
     /// <summary>The message for an operation whose time limit has expired.</summary>
-    public string ExplainTimeout(TimeSpan limit, bool usesTls)
+    public string ExplainTimeout(TimeSpan timeout, bool usesTls)
     {
         // A node that expects TLS sends no error that a client without TLS could understand.
         string hint = !usesTls && _sawHandshake
             ? "; if the cluster uses TLS, give --tls-certificate, --tls-key and --tls-authority"
             : string.Empty;
-        return $"not done within {limit.TotalSeconds:0.###} s: {_last ?? "no member answered"}{hint}";
+        return $"not done within {timeout.TotalSeconds:0.###} s: {_last ?? "no member answered"}{hint}";
     }
 
     public void Report(string value)

@@ -16,10 +16,10 @@ namespace SimGraph.ZeroMq;
 /// <param name="network">The real connections.</param>
 /// <param name="scope">Owns the tasks.</param>
 /// <param name="peersMax">Accepted connections above this number are closed at once.</param>
-/// <param name="handshakeLimit">The handshake timeout.</param>
+/// <param name="handshakeTimeout">The handshake timeout.</param>
 /// <param name="onSocket">Runs an action on the socket's owner thread, at a time when no message is partly read.</param>
 internal sealed class CurveRelay(
-    CurveKeys keys, INetwork network, TaskScope scope, int peersMax, TimeSpan handshakeLimit, Func<Action<NetMQSocket>, Task> onSocket)
+    CurveKeys keys, INetwork network, TaskScope scope, int peersMax, TimeSpan handshakeTimeout, Func<Action<NetMQSocket>, Task> onSocket)
 {
     // The name, nonce, authentication tag and flags that CURVE adds to each frame.
     private const int FrameOverhead = 33;
@@ -119,7 +119,7 @@ internal sealed class CurveRelay(
 
     private async Task ServeClientAsync(IConnection client, CancellationToken cancellationToken)
     {
-        using var limit = Deadline.After(TimeProvider.System, handshakeLimit, cancellationToken);
+        using var limit = Deadline.After(TimeProvider.System, handshakeTimeout, cancellationToken);
         try
         {
             CurveHandshake handshake = await CurveHandshake.BeginAsync(client, keys.AsServer, limit.Token);
@@ -140,7 +140,7 @@ internal sealed class CurveRelay(
 
     private async Task ServeSocketAsync(IConnection socket, NetworkAddress address, CancellationToken cancellationToken)
     {
-        using var limit = Deadline.After(TimeProvider.System, handshakeLimit, cancellationToken);
+        using var limit = Deadline.After(TimeProvider.System, handshakeTimeout, cancellationToken);
         try
         {
             await using IConnection server = await network.ConnectAsync(address, limit.Token);

@@ -15,7 +15,7 @@ namespace SimGraph.ZeroMq;
 internal sealed class EndpointNames(INameResolver names, TimeProvider clock)
 {
     /// <summary>How long the hosts of a name may take to accept a connection.</summary>
-    private static readonly TimeSpan AnswerLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LookUpInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
@@ -93,7 +93,7 @@ internal sealed class EndpointNames(INameResolver names, TimeProvider clock)
     /// <summary>Returns the first host of a name that accepts a connection.</summary>
     private async Task<NetworkAddress> FindAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
-        using var limit = Deadline.After(clock, AnswerLimit, cancellationToken);
+        using var limit = Deadline.After(clock, AnswerTimeout, cancellationToken);
         try
         {
             await using IConnection connection = await ConnectionRace.ConnectAsync(

@@ -24,10 +24,10 @@ internal sealed class HandshakeTimeout
     private List<Socket> _accepted = [];
     private List<Socket> _due = [];
 
-    /// <param name="limit">The timeout. A peer gets at least this long, and at most twice as long.</param>
-    public HandshakeTimeout(TimeSpan limit)
+    /// <param name="timeout">The timeout. A peer gets at least this long, and at most twice as long.</param>
+    public HandshakeTimeout(TimeSpan timeout)
     {
-        Timer = new NetMQTimer(limit) { Enable = false };
+        Timer = new NetMQTimer(timeout) { Enable = false };
         Timer.Elapsed += (_, _) => CloseDue();
     }
 

@@ -10,7 +10,7 @@ internal sealed partial class NetMqSocket
 
     /// <summary>Routes all connections through a relay. Called once, before the socket is returned to its user.</summary>
     public void Protect(CurveKeys keys) =>
-        _relay = new CurveRelay(keys, _names.Network, _naming, _peersMax, _handshakeLimit, BetweenMessagesAsync);
+        _relay = new CurveRelay(keys, _names.Network, _naming, _peersMax, _handshakeTimeout, BetweenMessagesAsync);
 
     // Also works while the socket closes, because the relay disconnects it then.
     private Task<bool> BetweenMessagesAsync(Action<NetMQSocket> action) => _loop.InvokeAsync(() =>

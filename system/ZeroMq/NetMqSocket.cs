@@ -21,14 +21,14 @@ internal sealed partial class NetMqSocket : IMessageSocket
     // The maximum number of messages to read before other sockets get a turn.
     private const int ReadsPerTurn = 256;
 
-    private static readonly TimeSpan NamesStopLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan NamesStopTimeout = TimeSpan.FromSeconds(5);
 
     private readonly object _gate = new();
     private readonly NetMqLoop _loop;
     private readonly EndpointNames _names;
     private readonly TaskScope _naming;
     private readonly int _peersMax;
-    private readonly TimeSpan _handshakeLimit;
+    private readonly TimeSpan _handshakeTimeout;
     private readonly NetMQSocket _socket;
     private readonly Action<NetMqSocket> _closed;
     private readonly Queue<Message> _inbox = new();
@@ -44,14 +44,14 @@ internal sealed partial class NetMqSocket : IMessageSocket
     private bool _isGone;
 
     public NetMqSocket(
-        NetMqLoop loop, EndpointNames names, int peersMax, TimeSpan handshakeLimit, MessageSocketKind kind, MessageSocketOptions options,
+        NetMqLoop loop, EndpointNames names, int peersMax, TimeSpan handshakeTimeout, MessageSocketKind kind, MessageSocketOptions options,
         Action<NetMqSocket> closed)
     {
         _loop = loop;
         _names = names;
         _naming = names.OpenScope();
         _peersMax = peersMax;
-        _handshakeLimit = handshakeLimit;
+        _handshakeTimeout = handshakeTimeout;
         _closed = closed;
         Kind = kind;
         _inboxMax = Math.Min(InboxMessagesMax, options.ReceiveHighWaterMark);
@@ -204,7 +204,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
     /// <summary>Binds to the first host that is local, and returns the port.</summary>
     private int Bind(NetworkAddress address, IReadOnlyList<NetworkAddress> hosts)
     {
-        _peers ??= new PeerLimit(_loop, _socket, _peersMax, _handshakeLimit);
+        _peers ??= new PeerLimit(_loop, _socket, _peersMax, _handshakeTimeout);
         for (int i = 0; ; i++)
         {
             try
@@ -346,7 +346,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
         await Task.Yield();
         try
         {
-            await _naming.StopAsync(NamesStopLimit);
+            await _naming.StopAsync(NamesStopTimeout);
         }
         finally
         {

@@ -12,15 +12,15 @@ namespace SimGraph.ZeroMq;
 /// </summary>
 public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
 {
-    private static readonly TimeSpan CloseLimit = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan HandshakeLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(5);
 
     private readonly object _gate = new();
     private readonly HashSet<NetMqSocket> _open = [];
     private readonly string _name;
     private readonly EndpointNames _names;
     private readonly int _peersMax;
-    private readonly TimeSpan _handshakeLimit;
+    private readonly TimeSpan _handshakeTimeout;
     private NetMqLoop? _loop;
     private Task? _closing;
 
@@ -47,8 +47,8 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
         _name = name;
         _names = new EndpointNames(names, TimeProvider.System);
         _peersMax = peersMax;
-        _handshakeLimit = handshakeLimit ?? HandshakeLimit;
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_handshakeLimit, TimeSpan.Zero, nameof(handshakeLimit));
+        _handshakeTimeout = handshakeLimit ?? HandshakeTimeout;
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_handshakeTimeout, TimeSpan.Zero, nameof(handshakeLimit));
     }
 
     /// <summary>
@@ -70,7 +70,7 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
                 _loop = new NetMqLoop(_name);
             }
 
-            var socket = new NetMqSocket(_loop, _names, _peersMax, _handshakeLimit, kind, options, Forget);
+            var socket = new NetMqSocket(_loop, _names, _peersMax, _handshakeTimeout, kind, options, Forget);
             if (Keys is not null)
             {
                 socket.Protect(Keys);
@@ -93,7 +93,7 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
             closing = _closing ??= CloseAsync([.. _open], _loop);
         }
 
-        await closing.WaitAsync(CloseLimit);
+        await closing.WaitAsync(CloseTimeout);
     }
 
     private static async Task CloseAsync(NetMqSocket[] open, NetMqLoop? loop)

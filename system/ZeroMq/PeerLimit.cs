@@ -24,13 +24,13 @@ internal sealed class PeerLimit : IDisposable
     private readonly HandshakeTimeout _handshakes;
     private int _peers;
 
-    public PeerLimit(NetMqLoop loop, NetMQSocket socket, int peersMax, TimeSpan handshakeLimit)
+    public PeerLimit(NetMqLoop loop, NetMQSocket socket, int peersMax, TimeSpan handshakeTimeout)
     {
         _loop = loop;
         _socket = socket;
         _peersMax = peersMax;
         _monitor = new NetMQMonitor(socket, $"inproc://peers-{Guid.NewGuid():N}", SocketEvents.Accepted | SocketEvents.Disconnected);
-        _handshakes = new HandshakeTimeout(handshakeLimit);
+        _handshakes = new HandshakeTimeout(handshakeTimeout);
         _monitor.Accepted += (_, accepted) => Accepted(accepted.Socket);
         _monitor.Disconnected += (_, _) => _peers--;
         _reopening.Elapsed += (_, _) => Reopen();

@@ -150,7 +150,8 @@ public sealed class QueryScenarios
     });
 
     [Fact]
-    public void Publications_race_an_unsubscription() => CoyoteRunner.Explore("feed publication against unsubscription", Schedules, async () =>
+    public void Publications_race_an_unsubscription() =>
+        CoyoteRunner.Explore("feed publication against unsubscription", Schedules, async () =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");

@@ -40,7 +40,7 @@ public sealed class ZoomTests
     [Theory]
     [InlineData(LogDefect.ForgetsWhileItStops, "but its acknowledgements imply")]
     [InlineData(LogDefect.StopDoesNotWait, "a file is open though a stop returned")]
-    [InlineData(LogDefect.RefusesNobody, "Deadlock")]
+    [InlineData(LogDefect.HangsAfterStop, "Deadlock")]
     [InlineData(LogDefect.KeepsWhatItRefused, "but its acknowledgements imply")]
     internal void A_log_that_breaks_a_promise_is_found(LogDefect defect, string failure)
     {

@@ -141,10 +141,10 @@ internal sealed class ClusterNode
     }
 
     /// <summary>Stops the node gracefully. The timeout is extended by the time for which its disk still hangs.</summary>
-    public Task StopAsync(TimeSpan limit)
+    public Task StopAsync(TimeSpan timeout)
     {
         _isStopRequested = true;
-        return Machine.StopAsync(DiskHangs ? limit + (_diskHangsUntil - _world.Now) : limit);
+        return Machine.StopAsync(DiskHangs ? timeout + (_diskHangsUntil - _world.Now) : timeout);
     }
 
     public bool DiskHangs => _diskHangsUntil > _world.Now;
@@ -211,7 +211,7 @@ internal sealed class ClusterNode
             catch (StopTimeoutException) when (_diskHangsUntil > from)
             {
                 platform.Probes.Reachable(ClusterProbes.LateStop);
-                StateChecks.RequireAllToldToStop(Machine);
+                StateChecks.RequireAllCancelled(Machine);
             }
         }
     }

@@ -225,7 +225,8 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
             }
 
             byte priority = ClusterUnderTest.PriorityOf(plan, spare.Id);
-            learner = (await CheckAnswerAsync(administrator.AddLearnerAsync(spare.Id, ClusterUnderTest.AddressOf(spare.Id.Value), priority, stop)))
+            learner = (
+                await CheckAnswerAsync(administrator.AddLearnerAsync(spare.Id, ClusterUnderTest.AddressOf(spare.Id.Value), priority, stop)))
                 .Membership.Find(spare.Id);
         }
 

@@ -62,7 +62,7 @@ internal abstract class ClusterPhases : PhasedRun
     /// <summary>Waits until every client has completed more operations, and then stops the clients.</summary>
     protected async Task EndWorkAsync()
     {
-        _clients.ForEach(static client => client.Workload.GoOn());
+        _clients.ForEach(static client => client.Workload.Resume());
         await ProgressAsync(() => _clients.Select(static client => client.Workload.Acknowledged), "liveness.no-progress");
         foreach ((Machine machine, _) in _clients)
         {

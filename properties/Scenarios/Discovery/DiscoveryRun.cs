@@ -110,7 +110,7 @@ internal sealed class DiscoveryRun : PhasedRun
             {
                 if (node is { Machine.IsOn: true, Service: not null })
                 {
-                    node.Watch!.Look();
+                    node.Watch!.CheckMembers();
                     CheckFence(node);
                 }
             }

@@ -89,7 +89,7 @@ internal sealed class DiscoveryWatch(
     }
 
     /// <summary>Checks the current members.</summary>
-    public void Look()
+    public void CheckMembers()
     {
         _pausedUntil = machine.IsPaused ? world.Now : _pausedUntil;
         MemberSnapshot members = _service!.Members!;
@@ -148,7 +148,8 @@ internal sealed class DiscoveryWatch(
         _epochs[member.Node] = record.Epoch;
         if (member.LastHeard is not null)
         {
-            if (_answered.TryGetValue(member.Node, out MemberRecord? before) && before.Epoch == record.Epoch && !before.IsSameProcess(record))
+            if (_answered.TryGetValue(member.Node, out MemberRecord? before)
+                && before.Epoch == record.Epoch && !before.IsSameProcess(record))
             {
                 Fail(
                     "discovery.identity-changed-hands",

@@ -13,7 +13,7 @@ internal sealed class FanoutWriter(
     World world, Machine machine, FanoutPlan plan, ClientOptions? client, ForwardingOptions? forwarding, WriterHistory history)
     : IMachineProgram
 {
-    private static readonly TimeSpan OperationLimit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan OperationTimeout = TimeSpan.FromSeconds(10);
 
     public Machine Machine => machine;
 
@@ -85,7 +85,7 @@ internal sealed class FanoutWriter(
         {
             Random random = platform.Random.Get("patience");
             bool isImpatient = random.Next(100) < plan.ImpatiencePercent;
-            TimeSpan patience = isImpatient ? plan.ReplyLimit / (1 << random.Next(8)) : OperationLimit;
+            TimeSpan patience = isImpatient ? plan.ReplyLimit / (1 << random.Next(8)) : OperationTimeout;
             using var deadline = Deadline.After(platform.Clock, patience, stop);
             GraphOutcome outcome = await write(command, deadline.Token);
             world.Count($"fanout.{kind}");

@@ -46,7 +46,7 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
             Node(0), Node(1), Edge(0, 0), .. Enumerable.Range(0, edges).Select(static i => Edge(i % 2, 1 - (i % 2))),
         ];
         var request = new HttpRequest("POST", "/commands", $$"""{"operations":[{{string.Join(',', operations)}}]}""");
-        if (await AskAsync(request, [200], stop) is { IsWhole: true, Status: 200 } reply)
+        if (await AskAsync(request, [200], stop) is { IsComplete: true, Status: 200 } reply)
         {
             _formerHubs.AddRange(_hub is null ? [] : [_hub.Node]);
             JsonElement results = reply.Json.GetProperty("results");
@@ -64,14 +64,14 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         hub.IsIntact = false;
         HttpReply reply = await AskAsync(
             new HttpRequest("DELETE", $"/nodes/{hub.Node}?acknowledgement=quorum"), wasIntact ? [204] : [204, 404], stop);
-        hub.IsDeleted = reply is { IsWhole: true, Status: 204 or 404 };
+        hub.IsDeleted = reply is { IsComplete: true, Status: 204 or 404 };
         hub.IsIntact = wasIntact && !hub.IsDeleted && !reply.MayBeApplied;
     }
 
     private async Task CountEdgesAsync(Hub hub, CancellationToken stop)
     {
         var request = new HttpRequest("GET", $"/nodes/{hub.Neighbour}/neighbours?direction=both");
-        if (await AskAsync(request, [200], stop) is { IsWhole: true, Status: 200 } reply)
+        if (await AskAsync(request, [200], stop) is { IsComplete: true, Status: 200 } reply)
         {
             int edges = reply.Json.GetProperty("neighbours").GetArrayLength();
             world.Count(edges > 0 && edges < hub.Edges ? "http.hubs-partly-deleted" : "http.hubs");
@@ -90,7 +90,7 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         var request = new HttpRequest(
             "POST", $"/query?at-least={ulong.Parse(hub.Node, CultureInfo.InvariantCulture) / IdsPerEntry}",
             $$"""{"nodes":{},"nearest":{{nearest}},"limit":4}""");
-        if (await AskAsync(request, [200], stop) is not { IsWhole: true, Status: 200, Lines: [.. var found, var last] }
+        if (await AskAsync(request, [200], stop) is not { IsComplete: true, Status: 200, Lines: [.. var found, var last] }
             || !last.TryGetProperty("end", out _))
         {
             return;
@@ -118,7 +118,7 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
     {
         string query = $$"""{"nodes":{},"nearest":{"property":"unused-{{number}}","to":[1,0],"approximate":true},"limit":4}""";
         HttpReply reply = await AskAsync(new HttpRequest("POST", "/query", query), [200], stop);
-        Require(reply is not { IsWhole: true, Status: 200, Lines.Length: > 1 }, "http.nearest-without-vector", reply.Text);
+        Require(reply is not { IsComplete: true, Status: 200, Lines.Length: > 1 }, "http.nearest-without-vector", reply.Text);
     }
 
     private async Task<HttpReply> AskAsync(HttpRequest request, int[] expected, CancellationToken stop)

@@ -159,7 +159,7 @@ internal sealed class HttpFileCheck
     {
         HttpReply reply = await _ask(request, stop);
         Require(reply.Status == 200 || reply.IsCausedByFault, "http.unexpected-answer", $"{request.Target}: {reply.Status} {reply.Text}");
-        return reply is { IsWhole: true, Status: 200 } ? reply : null;
+        return reply is { IsComplete: true, Status: 200 } ? reply : null;
     }
 
     private void Require(bool condition, string violation, string detail)

@@ -38,7 +38,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         bool wasImported = _importedAt > 0;
         _possibleImports++;
         HttpReply reply = await SendAsync(graph.Request with { Patience = patience }, stop);
-        if (reply is not { IsWhole: true, Status: 200, Lines: [var summary] })
+        if (reply is not { IsComplete: true, Status: 200, Lines: [var summary] })
         {
             _possibleImports -= reply.MayBeApplied ? 0 : 1;
             await (_possibleImports == 0 ? ExportAsync(stop) : Task.CompletedTask);
@@ -153,7 +153,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
 
     /// <summary>Returns the lines of a successful response, or none if a fault prevented it.</summary>
     private async Task<JsonElement[]> AskAsync(HttpRequest request, CancellationToken stop) =>
-        await SendAsync(request, stop) is { IsWhole: true, Status: 200 } reply ? reply.Lines : [];
+        await SendAsync(request, stop) is { IsComplete: true, Status: 200 } reply ? reply.Lines : [];
 
     private async Task<HttpReply> SendAsync(HttpRequest request, CancellationToken stop)
     {

@@ -104,7 +104,7 @@ internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<Http
 
     /// <summary>Returns the response, or null if a fault prevented it.</summary>
     private async Task<HttpReply?> AskAsync(HttpRequest request, CancellationToken stop) =>
-        await ask(request, stop) is { IsWhole: true, Status: 200 } reply ? reply : null;
+        await ask(request, stop) is { IsComplete: true, Status: 200 } reply ? reply : null;
 
     private void Compare(string kind, string subject, string expected, string found)
     {

@@ -100,7 +100,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
             : $$$"""{"create-node":{}},{"increment-node-property":{"node":"{{{node}}}","key":"count","by":1}}""";
         var write = new HttpRequest("POST", "/commands", $$"""{"operations":[{{operations}}]}""") { Token = WriteToken };
         HttpReply reply = await caller.AskAsync(member, write, Patience, stop);
-        if (reply is { IsWhole: true, Status: 200 })
+        if (reply is { IsComplete: true, Status: 200 })
         {
             JsonElement results = reply.Json.GetProperty("results");
             string created = results[0].GetProperty("created").GetString()!;
@@ -186,7 +186,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
     private async Task<HttpReply?> AskAsync(HttpCaller caller, HttpRequest request, int[] expected, CancellationToken stop)
     {
         HttpReply reply = await caller.AskAsync(replica.Address, request, Patience, stop);
-        if (reply is { IsWhole: false } or { Status: 408 or 503 or 504 })
+        if (reply is { IsComplete: false } or { Status: 408 or 503 or 504 })
         {
             return null;
         }

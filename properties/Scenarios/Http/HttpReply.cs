@@ -6,8 +6,8 @@ namespace SimGraph.Properties.Http;
 /// <param name="WasSent">False when the request certainly did not arrive.</param>
 /// <param name="Status">The status code, or 0 if no response began.</param>
 /// <param name="Text">The body, or the part of it that arrived.</param>
-/// <param name="IsWhole">True when the response ended normally.</param>
-internal sealed record HttpReply(bool WasSent, int Status, string Text, bool IsWhole)
+/// <param name="IsComplete">True when the response ended normally.</param>
+internal sealed record HttpReply(bool WasSent, int Status, string Text, bool IsComplete)
 {
     /// <summary>The body of a non-streamed response.</summary>
     public JsonElement Json => JsonDocument.Parse(Text).RootElement;
@@ -17,14 +17,14 @@ internal sealed record HttpReply(bool WasSent, int Status, string Text, bool IsW
         [.. Text.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(static line => JsonElement.Parse(line))];
 
     /// <summary>True for outcomes that faults can cause for any request.</summary>
-    public bool IsCausedByFault => !IsWhole || Status is 408 or 503 or 504;
+    public bool IsCausedByFault => !IsComplete || Status is 408 or 503 or 504;
 
     /// <summary>The error code of an error response; otherwise null.</summary>
-    public string? Code => IsWhole && Status >= 400 && Json.TryGetProperty("code", out JsonElement code) ? code.GetString() : null;
+    public string? Code => IsComplete && Status >= 400 && Json.TryGetProperty("code", out JsonElement code) ? code.GetString() : null;
 
     /// <summary>
     /// False when the service never received the request or reported that nothing was applied, as all but two error codes do
     /// (docs/http.md).
     /// </summary>
-    public bool MayBeApplied => WasSent && (!IsWhole || Status == 0 || Code is "outcome-unknown" or "unfinished");
+    public bool MayBeApplied => WasSent && (!IsComplete || Status == 0 || Code is "outcome-unknown" or "unfinished");
 }

@@ -105,7 +105,7 @@ internal sealed class HttpRun : SupervisedRun
         ClientsMax = plan.ClusterClients,
         ImportBatchSize = plan.ImportsPairs ? 2 : 1,
         ForcedStepSize = plan.StepSize == 0 ? null : plan.StepSize,
-        ExportPieceBytes = plan.ExportPieceBytes,
+        ExportChunkBytes = plan.ExportPieceBytes,
         Workers = new() { Workers = 2 },
         Queries = new() { PageSize = 2, Stream = new() { Capacity = 2 } },
     };

@@ -33,7 +33,7 @@ internal sealed class HttpValueCheck(World world, Func<HttpRequest, Cancellation
             IsCompressed = random.Next(4) == 1,
         };
         HttpReply reply = await ask(request, stop);
-        if (returned is not null && reply is { IsWhole: true, Status: 201 })
+        if (returned is not null && reply is { IsComplete: true, Status: 201 })
         {
             reply = await ask(new HttpRequest("GET", $"/nodes/{reply.Json.GetProperty("node")}") { Headers = headers }, stop);
         }

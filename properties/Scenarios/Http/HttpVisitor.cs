@@ -90,7 +90,7 @@ internal sealed class HttpVisitor(
         string create = $$$$"""{"create-node":{"labels":["counter"],"properties":{"{{{{HttpCounter.Key}}}}":0}}}""";
         HttpReply reply = await AskAsync(
             "POST", "/commands", $$"""{"operations":[{{string.Join(',', Enumerable.Repeat(create, 1 + plan.Companions))}}]}""", stop);
-        if (reply is { IsWhole: true, Status: 200 })
+        if (reply is { IsComplete: true, Status: 200 })
         {
             string[] created = [
                 .. reply.Json.GetProperty("results").EnumerateArray().Select(static result => result.GetProperty("created").GetString()!)];
@@ -106,7 +106,7 @@ internal sealed class HttpVisitor(
         string mark =
             $$$$"""{"set-node-property":{"node":"{{{{node}}}}","key":"{{{{HttpCounter.RequestKey}}}}","value":{{{{request}}}}}}""";
         HttpReply reply = await AskAsync("POST", "/commands", $$"""{"operations":[{{increment}},{{mark}}]}""", stop);
-        if (reply is { IsWhole: true, Status: 200 })
+        if (reply is { IsComplete: true, Status: 200 })
         {
             counter.Incremented(request, reply.Json.GetProperty("results")[0].GetProperty("value").GetInt64());
         }
@@ -120,7 +120,7 @@ internal sealed class HttpVisitor(
     {
         long least = counter.Acknowledged;
         HttpReply reply = await AskAsync("GET", $"/nodes/{node}", string.Empty, stop);
-        if (reply is { IsWhole: true, Status: 200 })
+        if (reply is { IsComplete: true, Status: 200 })
         {
             counter.Saw("a read", least, CountOf(reply.Json));
         }
@@ -261,7 +261,7 @@ internal sealed class HttpVisitor(
     private HttpReply Judge(string method, string target, HttpReply reply)
     {
         // 408 means that a cut or slow link delayed the body.
-        if (reply is { IsWhole: true, Status: >= 400 and not (408 or 503 or 504) })
+        if (reply is { IsComplete: true, Status: >= 400 and not (408 or 503 or 504) })
         {
             world.Fail(
                 ViolationClass.Safety, "http.unexpected-answer",

@@ -13,10 +13,10 @@ namespace SimGraph.Properties.Http;
 /// connection. Length-prefixed messages stand in for HTTP framing, which is Kestrel's responsibility.
 /// </summary>
 #pragma warning disable CA1001 // StopAsync releases the scope.
-internal sealed class WireFront(IPlatform platform, HttpService service, NetworkAddress address, TimeSpan stopLimit)
+internal sealed class WireFront(IPlatform platform, HttpService service, NetworkAddress address, TimeSpan stopTimeout)
 #pragma warning restore CA1001
 {
-    private static readonly TimeSpan LingerLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LingerTimeout = TimeSpan.FromSeconds(30);
     private readonly TaskScope _scope = new(platform.Tasks, "front");
 
     public async Task OpenAsync(CancellationToken cancellation)
@@ -33,7 +33,7 @@ internal sealed class WireFront(IPlatform platform, HttpService service, Network
     }
 
     /// <summary>Closes the port and every connection.</summary>
-    public Task StopAsync() => _scope.StopAsync(stopLimit);
+    public Task StopAsync() => _scope.StopAsync(stopTimeout);
 
     private async Task AcceptAsync(IListener listener, CancellationToken cancellation)
     {
@@ -85,7 +85,7 @@ internal sealed class WireFront(IPlatform platform, HttpService service, Network
             }
 
             // Closing immediately might overtake the response.
-            using Deadline linger = Deadline.After(platform.Clock, LingerLimit, cancellation);
+            using Deadline linger = Deadline.After(platform.Clock, LingerTimeout, cancellation);
             using TokenSubscription late = linger.Token.Subscribe(static state => ((IConnection)state!).Abort(), connection);
             await watch.Completion;
         }

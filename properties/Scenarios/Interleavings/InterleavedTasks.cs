@@ -8,7 +8,7 @@ namespace SimGraph.Properties.Interleavings;
 internal sealed class InterleavedTasks(IPlatform platform, string name) : IAsyncDisposable
 {
     /// <summary>In virtual time, which advances only when no task can run: a task that has not ended by then never will.</summary>
-    private static readonly TimeSpan StuckLimit = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan StuckTimeout = TimeSpan.FromMinutes(1);
 
     private readonly TaskScope _scope = new(platform.Tasks, name);
     private readonly EndSignal _ended = new();
@@ -31,7 +31,7 @@ internal sealed class InterleavedTasks(IPlatform platform, string name) : IAsync
     public void Check(bool holds) => platform.Probes.Always(holds, $"interleavings.{name}");
 
     /// <summary>Waits for all tasks, and fails the check if they do not end.</summary>
-    public async Task JoinAsync() => Check(await _ended.WaitAsync(platform.Clock, StuckLimit));
+    public async Task JoinAsync() => Check(await _ended.WaitAsync(platform.Clock, StuckTimeout));
 
     /// <summary>Yields the given number of times.</summary>
     public static async Task StepsAsync(int steps)

@@ -19,7 +19,7 @@ public sealed class MailboxScenario : IScenario
 {
     private const string FullProbe = "mailboxes.full";
     private const string StoppedFullProbe = "mailboxes.stopped-with-items";
-    private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(1);
 
     public string Name => "mailboxes";
 
@@ -76,7 +76,7 @@ public sealed class MailboxScenario : IScenario
         world.Trace.Emit(TraceKind.Phase, null, text: "stop");
         foreach (Machine machine in world.Machines)
         {
-            await machine.StopAsync(StopLimit);
+            await machine.StopAsync(StopTimeout);
         }
     }
 

@@ -24,13 +24,13 @@ internal sealed class EndSignalTrial(World world, Machine machine, IPlatform pla
             }
 
             TimeSpan from = Now;
-            TimeSpan limit = DrawLimit();
-            bool happened = await end.WaitAsync(Platform.Clock, limit);
-            bool inTime = happenedAt < from + limit;
+            TimeSpan timeout = DrawLimit();
+            bool happened = await end.WaitAsync(Platform.Clock, timeout);
+            bool inTime = happenedAt < from + timeout;
             Check(
                 happened == inTime,
                 $"WaitAsync returned {happened}, but the end {(inTime ? "happened" : "did not happen")} before the timeout");
-            TimeSpan expected = !inTime ? from + limit : happenedAt > from ? happenedAt : from;
+            TimeSpan expected = !inTime ? from + timeout : happenedAt > from ? happenedAt : from;
             Check(Now == expected, $"WaitAsync is {(Now - expected).TotalMilliseconds} ms late");
         });
         Check(await end.WaitAsync(Platform.Clock, DrawLimit()), "a signal that was set must stay set");

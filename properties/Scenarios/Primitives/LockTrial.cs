@@ -74,10 +74,10 @@ internal sealed class LockTrial(World world, Machine machine, IPlatform platform
 
     private async Task<AsyncLock.Holder?> TryEnterAsync()
     {
-        TimeSpan limit = DrawLimit();
-        TimeSpan until = Now + limit;
+        TimeSpan timeout = DrawLimit();
+        TimeSpan until = Now + timeout;
         Expectation turn = Ask(cancelled: false);
-        AsyncLock.Holder? holder = await _lock.TryEnterAsync(Platform.Clock, limit);
+        AsyncLock.Holder? holder = await _lock.TryEnterAsync(Platform.Clock, timeout);
         if (_waiting.Remove(turn))
         {
             Reached(LateProbe);

@@ -16,7 +16,7 @@ internal sealed class ModelScope(TaskScope scope, ModelScope? parent)
     public bool IsClosed { get; private set; }
 
     /// <summary>When its stop was requested.</summary>
-    public TimeSpan ToldAt { get; private set; }
+    public TimeSpan StopRequestedAt { get; private set; }
 
     /// <summary>The failure that the scope must have kept; null if there was none.</summary>
     public Exception? FirstFailure { get; private set; }
@@ -59,7 +59,7 @@ internal sealed class ModelScope(TaskScope scope, ModelScope? parent)
         if (!IsClosed)
         {
             IsClosed = true;
-            ToldAt = now;
+            StopRequestedAt = now;
             if (_callbackThrows)
             {
                 reports++;

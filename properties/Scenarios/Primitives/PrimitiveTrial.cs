@@ -18,7 +18,7 @@ namespace SimGraph.Properties.Primitives;
 internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform platform, string name)
 {
     /// <summary>In virtual time: a task that is still waiting by then waits forever.</summary>
-    private static readonly TimeSpan StuckLimit = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan StuckTimeout = TimeSpan.FromMinutes(5);
     private readonly ChoiceSite _site = world.Site($"primitives.{name}");
 
     protected IPlatform Platform { get; } = platform;
@@ -80,11 +80,11 @@ internal abstract class PrimitiveTrial(World world, Machine machine, IPlatform p
             });
         }
 
-        if (!await ended.WaitAsync(Platform.Clock, StuckLimit))
+        if (!await ended.WaitAsync(Platform.Clock, StuckTimeout))
         {
             world.Fail(
                 ViolationClass.Liveness, $"primitives.{name}.stuck",
-                $"{string.Join(", ", scope.SnapshotAlive())} still waiting after {StuckLimit.TotalMinutes} minutes");
+                $"{string.Join(", ", scope.SnapshotAlive())} still waiting after {StuckTimeout.TotalMinutes} minutes");
         }
 
         await scope.StopAsync();

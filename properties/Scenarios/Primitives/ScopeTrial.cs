@@ -12,7 +12,7 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
     internal const string LateProbe = "primitives.scope.late";
     private const int DepthMax = 3;
     private const int TasksMax = 24;
-    private static readonly TimeSpan EndLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan EndTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Forever = TimeSpan.FromDays(1);
     private readonly List<ModelScope> _scopes = [];
     private RecordingHost _host = new(platform.Tasks);
@@ -28,9 +28,9 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
         var root = new ModelScope(new TaskScope(_host, "root"), parent: null);
         _scopes.Add(root);
         await UseAsync(2 + Draw(3), _ => ActAsync());
-        await StopAsync(root, EndLimit);
+        await StopAsync(root, EndTimeout);
         Check(root.IsClosed && !root.Alive.Any() && root.Scope.SnapshotAlive().Count == 0, "a stopped root must have no live tasks");
-        await StopAsync(root, EndLimit);
+        await StopAsync(root, EndTimeout);
         Run(root);
         CreateChild(root);
         Check(_host.Reports.Count == _reports, $"{_host.Reports.Count} failures were reported instead of {_reports}");
@@ -102,14 +102,14 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
         Check(refused == scope.IsClosed, $"a child of {scope.Scope.Path} was unexpectedly {(refused ? "refused" : "created")}");
     }
 
-    private async Task StopAsync(ModelScope scope, TimeSpan limit)
+    private async Task StopAsync(ModelScope scope, TimeSpan timeout)
     {
         TimeSpan from = Now;
         _reports += scope.Close(from);
         StopTimeoutException? late = null;
         try
         {
-            await scope.Scope.StopAsync(limit);
+            await scope.Scope.StopAsync(timeout);
         }
         catch (StopTimeoutException exception)
         {
@@ -128,8 +128,8 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
         {
             Reached(LateProbe);
             Check(
-                isPunctual ? Now == from + limit : Now >= from + limit,
-                $"the stop of {scope.Scope.Path} timed out {(Now - from - limit).TotalMilliseconds} ms late");
+                isPunctual ? Now == from + timeout : Now >= from + timeout,
+                $"the stop of {scope.Scope.Path} timed out {(Now - from - timeout).TotalMilliseconds} ms late");
             Check(scope.Alive.Any(), $"the stop of {scope.Scope.Path} timed out with no task alive");
             CheckAlive(scope, late.Alive);
         }
@@ -247,7 +247,7 @@ internal sealed class ScopeTrial(World world, Machine machine, IPlatform platfor
         }
         catch (OperationCanceledException)
         {
-            TimeSpan expected = scope.ToldAt > from ? scope.ToldAt : from;
+            TimeSpan expected = scope.StopRequestedAt > from ? scope.StopRequestedAt : from;
             Check(
                 scope.IsClosed && (!isPunctual || Now == expected),
                 $"a task of {scope.Scope.Path} observed the stop {(Now - expected).TotalMilliseconds} ms late");

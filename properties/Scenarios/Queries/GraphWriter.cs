@@ -70,7 +70,7 @@ internal sealed class GraphWriter(QueryMachine machine)
                     await machine.Graph.Tree.FlushAsync(cancellation);
                 }
             }
-            catch (Exception exception) when (machine.IsOfDisk(exception) || exception is LsmStalledException)
+            catch (Exception exception) when (machine.IsDiskFailure(exception) || exception is LsmStalledException)
             {
                 // The model is now ahead of the store, so stop writing. Queries continue on the stored state.
                 return;

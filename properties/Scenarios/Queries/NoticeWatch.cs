@@ -19,7 +19,7 @@ internal sealed class NoticeWatch(QueryMachine machine, Random random)
     public bool IsRunning { get; private set; }
 
     /// <summary>True once the unsubscription has returned.</summary>
-    public bool IsOver { get; set; }
+    public bool IsUnsubscribed { get; set; }
 
     /// <summary>The number of the notice at which the handler closes its own subscription; 0 for never.</summary>
     public int ClosesAt { get; init; }
@@ -39,7 +39,7 @@ internal sealed class NoticeWatch(QueryMachine machine, Random random)
 
     public async Task HandleAsync(ChangeNotice notice, CancellationToken cancellation)
     {
-        machine.Check(!IsOver, "notified-after-unsubscribe", $"notice {notice} came after the unsubscription had returned");
+        machine.Check(!IsUnsubscribed, "notified-after-unsubscribe", $"notice {notice} came after the unsubscription had returned");
         machine.Check(!HasEndedItself, "notified-after-close", $"notice {notice} came after the handler had ended its subscription");
         machine.Check(!IsRunning, "notified-twice-at-a-time", $"notice {notice} came while another was being handled");
         IsRunning = true;

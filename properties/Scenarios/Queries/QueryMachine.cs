@@ -14,7 +14,7 @@ namespace SimGraph.Properties.Queries;
 internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan plan, LoggedGraph graph)
 {
     /// <summary>Far longer than any call takes, even on a disk that occasionally stalls.</summary>
-    private static readonly TimeSpan HangLimit = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(3);
 
     private static readonly TimeSpan LingerTime = TimeSpan.FromSeconds(20);
 
@@ -74,13 +74,13 @@ internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan pl
 
     /// <summary>Returns a watchdog that reports a hang unless it is disposed in time.</summary>
     public IDisposable Within(string what) => platform.Clock.CreateTimer(
-        _ => world.Fail(ViolationClass.Liveness, "query.hangs", $"{what} has not ended within {HangLimit.TotalMinutes} minutes"),
+        _ => world.Fail(ViolationClass.Liveness, "query.hangs", $"{what} has not ended within {HangTimeout.TotalMinutes} minutes"),
         null,
-        HangLimit,
+        HangTimeout,
         Timeout.InfiniteTimeSpan);
 
     /// <summary>True if an injected disk failure explains the exception.</summary>
-    public bool IsOfDisk(Exception exception) =>
+    public bool IsDiskFailure(Exception exception) =>
         DiskFails && (exception is DiskException or LsmException || exception.InnerException is DiskException);
 
     /// <summary>Sleeps longer than any stop waits, so a stop that fails to cancel it times out.</summary>
@@ -95,6 +95,6 @@ internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan pl
         }
     }
 
-    public static TimeSpan Below(Random random, TimeSpan limit) =>
-        TimeSpan.FromMicroseconds(random.Next(1, Math.Max(2, (int)limit.TotalMicroseconds)));
+    public static TimeSpan Below(Random random, TimeSpan timeout) =>
+        TimeSpan.FromMicroseconds(random.Next(1, Math.Max(2, (int)timeout.TotalMicroseconds)));
 }

@@ -16,7 +16,7 @@ namespace SimGraph.Properties.Queries;
 internal sealed class QueryRun(World world, IPlatform harness, QueryPlan plan)
 {
     private const int SegmentBytes = 1 << 20;
-    private static readonly TimeSpan StopLimit = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromMinutes(5);
     private readonly TaskCompletionSource _begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public async Task RunAsync()
@@ -39,7 +39,7 @@ internal sealed class QueryRun(World world, IPlatform harness, QueryPlan plan)
 
         await DelayAsync(left);
         world.Trace.Emit(TraceKind.Phase, null, text: "stop");
-        await machine.StopAsync(StopLimit);
+        await machine.StopAsync(StopTimeout);
     }
 
     private Task DelayAsync(TimeSpan delay) => harness.Clock.DelayAsync(delay, CancellationToken.None);
@@ -99,14 +99,14 @@ internal sealed class QueryRun(World world, IPlatform harness, QueryPlan plan)
 
         if (usersFirst)
         {
-            await users.StopAsync(StopLimit);
+            await users.StopAsync(StopTimeout);
         }
 
         await machine.Pools.StopAsync(random);
         await machine.Feeds.StopAsync();
         if (!usersFirst)
         {
-            await users.StopAsync(StopLimit);
+            await users.StopAsync(StopTimeout);
 
             // A host may have opened a new pool or feed meanwhile.
             await machine.Pools.StopAsync(random);

@@ -242,7 +242,7 @@ internal sealed class Reader(QueryMachine machine, string name)
 
     private void ExplainCancellation(Exception exception, bool isCaused)
     {
-        bool isExplained = machine.IsOfDisk(exception) || (isCaused && exception is OperationCanceledException or PoolClosedException);
+        bool isExplained = machine.IsDiskFailure(exception) || (isCaused && exception is OperationCanceledException or PoolClosedException);
         machine.Check(isExplained, "unexplained-failure", $"{name}, query {_number}: {exception}");
         if (isExplained && exception is OperationCanceledException)
         {

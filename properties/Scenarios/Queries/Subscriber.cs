@@ -90,7 +90,7 @@ internal sealed class Subscriber(QueryMachine machine, string name)
         ValueTask second = _random.Next(3) == 0 ? subscription.DisposeAsync() : ValueTask.CompletedTask;
         await subscription.DisposeAsync();
         machine.Check(!watch.IsRunning, "handler-outlived-unsubscribe", "the handler runs after the unsubscription has returned");
-        watch.IsOver = true;
+        watch.IsUnsubscribed = true;
         await second;
         machine.World.Count("query.notices", watch.Notices);
     }

@@ -17,7 +17,7 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
 {
     internal const string LivedProbe = "storage.next-life-begun";
 
-    private static readonly TimeSpan StopLimit = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromMinutes(5);
     private readonly List<string> _past = [];
     private long _faults;
 
@@ -84,7 +84,7 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
         await Moments.WhenAsync(machine, () => ++operations == plan.EndsAfter);
         if (plan.End == LifeEnd.Stop)
         {
-            await machine.StopAsync(StopLimit);
+            await machine.StopAsync(StopTimeout);
         }
 
         return new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation);

@@ -11,7 +11,7 @@ namespace SimGraph.Properties.Storage;
 internal sealed class Promptness : IDisposable
 {
     /// <summary>Far longer than a normal disk operation takes, and far shorter than a hung one.</summary>
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     private readonly string _subject;
     private readonly TimeProvider _clock;
@@ -63,7 +63,7 @@ internal sealed class Promptness : IDisposable
     private void Check(object what, TimeSpan begun)
     {
         TimeSpan since = _cancelledAt is { } cancelled ? _clock.Elapsed() - (cancelled > begun ? cancelled : begun) : TimeSpan.Zero;
-        if (since > Limit)
+        if (since > Timeout)
         {
             throw new StorageViolationException($"{_subject}.gives-up-late", $"{what} continued for {since} after its token was cancelled");
         }

@@ -21,7 +21,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
 
     private static readonly TimeSpan TroubleTime = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan FullTime = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan StopLimit = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromMinutes(10);
 
     // Counts the interruption that produced the initial disk, if there was one.
     private int _faultsBefore;
@@ -100,7 +100,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                         await harness.Clock.DelayAsync(FullTime, CancellationToken.None);
                     }
 
-                    await machine.StopAsync(StopLimit);
+                    await machine.StopAsync(StopTimeout);
                     end = new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation);
                 },
             },

@@ -100,7 +100,7 @@ internal sealed class BackupStops : StopSubject
 
         public override bool IsAnswer(Exception exception) =>
             exception is BackupException
-            || (lab.Plan.Fault >= StopFault.SlowDisk && (IsOfDisk(exception) || exception is LsmException or WriteAheadLogException));
+            || (lab.Plan.Fault >= StopFault.SlowDisk && (IsDiskFailure(exception) || exception is LsmException or WriteAheadLogException));
 
         public override bool IsRefusal(Exception exception) => exception is OperationCanceledException;
     }

@@ -18,7 +18,7 @@ internal sealed class ChangeFeedStops : StopSubject
     public override TimeSpan Bound => Options.StopLimit;
 
     // An operation that began just before the stop still makes its own pauses: three of at most 0.8 ms.
-    public override TimeSpan AnswerLimit => TimeSpan.FromMicroseconds(3 * 800);
+    public override TimeSpan AnswerTimeout => TimeSpan.FromMicroseconds(3 * 800);
 
     public override IReadOnlyList<StopFault> Faults => [];
 

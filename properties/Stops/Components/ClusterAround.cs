@@ -16,7 +16,7 @@ namespace SimGraph.Tests.Stops.Components;
 /// <summary>Boots the members (n1, n2, …) and clients that surround a component under test.</summary>
 internal static class ClusterAround
 {
-    private static readonly TimeSpan OperationLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan OperationTimeout = TimeSpan.FromSeconds(5);
 
     public static NetworkAddress AddressOf(int node, int port = 7000) => new($"n{node}", port);
 
@@ -33,7 +33,7 @@ internal static class ClusterAround
     public static ClientOptions Client(int members) => new()
     {
         Addresses = [.. Enumerable.Range(1, members).Select(number => AddressOf(number))],
-        OperationLimit = OperationLimit,
+        OperationLimit = OperationTimeout,
     };
 
     public static PublisherOptions Publishing(int node, params NetworkAddress[] dataCentres) => new()
@@ -62,7 +62,7 @@ internal static class ClusterAround
         Name = name,
         Targets = [new ForwardingTarget(AddressOf(1, 9092), AddressOf(1, 9091))],
         ReplyLimit = TimeSpan.FromSeconds(1),
-        OperationLimit = OperationLimit,
+        OperationLimit = OperationTimeout,
     };
 
     /// <summary>A write of this many bytes.</summary>

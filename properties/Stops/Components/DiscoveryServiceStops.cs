@@ -72,7 +72,7 @@ internal sealed class DiscoveryServiceStops : StopSubject
 
         public override Task StopAsync(int way) => service.StopAsync();
 
-        public override bool IsAnswer(Exception exception) => lab.Plan.Fault >= StopFault.SlowDisk && IsOfDisk(exception);
+        public override bool IsAnswer(Exception exception) => lab.Plan.Fault >= StopFault.SlowDisk && IsDiskFailure(exception);
 
         // The service may never have started, because it was stopped first or its disk failed.
         public override bool IsRefusal(Exception exception) =>

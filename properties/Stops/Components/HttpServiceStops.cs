@@ -40,7 +40,7 @@ internal sealed class HttpServiceStops : StopSubject
 
     public override TimeSpan Bound => Options.DrainLimit + Options.StopLimit;
 
-    public override TimeSpan AnswerLimit => Options.ExplainLimit;
+    public override TimeSpan AnswerTimeout => Options.ExplainLimit;
 
     public override IReadOnlyList<StopFault> Faults => NetworkFaults;
 

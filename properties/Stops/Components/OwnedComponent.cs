@@ -57,7 +57,7 @@ internal abstract class OwnedComponent(IPlatform platform, TimeSpan bound) : Sto
         await _owner.StopAsync(bound);
     }
 
-    public override bool IsAnswer(Exception exception) => IsOfDisk(exception) || exception is OperationCanceledException;
+    public override bool IsAnswer(Exception exception) => IsDiskFailure(exception) || exception is OperationCanceledException;
 
     public override bool IsRefusal(Exception exception) =>
         exception is ScopeStoppedException or InvalidOperationException { Message: NotRunningText };

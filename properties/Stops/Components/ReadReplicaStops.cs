@@ -53,7 +53,7 @@ internal sealed class ReadReplicaStops : StopSubject
         public override Task StopAsync(int way) => replica.StopAsync();
 
         public override bool IsAnswer(Exception exception) =>
-            lab.Plan.Fault >= StopFault.SlowDisk && (IsOfDisk(exception) || exception is LsmException);
+            lab.Plan.Fault >= StopFault.SlowDisk && (IsDiskFailure(exception) || exception is LsmException);
 
         public override bool IsRefusal(Exception exception) => exception is ObjectDisposedException or OperationCanceledException;
     }

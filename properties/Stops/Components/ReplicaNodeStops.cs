@@ -133,7 +133,7 @@ internal sealed class ReplicaNodeStops : StopSubject
 
         // Only a disk failure during startup is thrown; later failures end the node instead.
         public override bool IsAnswer(Exception exception) =>
-            lab.Plan.Fault >= StopFault.SlowDisk && (IsOfDisk(exception) || exception is WriteAheadLogException or LsmException);
+            lab.Plan.Fault >= StopFault.SlowDisk && (IsDiskFailure(exception) || exception is WriteAheadLogException or LsmException);
 
         public override bool IsRefusal(Exception exception) => exception is OperationCanceledException;
     }

@@ -36,7 +36,7 @@ internal sealed partial class DiskImage
         _pagesUsed = original._pagesUsed;
         CapacityBytes = original.CapacityBytes;
         IsFull = original.IsFull;
-        HasForgotten = original.HasForgotten;
+        HasFailedFlush = original.HasFailedFlush;
     }
 
     internal long CapacityBytes { get; set; } = long.MaxValue;
@@ -45,7 +45,7 @@ internal sealed partial class DiskImage
     internal bool IsFull { get; set; }
 
     /// <summary>True from a failed flush until power loss: readers may see data that no later flush makes durable.</summary>
-    internal bool HasForgotten { get; set; }
+    internal bool HasFailedFlush { get; set; }
 
     /// <summary>Bytes used by files, rounded up to full pages.</summary>
     internal long BytesUsed => _pagesUsed * SparseBytes.PageBytes;
@@ -238,7 +238,7 @@ internal sealed partial class DiskImage
             loss += inode.LosePower(choose);
         }
 
-        HasForgotten = false;
+        HasFailedFlush = false;
         CountPages();
         return loss;
     }

@@ -120,7 +120,7 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
         cancellationToken.ThrowIfCancellationRequested();
         if (!changes)
         {
-            disk.CheckStopIsHeard(path, cancellationToken);
+            disk.CheckStopToken(path, cancellationToken);
         }
 
         T answer = await disk.Begin(process, new NameOperation<T>(disk, path, changes, apply), disk.Faults.Metadata).Answer;

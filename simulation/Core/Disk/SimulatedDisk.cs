@@ -268,8 +268,8 @@ public sealed class SimulatedDisk : MachineDevice
     }
 
     /// <summary>Called when a read starts with a token that is not cancelled.</summary>
-    internal void CheckStopIsHeard(string path, CancellationToken cancellationToken) =>
-        _machine.CheckStopIsHeard("read", path, cancellationToken);
+    internal void CheckStopToken(string path, CancellationToken cancellationToken) =>
+        _machine.CheckStopToken("read", path, cancellationToken);
 
     internal void Emit(TraceKind kind, long first, long second, string path) =>
         _world.Trace.Emit(kind, _machine, first, second, _world.Trace.IsRecording ? path : null);

@@ -41,7 +41,7 @@ internal sealed class SimulatedFile : IFile
         }
 
         Enter();
-        _disk.CheckStopIsHeard(Path, cancellationToken);
+        _disk.CheckStopToken(Path, cancellationToken);
         return _disk.Begin(_process, new ReadOperation(_disk, _inode, Path, offset, buffer), _disk.Faults.Read).Answer;
     }
 

@@ -19,7 +19,7 @@ public sealed class SurvivalPatterns(DiskSnapshot snapshot, int subsetsMax, int 
     /// <summary>Enumerates all survivors lazily.</summary>
     public IEnumerable<Survivor> All()
     {
-        if (snapshot.Pending > 0 || snapshot.Image.HasForgotten)
+        if (snapshot.Pending > 0 || snapshot.Image.HasFailedFlush)
         {
             yield return Make("killed", losesPower: false, static (_, _) => 0);
         }

@@ -11,7 +11,7 @@ internal sealed class RandomMachineFaults
 {
     private const uint UptimeMillisecondsMax = 10_000;
     private const uint DowntimeMillisecondsMax = 3_000;
-    private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
 
     private static readonly MachineFaultKind[] Kinds =
     [
@@ -31,7 +31,7 @@ internal sealed class RandomMachineFaults
     {
         _machine = machine;
         _clock = clock;
-        _player = new MachineFaultPlayer(machine.World, clock, [machine], StopLimit, static ended => ended.Restart());
+        _player = new MachineFaultPlayer(machine.World, clock, [machine], StopTimeout, static ended => ended.Restart());
         _kind = machine.World.Site($"{prefix}.fault");
         _time = machine.World.Site($"{prefix}.fault.time");
     }

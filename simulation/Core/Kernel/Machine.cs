@@ -25,7 +25,7 @@ public sealed class Machine
         World = world;
         Index = index;
         Name = name;
-        StopsAreHeard = options.StopsAreHeard;
+        RequiresStopTokens = options.RequiresStopTokens;
         ChangesAreAwaited = options.ChangesAreAwaited;
         CallsAreAwaited = options.CallsAreAwaited;
         _clockStopsWhileSuspended = options.ClockStopsWhileSuspended;
@@ -76,7 +76,7 @@ public sealed class Machine
     /// </summary>
     public Func<Exception, bool> ExpectsTaskFailure { get; set; } = static _ => false;
 
-    internal bool StopsAreHeard { get; }
+    internal bool RequiresStopTokens { get; }
 
     internal bool ChangesAreAwaited { get; }
 
@@ -198,7 +198,7 @@ public sealed class Machine
         process.SuspendTimers();
         if (_clockStopsWhileSuspended)
         {
-            Clock.StandStill();
+            Clock.Freeze();
         }
 
         World.CountFault("machine.suspension");
@@ -302,12 +302,12 @@ public sealed class Machine
     /// <param name="call">The operation, for the message.</param>
     /// <param name="target">The target of the operation, for the message.</param>
     /// <param name="cancellationToken">The token passed to the call.</param>
-    internal void CheckStopIsHeard<TTarget>(string call, TTarget target, CancellationToken cancellationToken)
+    internal void CheckStopToken<TTarget>(string call, TTarget target, CancellationToken cancellationToken)
     {
-        if (StopsAreHeard && World.Scheduler.Current is { } task
+        if (RequiresStopTokens && World.Scheduler.Current is { } task
             && (!cancellationToken.CanBeCanceled || task.Stopping.IsCancellationRequested))
         {
-            World.ReportUnheard(task, $"{call} {target}");
+            World.ReportMissingStopToken(task, $"{call} {target}");
         }
     }
 
@@ -341,7 +341,7 @@ public sealed class Machine
         IsPaused = false;
         if (IsSuspended && _clockStopsWhileSuspended)
         {
-            Clock.GoOn();
+            Clock.Unfreeze();
         }
 
         IsSuspended = false;

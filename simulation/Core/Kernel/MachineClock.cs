@@ -60,14 +60,14 @@ public sealed class MachineClock
     }
 
     /// <summary>Freezes the monotonic clock, like CLOCK_MONOTONIC in a suspended machine.</summary>
-    internal void StandStill()
+    internal void Freeze()
     {
         Rebase();
         _standsStill = true;
     }
 
     /// <summary>Resumes the monotonic clock where it stopped. The wall clock includes the suspension.</summary>
-    internal void GoOn()
+    internal void Unfreeze()
     {
         Rebase();
         _standsStill = false;

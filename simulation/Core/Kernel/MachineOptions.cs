@@ -31,7 +31,10 @@ public sealed record MachineOptions
     /// other token causes the violation <c>liveness.stop-unheard</c>, because a slow disk or a silent peer would delay the stop. Suitable
     /// for programs that make no such calls while stopping. Default false.
     /// </summary>
-    public bool StopsAreHeard { get; init; }
+    public bool RequiresStopTokens { get; init; }
+
+    /// <summary>Another name for <see cref="RequiresStopTokens"/>.</summary>
+    public bool StopsAreHeard { get => RequiresStopTokens; init => RequiresStopTokens = value; }
 
     /// <summary>
     /// Whether overlapping disk changes cause the violation <c>disk.change-not-awaited</c>. It occurs if a file is written, flushed or

@@ -68,7 +68,8 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
     }
 
     public IInputLog? OpenInputLog(string component, string name) =>
-        machine.World.Options.InputListener is { } listener ? new SimulatedInputLog(machine, component, name, ++_inputLogCount, listener) : null;
+        machine.World.Options.InputListener is { } listener
+            ? new SimulatedInputLog(machine, component, name, ++_inputLogCount, listener) : null;
 
     private void Visit(string name)
     {

@@ -7,18 +7,18 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
 {
     private readonly World _world;
     private readonly Incarnation _process;
-    private readonly TimeSpan _limit;
+    private readonly TimeSpan _timeout;
     private readonly long _startedAt;
     private readonly long _pausedBefore;
 
-    public StopWatchdog(World world, Incarnation process, TimeSpan limit)
+    public StopWatchdog(World world, Incarnation process, TimeSpan timeout)
     {
         _world = world;
         _process = process;
-        _limit = limit;
+        _timeout = timeout;
         _startedAt = world.Scheduler.NowTicks;
         _pausedBefore = process.Machine.PausedTicks;
-        world.Scheduler.Schedule(this, limit.Ticks);
+        world.Scheduler.Schedule(this, timeout.Ticks);
     }
 
     public void Dispose() => _world.Scheduler.Cancel(this);
@@ -31,7 +31,7 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
         }
 
         long paused = _process.Machine.PausedTicks - _pausedBefore;
-        long remaining = _limit.Ticks - (_world.Scheduler.NowTicks - _startedAt - paused);
+        long remaining = _timeout.Ticks - (_world.Scheduler.NowTicks - _startedAt - paused);
         if (remaining > 0 || _process.Machine.IsPaused)
         {
             _world.Scheduler.Schedule(this, Math.Max(remaining, TimeSpan.TicksPerSecond));
@@ -41,7 +41,7 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
             _world.Fail(
                 ViolationClass.Leak,
                 "leak.stop-too-slow",
-                $"{_process.Machine.Name} did not stop within {_limit.TotalSeconds:0.###} virtual seconds; alive: "
+                $"{_process.Machine.Name} did not stop within {_timeout.TotalSeconds:0.###} virtual seconds; alive: "
                     + $"{Machine.Describe(_process.Ledger)}");
         }
     }

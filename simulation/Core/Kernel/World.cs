@@ -250,7 +250,7 @@ public sealed class World
         $"a continuation of task {task.Path} on {task.Incarnation.Machine.Name} is queued after the task has ended: an async call that was "
             + "never awaited outlived it");
 
-    internal void ReportUnheard(SimulatedTask task, string call) => Fail(
+    internal void ReportMissingStopToken(SimulatedTask task, string call) => Fail(
         ViolationClass.Liveness,
         "liveness.stop-unheard",
         $"task {task.Path} on {task.Incarnation.Machine.Name} begins to {call} with a token that "

@@ -16,8 +16,8 @@ namespace SimGraph.Simulation.Messaging;
 internal sealed class SimulatedMessageSocket : IMessageSocket
 {
     private const int EndpointsMax = 256;
-    private static readonly TimeSpan ConnectLimit = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Incarnation _process;
     private readonly INetwork _network;
@@ -90,7 +90,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         bool mayWait = Kind is MessageSocketKind.Dealer or MessageSocketKind.Push;
         if (mayWait)
         {
-            _process.Machine.CheckStopIsHeard("send on", _entry.Name, cancellationToken);
+            _process.Machine.CheckStopToken("send on", _entry.Name, cancellationToken);
         }
 
         while (outcome == SendOutcome.Full && mayWait)
@@ -117,7 +117,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
         {
             cancellationToken.ThrowIfCancellationRequested();
             ThrowIfClosed();
-            _process.Machine.CheckStopIsHeard("receive on", _entry.Name, cancellationToken);
+            _process.Machine.CheckStopToken("receive on", _entry.Name, cancellationToken);
             if (_pipes.TryReceive() is { } message)
             {
                 return message;
@@ -161,7 +161,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
             _room.Set();
         }
 
-        await Scope.StopAsync(StopLimit);
+        await Scope.StopAsync(StopTimeout);
         if (!_isRemovedFromLedger)
         {
             _isRemovedFromLedger = true;
@@ -298,7 +298,7 @@ internal sealed class SimulatedMessageSocket : IMessageSocket
 
     private async Task<IConnection?> TryConnectAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
-        using var deadline = Deadline.After(Clock, ConnectLimit, cancellationToken);
+        using var deadline = Deadline.After(Clock, ConnectTimeout, cancellationToken);
         try
         {
             return await _network.ConnectAsync(address, deadline.Token);

@@ -37,7 +37,7 @@ internal sealed class ProcessNetwork(SimulatedNetwork network, Incarnation proce
             return ValueTask.FromCanceled<IConnection>(cancellationToken);
         }
 
-        process.Machine.CheckStopIsHeard("connect to", address, cancellationToken);
+        process.Machine.CheckStopToken("connect to", address, cancellationToken);
         return network.Options.ResolvesNames
             ? ConnectionRace.ConnectAsync(
                 _names, process.Clock, address, (host, token) => ConnectAsync(address with { Host = host }, address, token),

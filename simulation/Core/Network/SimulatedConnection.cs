@@ -11,7 +11,7 @@ namespace SimGraph.Simulation.Network;
 internal sealed partial class SimulatedConnection : IConnection
 {
     /// <summary>How long the accepting kernel waits for the last step of a handshake: five SYN-ACK retransmissions, as on Linux.</summary>
-    private static readonly TimeSpan HandshakeLimit = TimeSpan.FromSeconds(63);
+    private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(63);
 
     private readonly SimulatedNetwork _network;
     private readonly Incarnation _process;
@@ -39,7 +39,7 @@ internal sealed partial class SimulatedConnection : IConnection
         if (listener is not null)
         {
             _handshakeTimer = new HandshakeTimer(this);
-            network.World.Scheduler.Schedule(_handshakeTimer, HandshakeLimit.Ticks);
+            network.World.Scheduler.Schedule(_handshakeTimer, HandshakeTimeout.Ticks);
         }
 
         Host = host;
@@ -110,7 +110,7 @@ internal sealed partial class SimulatedConnection : IConnection
             return ValueTask.FromCanceled<int>(cancellationToken);
         }
 
-        Host.Machine.CheckStopIsHeard("read from", RemoteAddress, cancellationToken);
+        Host.Machine.CheckStopToken("read from", RemoteAddress, cancellationToken);
 
         if (IsClosedHere)
         {
@@ -152,7 +152,7 @@ internal sealed partial class SimulatedConnection : IConnection
             return ValueTask.FromCanceled(cancellationToken);
         }
 
-        Host.Machine.CheckStopIsHeard("write to", RemoteAddress, cancellationToken);
+        Host.Machine.CheckStopToken("write to", RemoteAddress, cancellationToken);
 
         if (_state != State.Open)
         {

@@ -47,7 +47,7 @@ internal sealed class SimulatedListener : IListener
             return ValueTask.FromCanceled<IConnection>(cancellationToken);
         }
 
-        Host.Machine.CheckStopIsHeard("accept at", LocalAddress, cancellationToken);
+        Host.Machine.CheckStopToken("accept at", LocalAddress, cancellationToken);
 
         if (_backlog.TryDequeue(out SimulatedConnection? waiting))
         {

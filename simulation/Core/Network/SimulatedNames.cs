@@ -93,7 +93,7 @@ public sealed class SimulatedNames
                 return [name];
             }
 
-            process.Machine.CheckStopIsHeard("resolve", name, cancellationToken);
+            process.Machine.CheckStopToken("resolve", name, cancellationToken);
             TimeSpan latency = names.Latency;
             if (latency == Timeout.InfiniteTimeSpan || names.IsFailing)
             {

@@ -10,7 +10,7 @@ internal enum SummaryWeight
     Detail,
 
     /// <summary>Restarts, ends of faults, phases.</summary>
-    Course,
+    Lifecycle,
 
     /// <summary>Log output of a program.</summary>
     Log,

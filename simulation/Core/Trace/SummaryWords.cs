@@ -15,25 +15,25 @@ internal static class SummaryWords
         TraceKind.Violation => ($"VIOLATION {happened.Text}", SummaryWeight.Violation),
         TraceKind.Client => (TextOf(happened), SummaryWeight.Operation),
         TraceKind.Output => (TextOf(happened), SummaryWeight.Log),
-        TraceKind.Phase => ($"phase {TextOf(happened)}", SummaryWeight.Course),
+        TraceKind.Phase => ($"phase {TextOf(happened)}", SummaryWeight.Lifecycle),
         TraceKind.Note => OfNote(happened),
         TraceKind.Fault => OfFault(happened),
         TraceKind.Partition =>
-            (happened.First == 0 ? "all links are healed" : $"is connected again{With(happened)}", SummaryWeight.Course),
+            (happened.First == 0 ? "all links are healed" : $"is connected again{With(happened)}", SummaryWeight.Lifecycle),
         _ => OfMachine(happened),
     };
 
     private static (string Text, SummaryWeight Weight) OfMachine(TraceRecord happened) => happened.Kind switch
     {
-        TraceKind.Boot when happened.First > 1 => (Invariant($"starts again, as process {happened.First}"), SummaryWeight.Course),
-        TraceKind.StopRequested => ("is asked to stop", SummaryWeight.Course),
+        TraceKind.Boot when happened.First > 1 => (Invariant($"starts again, as process {happened.First}"), SummaryWeight.Lifecycle),
+        TraceKind.StopRequested => ("is asked to stop", SummaryWeight.Lifecycle),
         TraceKind.Abort => ($"its program failed: {happened.Text}", SummaryWeight.Fault),
         TraceKind.Crash => ("is killed", SummaryWeight.Fault),
         TraceKind.PowerLoss => (PowerLoss, SummaryWeight.Fault),
         TraceKind.DiskLoss when happened.First + happened.Second > 0 =>
             ($"{PowerLoss}, and with it what was not flushed: {LossOf(happened)}", SummaryWeight.Loss),
         TraceKind.Pause => (happened.First == 1 ? "is suspended" : "is paused", SummaryWeight.Fault),
-        TraceKind.Resume => ("resumes", SummaryWeight.Course),
+        TraceKind.Resume => ("resumes", SummaryWeight.Lifecycle),
         TraceKind.Wipe => ("gets an empty disk", SummaryWeight.Fault),
         TraceKind.ClockJump => ($"its clock jumps {EventLine.DetailOf(happened)}", SummaryWeight.Fault),
         _ => (string.Empty, SummaryWeight.None),

@@ -19,8 +19,8 @@ internal static class CallShape
         string[] handlerShapes = Shapes(handler, handler.Parameters.Count - 1);
 
         return callShapes.Length == handlerShapes.Length && callShapes.Zip(handlerShapes).All(pair => Fits(pair.First, pair.Second)) ? null
-            : $"{call.PInvokeInfo.EntryPoint} of {call.Module.Name} has ({string.Join(", ", here)}), "
-                + $"and its handler ({string.Join(", ", there)})";
+            : $"{call.PInvokeInfo.EntryPoint} of {call.Module.Name} has ({string.Join(", ", callShapes)}), "
+                + $"and its handler ({string.Join(", ", handlerShapes)})";
     }
 
     /// <summary>A handler need not declare the fields of a structure that it only passes on.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using SimGraph.Hosting.Services;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Network;
@@ -15,7 +16,8 @@ internal sealed record HostedPlan
 
     /// <summary>The real time that a run may take. Needed because a program in an endless computation never completes a step.</summary>
     [KeptInShrinking]
-    public TimeSpan RunLimit { get; init; } = TimeSpan.FromMinutes(1);
+    [JsonPropertyName("RunLimit")] // The name in recordings.
+    public TimeSpan RunTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Names of the machines that fail and recover.</summary>
     public IReadOnlyList<string> Unreliable { get; init; } = [];

@@ -75,8 +75,8 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
             .. plan.AllowedCalls.Select(static name => $"--allow '{name}'"),
             .. plan.ChecksLeaks ? ["--leaks"] : Array.Empty<string>(),
             .. plan.FindsRaces ? ["--races"] : Array.Empty<string>(),
-            .. plan.RunLimit == new HostedPlan().RunLimit ? Array.Empty<string>()
-                : [string.Create(CultureInfo.InvariantCulture, $"--run-limit {plan.RunLimit.TotalSeconds:0}s")],
+            .. plan.RunTimeout == new HostedPlan().RunTimeout ? Array.Empty<string>()
+                : [string.Create(CultureInfo.InvariantCulture, $"--run-limit {plan.RunTimeout.TotalSeconds:0}s")],
         ]);
 
     /// <summary>Creates the private runtime, if there is none yet.</summary>

@@ -41,7 +41,7 @@ internal sealed class RunProcess : IDisposable
     {
         AcceptsMore = false;
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(caller.Abort);
-        ending.CancelAfter(request.IsDebugged ? Timeout.InfiniteTimeSpan : request.Plan.RunLimit);
+        ending.CancelAfter(request.IsDebugged ? Timeout.InfiniteTimeSpan : request.Plan.RunTimeout);
         using CancellationTokenRegistration kill = ending.Token.Register(_process.Kill);
         Send(RecordCodec.Encode(request));
         while (_process.StandardOutput.ReadLine() is { } line)
@@ -66,7 +66,7 @@ internal sealed class RunProcess : IDisposable
         // Also waits for the end of standard error, where the runtime reports a crash.
         _process.WaitForExit();
         string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
-        Violation failure = ending.IsCancellationRequested ? Stuck(request.Plan.RunLimit)
+        Violation failure = ending.IsCancellationRequested ? Stuck(request.Plan.RunTimeout)
             : Violation(ViolationClass.Harness, "hosted.process-ended", ended);
         return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure);
     }
@@ -103,10 +103,10 @@ internal sealed class RunProcess : IDisposable
         }
     }
 
-    private static Violation Stuck(TimeSpan limit) => Violation(
+    private static Violation Stuck(TimeSpan timeout) => Violation(
         ViolationClass.Liveness,
         "hosted.stuck",
-        $"the run was killed after {limit.TotalSeconds:0} s of real time: a program computes without end, or waits in native code");
+        $"the run was killed after {timeout.TotalSeconds:0} s of real time: a program computes without end, or waits in native code");
 
     private static Violation Violation(ViolationClass kind, string name, string message) => new(kind, name, message, 0, TimeSpan.Zero);
 

@@ -14,7 +14,7 @@ internal sealed class Supervisor(ServicePlan plan, World world, IPlatform harnes
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(2);
 
     // The client checks the recovery when it is stopped, and has shorter timeouts of its own.
-    private static readonly TimeSpan ClientStopLimit = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan ClientStopTimeout = TimeSpan.FromMinutes(30);
 
     // The number of failures that each machine has had since the faults ended.
     private readonly Dictionary<string, int> _failures = new(StringComparer.Ordinal);
@@ -51,7 +51,7 @@ internal sealed class Supervisor(ServicePlan plan, World world, IPlatform harnes
         world.HealAll();
         _isHealed = true;
         await jobs;
-        await client.StopAsync(ClientStopLimit);
+        await client.StopAsync(ClientStopTimeout);
 
         // A service that cannot start must not go unnoticed because the client has ended.
         while (services.Exists(static machine => !machine.IsOn))

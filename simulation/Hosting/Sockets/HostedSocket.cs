@@ -52,7 +52,7 @@ internal abstract class HostedSocket(HostedProcess process, bool isV6)
         return error;
     }
 
-    public void Tell(SocketEvents events)
+    public void RaiseEvents(SocketEvents events)
     {
         if (Watch is { } data && events != SocketEvents.None)
         {

@@ -46,7 +46,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
     }
 
     /// <summary>Marks the socket as listening, although another socket receives the connections to its port.</summary>
-    public void ListenForNobody() => _backlog = new Queue<StreamSocket>();
+    public void ListenWithoutAccepting() => _backlog = new Queue<StreamSocket>();
 
     public override bool TryAccept(out StreamSocket? accepted)
     {
@@ -95,7 +95,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
     public override void EndReading()
     {
         _hasEnded = true;
-        Tell(SocketEvents.Read | SocketEvents.ReadClosed);
+        RaiseEvents(SocketEvents.Read | SocketEvents.ReadClosed);
     }
 
     public override void Close()
@@ -144,7 +144,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
             accepted.RemotePort = connection.RemoteAddress.Port;
             accepted.Enter(connection);
             _backlog!.Enqueue(accepted);
-            Tell(SocketEvents.Read);
+            RaiseEvents(SocketEvents.Read);
         }
     }
 
@@ -155,7 +155,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
             IConnection connection = await Begin(() => Process.Platform.Network.ConnectAsync(target, cancellationToken));
             LocalPort = connection.LocalAddress.Port;
             Enter(connection);
-            Tell(SocketEvents.Write);
+            RaiseEvents(SocketEvents.Write);
         }
         catch (NetworkException failure)
         {
@@ -209,7 +209,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
 
                 _received.Add(buffer.AsSpan(0, count));
                 BytesReceived += count;
-                Tell(SocketEvents.Read);
+                RaiseEvents(SocketEvents.Read);
                 while (_received.Length >= BufferBytes)
                 {
                     await _hasRoom.WaitAsync(cancellationToken);
@@ -237,7 +237,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
                 if (count > 0)
                 {
                     await Begin(() => connection.WriteAsync(buffer.AsMemory(0, count), cancellationToken));
-                    Tell(SocketEvents.Write);
+                    RaiseEvents(SocketEvents.Write);
                 }
                 else if (_writesCompleted)
                 {
@@ -286,7 +286,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
 
         Error = error;
         _hasEnded = true;
-        Tell(SocketEvents.Read | SocketEvents.Write | SocketEvents.Error | SocketEvents.Close);
+        RaiseEvents(SocketEvents.Read | SocketEvents.Write | SocketEvents.Error | SocketEvents.Close);
     }
 
     private static int ErrorOf(NetworkError error) => error switch

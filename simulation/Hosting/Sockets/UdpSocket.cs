@@ -51,7 +51,7 @@ internal sealed class UdpSocket(HostedProcess process, bool isV6) : HostedSocket
 
         _used += datagram.Bytes.Length + OverheadBytes;
         _received.Enqueue(datagram);
-        Tell(SocketEvents.Read);
+        RaiseEvents(SocketEvents.Read);
         return true;
     }
 
@@ -69,7 +69,7 @@ internal sealed class UdpSocket(HostedProcess process, bool isV6) : HostedSocket
     public void ReportRefusal()
     {
         Error = ErrorNumber.ConnectionRefused;
-        Tell(SocketEvents.Read | SocketEvents.Error);
+        RaiseEvents(SocketEvents.Read | SocketEvents.Error);
     }
 
     public override void CompleteWrites() => WritesCompleted = true;
@@ -77,7 +77,7 @@ internal sealed class UdpSocket(HostedProcess process, bool isV6) : HostedSocket
     public override void EndReading()
     {
         _hasEnded = true;
-        Tell(SocketEvents.Read);
+        RaiseEvents(SocketEvents.Read);
     }
 
     public override void Close()

@@ -57,7 +57,7 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
         Peer = new UnixSocket(Process) { Name = listener.Name, Peer = this, IsConnected = true };
         IsConnected = true;
         listener._backlog.Enqueue(Peer);
-        listener.Tell(SocketEvents.Read);
+        listener.RaiseEvents(SocketEvents.Read);
     }
 
     public override bool TryAccept(out StreamSocket? accepted) => _backlog.TryDequeue(out accepted);
@@ -68,7 +68,7 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
         int count = _received.Take(target, peeks);
         if (wasFull)
         {
-            Peer!.Tell(SocketEvents.Write);
+            Peer!.RaiseEvents(SocketEvents.Write);
         }
 
         return count;
@@ -80,7 +80,7 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
         if (count > 0)
         {
             Peer._received.Add(bytes[..count]);
-            Peer.Tell(SocketEvents.Read);
+            Peer.RaiseEvents(SocketEvents.Read);
         }
 
         return count;
@@ -91,8 +91,8 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
     public override void EndReading()
     {
         _hasEnded = true;
-        Tell(SocketEvents.Read | SocketEvents.ReadClosed);
-        Peer?.Tell(SocketEvents.Write);
+        RaiseEvents(SocketEvents.Read | SocketEvents.ReadClosed);
+        Peer?.RaiseEvents(SocketEvents.Write);
     }
 
     public override void Close()

@@ -41,22 +41,22 @@ internal static unsafe partial class SystemCalls
     }
 
     public static int FStat(nint descriptor, FileStatus* status, ref bool real) =>
-        File(descriptor, ref real) is { } file ? Tell(Caller!.Machine, file.Inode, status) : 0;
+        File(descriptor, ref real) is { } file ? FillStatus(Caller!.Machine, file.Inode, status) : 0;
 
-    public static int Stat(byte* path, FileStatus* status, ref bool real) => Here(path, ref real) is not { } place ? 0
+    public static int Stat(byte* path, FileStatus* status, ref bool real) => SimulatedPath(path, ref real) is not { } place ? 0
         : Caller!.Faults.FailsStat(Caller.Machine, place) ? Fail(ErrorNumber.InputOutput)
-        : Tell(Caller.Machine, MachineFiles.Find(Caller.Machine, place), status);
+        : FillStatus(Caller.Machine, MachineFiles.Find(Caller.Machine, place), status);
 
     public static int LStat(byte* path, FileStatus* status, ref bool real) => Stat(path, status, ref real);
 
     public static int Access(byte* path, int mode, ref bool real)
     {
-        _ = Here(path, ref real);
+        _ = SimulatedPath(path, ref real);
         return 0;
     }
 
     public static int ChMod(byte* path, int mode, ref bool real) =>
-        Changed(path, ref real) is not { } place || MachineFiles.Exists(Caller!.Machine, place) ? 0 : Fail(Lacks(path));
+        Changed(path, ref real) is not { } place || MachineFiles.Exists(Caller!.Machine, place) ? 0 : Fail(MissingPathError(path));
 
     /// <summary>The disk has no hard links. The framework then copies the file.</summary>
     public static int Link(byte* source, byte* target, ref bool real) => Changed(target, ref real) is not { } place ? 0
@@ -93,7 +93,7 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        int error = MachineFiles.Find(Caller!.Machine, place) is null ? Lacks(path)
+        int error = MachineFiles.Find(Caller!.Machine, place) is null ? MissingPathError(path)
             : Caller.Disk.Wait((disk, token) => disk.DeleteAsync(place, token));
         if (error != 0)
         {
@@ -113,7 +113,7 @@ internal static unsafe partial class SystemCalls
 
         string target = MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)newPath)!);
         bool isFolder = MachineFiles.IsFolder(Caller!.Machine, source) && !IsReal($"/{source}");
-        int error = !isFolder && MachineFiles.Find(Caller.Machine, source) is null ? Lacks(oldPath)
+        int error = !isFolder && MachineFiles.Find(Caller.Machine, source) is null ? MissingPathError(oldPath)
             : target.StartsWith($"{source}/", StringComparison.Ordinal) ? ErrorNumber.InvalidArgument
             : Move(source, target, isFolder);
         if (error != 0)
@@ -132,7 +132,7 @@ internal static unsafe partial class SystemCalls
     public static nint OpenDir(byte* path, ref bool real)
     {
         bool isRoot = Caller is not null && MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!).Length == 0;
-        if ((isRoot ? string.Empty : Here(path, ref real)) is not { } place)
+        if ((isRoot ? string.Empty : SimulatedPath(path, ref real)) is not { } place)
         {
             return 0;
         }
@@ -207,7 +207,7 @@ internal static unsafe partial class SystemCalls
     private static bool Exists(string place) => MachineFiles.Exists(Caller!.Machine, place) || IsReal($"/{place}");
 
     /// <summary>Returns the path on the simulated disk, or null if the real file system handles the call.</summary>
-    private static string? Here(byte* path, ref bool real)
+    private static string? SimulatedPath(byte* path, ref bool real)
     {
         if (Caller is { } process
             && MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!) is var place
@@ -229,10 +229,10 @@ internal static unsafe partial class SystemCalls
         return real ? null : MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!);
     }
 
-    private static int Lacks(byte* path) =>
+    private static int MissingPathError(byte* path) =>
         IsReal(Marshal.PtrToStringUTF8((nint)path)!) ? ErrorNumber.ReadOnlyFileSystem : ErrorNumber.NoSuchFile;
 
-    private static int Tell(Machine machine, DiskInode? file, FileStatus* status)
+    private static int FillStatus(Machine machine, DiskInode? file, FileStatus* status)
     {
         const int HasBirthTime = 1;
         const int FolderMode = 0x41FF;

@@ -8,7 +8,7 @@ internal static unsafe partial class SystemCalls
 {
     public static int UTimensat(byte* path, TimeSpecification* times, ref bool real) => Changed(path, ref real) is not { } place ? 0
         : MachineFiles.Exists(Caller!.Machine, place) ? SetWriteTime(MachineFiles.Find(Caller.Machine, place), times[1])
-        : Fail(Lacks(path));
+        : Fail(MissingPathError(path));
 
     public static int FUTimens(nint descriptor, TimeSpecification* times, ref bool real)
     {

@@ -26,7 +26,8 @@ internal static unsafe partial class SystemCalls
         bool isHere = MachineFiles.Exists(process.Machine, MachineFiles.PathOf(requested));
         if (!isHere && IsReal(requested))
         {
-            bool isDevice = requested.StartsWith("/dev/", StringComparison.Ordinal) && !requested.StartsWith("/dev/shm", StringComparison.Ordinal);
+            bool isDevice =
+                requested.StartsWith("/dev/", StringComparison.Ordinal) && !requested.StartsWith("/dev/shm", StringComparison.Ordinal);
             if (isDevice && requested is not ("/dev/null" or "/dev/zero"))
             {
                 Refuse($"open:{requested}");

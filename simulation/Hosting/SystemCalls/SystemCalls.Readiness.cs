@@ -35,12 +35,12 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        if (Look(process, events, count) == 0 && milliseconds != 0)
+        if (UpdateTriggered(process, events, count) == 0 && milliseconds != 0)
         {
-            s_threads!.Wait(() => Look(process, events, count) > 0, milliseconds, "a socket to be ready");
+            s_threads!.Wait(() => UpdateTriggered(process, events, count) > 0, milliseconds, "a socket to be ready");
         }
 
-        *triggered = Look(process, events, count);
+        *triggered = UpdateTriggered(process, events, count);
         return 0;
     }
 
@@ -59,7 +59,7 @@ internal static unsafe partial class SystemCalls
         }
 
         found.Watch = newEvents == 0 ? null : data;
-        found.Tell(found.Ready);
+        found.RaiseEvents(found.Ready);
         return 0;
     }
 
@@ -87,7 +87,7 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    private static uint Look(HostedProcess process, PollEvent* events, uint count)
+    private static uint UpdateTriggered(HostedProcess process, PollEvent* events, uint count)
     {
         uint triggered = 0;
         for (uint i = 0; i < count; i++)

@@ -80,7 +80,7 @@ internal static unsafe partial class SystemCalls
         {
             if (process.Descriptors.Ports.HasListener(found))
             {
-                found.ListenForNobody();
+                found.ListenWithoutAccepting();
                 return 0;
             }
 

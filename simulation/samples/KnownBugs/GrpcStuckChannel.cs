@@ -13,7 +13,7 @@ internal static class GrpcStuckChannel
     private const int Port = 7001;
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
     /// <summary>Only accepts connections: a channel counts as connected once TCP is, and the client makes no calls.</summary>
     public static async Task<int> ServeAsync()
@@ -37,9 +37,9 @@ internal static class GrpcStuckChannel
             DateTime start = DateTime.UtcNow;
             while (!await ConnectsAsync(channel))
             {
-                if (DateTime.UtcNow - start > Limit)
+                if (DateTime.UtcNow - start > Timeout)
                 {
-                    Console.WriteLine($"not connected after {Limit}: the channel stays in {channel.State}");
+                    Console.WriteLine($"not connected after {Timeout}: the channel stays in {channel.State}");
                     return 1;
                 }
 

@@ -14,9 +14,9 @@ internal static class Check
     public static void Equal(string expected, string? actual) =>
         That(expected == actual, $"expected {Shorten(expected)}, got {Shorten(actual ?? "null")}");
 
-    public static async Task EndsWithinAsync(TimeSpan limit, string name, Func<Task> call)
+    public static async Task EndsWithinAsync(TimeSpan timeout, string name, Func<Task> call)
     {
-        using var watchdog = new Timer(_ => Fail(new LateCallException($"{name} has not ended after {limit}")), null, limit, limit);
+        using var watchdog = new Timer(_ => Fail(new LateCallException($"{name} has not ended after {timeout}")), null, timeout, timeout);
         await call();
     }
 

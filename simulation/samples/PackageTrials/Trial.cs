@@ -3,13 +3,13 @@ using System.Diagnostics;
 namespace PackageTrials;
 
 /// <summary>Concurrent calls. Each must end in time, with success or an expected exception, and each worker must recover.</summary>
-internal sealed class Trial(TimeSpan callLimit, Func<Exception, bool> isExpected)
+internal sealed class Trial(TimeSpan callTimeout, Func<Exception, bool> isExpected)
 {
     public const int Workers = 4;
     private const int CallsPerWorker = 40;
 
     // Faults never end, but the server is up three quarters of the time, and TCP drops a dead connection within two minutes.
-    private static readonly TimeSpan RecoveryLimit = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromMinutes(15);
 
     private int _successes;
 
@@ -24,9 +24,9 @@ internal sealed class Trial(TimeSpan callLimit, Func<Exception, bool> isExpected
         var time = Stopwatch.StartNew();
         while (await TryAsync(name, operation, CancellationToken.None) is { } failure)
         {
-            if (time.Elapsed > RecoveryLimit)
+            if (time.Elapsed > RecoveryTimeout)
             {
-                throw new NoRecoveryException($"{name} still fails after {RecoveryLimit}: {failure.Message}", failure);
+                throw new NoRecoveryException($"{name} still fails after {RecoveryTimeout}: {failure.Message}", failure);
             }
 
             await Task.Delay(Random.Shared.Next(2000));
@@ -64,7 +64,7 @@ internal sealed class Trial(TimeSpan callLimit, Func<Exception, bool> isExpected
     {
         try
         {
-            await Check.EndsWithinAsync(callLimit, name, operation);
+            await Check.EndsWithinAsync(callTimeout, name, operation);
             return null;
         }
         catch (Exception failure) when ((failure is OperationCanceledException && token.IsCancellationRequested) || isExpected(failure))

@@ -8,7 +8,7 @@ namespace SimGraph.Soak.Nightly.Commits;
 /// <summary>A temporary clone of the current folder's repository, in which other commits are built and run.</summary>
 internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDisposable
 {
-    private static readonly TimeSpan CommandLimit = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan CommandTimeout = TimeSpan.FromMinutes(30);
 
     private Workspace? _workspace;
 
@@ -20,7 +20,7 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
     /// <summary>Runs git in the current folder, and returns the last 500 lines of its output.</summary>
     /// <exception cref="UsageException">It fails.</exception>
     public static async Task<IReadOnlyList<string>> GitAsync(string[] arguments, CancellationToken cancellation) => OutputOf(
-        await ChildProcess.RunAsync(new ChildCommand("git", arguments, Environment.CurrentDirectory, CommandLimit), cancellation));
+        await ChildProcess.RunAsync(new ChildCommand("git", arguments, Environment.CurrentDirectory, CommandTimeout), cancellation));
 
     /// <summary>Builds a commit, with a patch if one is given. Returns why that fails, or null.</summary>
     /// <exception cref="UsageException">The repository cannot be cloned, or the patch does not apply.</exception>
@@ -34,7 +34,7 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
             await GitInCloneAsync(["apply", "--index", patch], cancellation);
         }
 
-        ChildResult built = await Workspace.RunAsync(ChildCommand.Shell(options.Build, _folder, CommandLimit), cancellation);
+        ChildResult built = await Workspace.RunAsync(ChildCommand.Shell(options.Build, _folder, CommandTimeout), cancellation);
         return built.Succeeded ? null : $"`{options.Build}` failed: {built.Explanation}";
     }
 
@@ -53,7 +53,7 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
             "--seeds", $"{turn.Seeds}", "--keep-going", "--jobs", $"{options.Jobs}", "--artifacts", Workspace.Folder, "--summary", summary,
             .. turn.Variant.Method == Variant.Run ? [] : new[] { "--variant", turn.Variant.ToString() },
         ];
-        var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder!, CommandLimit) { Environment = options.Limits };
+        var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder!, CommandTimeout) { Environment = options.Limits };
         await ChildProcess.RunAsync(command, cancellation);
         return RunSummary.TryRead(summary);
     }
@@ -73,7 +73,7 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
     }
 
     private async Task GitInCloneAsync(string[] arguments, CancellationToken cancellation) =>
-        OutputOf(await Workspace.RunAsync(new ChildCommand("git", arguments, Workspace.Tree, CommandLimit), cancellation));
+        OutputOf(await Workspace.RunAsync(new ChildCommand("git", arguments, Workspace.Tree, CommandTimeout), cancellation));
 
     private static IReadOnlyList<string> OutputOf(ChildResult git) =>
         git.Succeeded ? git.Out : throw new UsageException($"git: {git.Explanation}");

@@ -39,7 +39,7 @@ internal sealed class SuiteProgram
         variables[CoyoteTrace.ReplayVariable] = null;
         var program = new SuiteProgram(suite, new ChildCommand(
             ChildCommand.Dotnet, [assembly, "-noColor", "-parallelMode", "none"], Path.GetDirectoryName(assembly)!,
-            (options?.RunLimit ?? Grace) + Grace) { Environment = variables });
+            (options?.RunTimeout ?? Grace) + Grace) { Environment = variables });
 
         // xunit returns 1 because tests that only report their names fail their own assertions.
         (SuiteReply[] replies, ChildResult listed) = await program.CallAsync([], processor: 0, terminal.Interrupted);
@@ -84,7 +84,7 @@ internal sealed class SuiteProgram
         if (replies is not [.., { IsLast: true }])
         {
             string output = string.Join('\n', child.Error.Take(12).Concat(child.Out.TakeLast(30)));
-            SuiteFailure failure = child.TookTooLong
+            SuiteFailure failure = child.TimedOut
                 ? new("the test exceeded --run-limit", (int)ViolationClass.Harness, "harness.run-too-long")
                 : new($"the test ended without a result\n{output}", (int)ViolationClass.Unhandled, "process.crashed");
             Add(new SuiteBatch(1, TimeSpan.Zero, failure), TimeSpan.Zero);

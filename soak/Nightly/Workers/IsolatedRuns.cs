@@ -7,7 +7,7 @@ namespace SimGraph.Soak.Nightly.Workers;
 /// <summary>Runs scenarios in a worker process. A run that ends the process, by a stack overflow for instance, is a failure.</summary>
 internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
 {
-    private static readonly TimeSpan ShrinkLimit = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ShrinkTimeout = TimeSpan.FromMinutes(1);
 
     private WorkerProcess? _worker;
 
@@ -47,7 +47,7 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
 
         try
         {
-            TimeSpan time = options.Time < ShrinkLimit ? options.Time : ShrinkLimit;
+            TimeSpan time = options.Time < ShrinkTimeout ? options.Time : ShrinkTimeout;
             Turn run = failure.ToTurn() with { Time = time };
             return (await CallAsync(WorkKind.Explain, run, cancellation)).Diagnosis!;
         }
@@ -104,7 +104,7 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
         _worker ??= new WorkerProcess(options);
         try
         {
-            return await _worker.CallAsync(new WorkerRequest(kind, turn, options.Jobs, options.RunLimit, options.Folder), cancellation);
+            return await _worker.CallAsync(new WorkerRequest(kind, turn, options.Jobs, options.RunTimeout, options.Folder), cancellation);
         }
         catch (Exception exception) when (exception is WorkerEndedException or OperationCanceledException)
         {

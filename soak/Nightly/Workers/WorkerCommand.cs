@@ -80,10 +80,10 @@ internal static class WorkerCommand
             Jobs = request.Jobs,
             KeepGoing = true,
             ArtifactFolder = isVaried ? null : request.Folder,
-            RunTimeMax = request.RunLimit,
+            RunTimeMax = request.RunTimeout,
 
             // Every run that begins is counted: it ends, or exceeds its limit. So the next turn neither skips nor repeats a seed.
-            Grace = request.RunLimit + TimeSpan.FromMinutes(1),
+            Grace = request.RunTimeout + TimeSpan.FromMinutes(1),
         };
         CampaignReport report = new Explorer(scenario, options).Run(CancellationToken.None);
 

@@ -16,7 +16,7 @@ internal enum WorkKind
     Explain,
 }
 
-internal sealed record WorkerRequest(WorkKind Kind, Turn Turn, int Jobs, TimeSpan RunLimit, string Folder);
+internal sealed record WorkerRequest(WorkKind Kind, Turn Turn, int Jobs, TimeSpan RunTimeout, string Folder);
 
 /// <summary>Has one of its members. A seed is followed by more replies.</summary>
 internal sealed record WorkerReply(ulong? Seed = null, TurnResult? Result = null, Diagnosis? Diagnosis = null);

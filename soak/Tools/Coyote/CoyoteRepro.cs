@@ -8,7 +8,7 @@ namespace SimGraph.Soak.Tools.Coyote;
 /// <summary>Replays the schedule of a trace in the test that produced it.</summary>
 internal sealed class CoyoteRepro(Terminal terminal)
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
 
     public async Task<int> RunAsync(string path, CoyoteTrace trace)
     {
@@ -18,7 +18,7 @@ internal sealed class CoyoteRepro(Terminal terminal)
         try
         {
             ChildResult child = await ChildProcess.RunAsync(
-                new ChildCommand("dotnet", [program, "-noColor", "-method", trace.Test], Path.GetDirectoryName(program)!, Limit)
+                new ChildCommand("dotnet", [program, "-noColor", "-method", trace.Test], Path.GetDirectoryName(program)!, Timeout)
                 {
                     Environment = new Dictionary<string, string?>
                     {

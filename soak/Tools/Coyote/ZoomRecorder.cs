@@ -21,16 +21,16 @@ internal sealed class ZoomRecorder(string machine, string component, long from, 
     private int _count;
 
     /// <summary>The components seen on each machine.</summary>
-    public SortedDictionary<string, SortedSet<string>> Heard { get; } = new(StringComparer.Ordinal);
+    public SortedDictionary<string, SortedSet<string>> SeenComponents { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Calls in the window that are not kept.</summary>
     public int LeftOut { get; private set; }
 
-    public void Hear(RecordedInput input)
+    public void Record(RecordedInput input)
     {
-        if (!Heard.TryGetValue(input.Machine, out SortedSet<string>? components))
+        if (!SeenComponents.TryGetValue(input.Machine, out SortedSet<string>? components))
         {
-            Heard.Add(input.Machine, components = new SortedSet<string>(StringComparer.Ordinal));
+            SeenComponents.Add(input.Machine, components = new SortedSet<string>(StringComparer.Ordinal));
         }
 
         components.Add(input.Component);

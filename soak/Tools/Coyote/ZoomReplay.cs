@@ -11,7 +11,7 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
     public const string Program = "SimGraph.Coyote.Tests";
 
     private const string Test = "SimGraph.Coyote.Tests.Zoom.ZoomTests.The_calls_of_a_file_are_answered_as_promised";
-    private static readonly TimeSpan Limit = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Timeout = TimeSpan.FromHours(1);
     private static readonly string[] KnownProblems = [nameof(FormatException), "did not end within the step limit"];
 
     public async Task<int> RunAsync(string path, ZoomFile file, int schedules)
@@ -24,7 +24,7 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
                 $"Replaying the calls under Coyote, on {schedules} schedules ({program.Configuration} build of {program.Name}).");
             terminal.Out.Flush();
             ChildResult child = await ChildProcess.RunAsync(
-                new ChildCommand("dotnet", [assembly, "-noColor", "-method", Test], Path.GetDirectoryName(assembly)!, Limit)
+                new ChildCommand("dotnet", [assembly, "-noColor", "-method", Test], Path.GetDirectoryName(assembly)!, Timeout)
                 {
                     Environment = new Dictionary<string, string?>
                     {

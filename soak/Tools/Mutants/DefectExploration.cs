@@ -76,7 +76,7 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
             string[] limits = ["--from", Text($"{firstSeed}"), "--cpu-time", Text($"{time.TotalMilliseconds:0}ms"), "--jobs", "1"];
             (RunSummary? summary, ChildResult child) = await RunAsync(program, defect, scenario, limits, time + Grace, cancellation);
             outcome = outcome with { Scenario = scenario };
-            if (child.TookTooLong)
+            if (child.TimedOut)
             {
                 // A run that never ends reports nothing, so the defect counts as survived.
                 return outcome with { WallTime = outcome.WallTime + time + Grace };
@@ -136,7 +136,7 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
     }
 
     private async Task<(RunSummary? Summary, ChildResult Child)> RunAsync(
-        string program, PlantedDefect defect, string scenario, string[] limits, TimeSpan limit, CancellationToken cancellation)
+        string program, PlantedDefect defect, string scenario, string[] limits, TimeSpan timeout, CancellationToken cancellation)
     {
         string path = Path.Combine(
             workspace.Folder, $"{defect.Patch}-{scenario}{(program == workspace.Unchanged ? "-unchanged" : string.Empty)}.json");
@@ -145,7 +145,7 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
         File.Delete(path);
         string[] arguments =
             ["run", "--scenario", scenario, "--profile", Profiles.Swarm, .. limits, "--artifacts", ArtifactsOf(defect), "--summary", path];
-        ChildResult child = await workspace.RunProgramAsync(program, arguments, limit, cancellation);
+        ChildResult child = await workspace.RunProgramAsync(program, arguments, timeout, cancellation);
         return (RunSummary.TryRead(path), child);
     }
 

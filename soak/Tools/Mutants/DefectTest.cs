@@ -15,7 +15,7 @@ namespace SimGraph.Soak.Tools.Mutants;
 internal sealed partial class DefectTest(Workspace workspace, MutantsOptions options)
 #pragma warning restore CA1001
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
     private readonly SemaphoreSlim _tree = new(1);
     private readonly ConcurrentDictionary<string, Task<ChildResult>> _builds = new(StringComparer.Ordinal);
 
@@ -23,7 +23,7 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
     {
         Passed,
         Failed,
-        TookTooLong,
+        TimedOut,
         NotRun,
     }
 
@@ -90,10 +90,10 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
     private async Task<(Ending Ending, string Detail, TimeSpan Time)> RunAsync(
         string project, string folder, string test, CancellationToken cancellation)
     {
-        ChildResult run = await workspace.RunTestAsync(project, folder, test, Limit, cancellation);
-        if (run.TookTooLong)
+        ChildResult run = await workspace.RunTestAsync(project, folder, test, Timeout, cancellation);
+        if (run.TimedOut)
         {
-            return (Ending.TookTooLong, $"it has not ended within {Limit.TotalMinutes:0} minutes", Limit);
+            return (Ending.TimedOut, $"it has not ended within {Timeout.TotalMinutes:0} minutes", Timeout);
         }
 
         Match summary = run.Out.Select(static line => Summary().Match(line)).LastOrDefault(static match => match.Success) ?? Match.Empty;

@@ -22,8 +22,8 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
     private const int SettleSeconds = 6;
 
     // Half of the default grace period of Kubernetes.
-    private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan RefusalLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan RefusalTimeout = TimeSpan.FromSeconds(5);
 
     private readonly int[] _ids = [.. Enumerable.Range(1, nodes)];
     private readonly string _last = NameOf(nodes);
@@ -161,9 +161,9 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     private static ScriptStep Start(string command) => new(ScriptStepKind.Start, command);
 
-    private static ScriptStep Refused(string command) => new(ScriptStepKind.ExpectRefusal, command, RefusalLimit);
+    private static ScriptStep Refused(string command) => new(ScriptStepKind.ExpectRefusal, command, RefusalTimeout);
 
-    private static ScriptStep Stop(string machine) => new(ScriptStepKind.Stop, machine, StopLimit);
+    private static ScriptStep Stop(string machine) => new(ScriptStepKind.Stop, machine, StopTimeout);
 
     private static ScriptStep Wipe(string machine) => new(ScriptStepKind.Wipe, machine);
 

@@ -13,12 +13,12 @@ namespace SimGraph.Soak.Tools.Shipped;
 
 /// <summary>The database server as it ships, under faults. The history of its clients must be linearizable.</summary>
 /// <param name="cluster">The programs of the cluster.</param>
-/// <param name="runLimit">Real time that a run may take.</param>
-internal sealed class ShippedScenario(ShippedCluster cluster, TimeSpan runLimit)
+/// <param name="runTimeout">Real time that a run may take.</param>
+internal sealed class ShippedScenario(ShippedCluster cluster, TimeSpan runTimeout)
     : HostedScenario(cluster.Plan(ShippedCluster.NodesMax, IncidentKind.Membership))
 {
     public const string ShippedName = "shipped";
-    public static readonly TimeSpan DefaultRunLimit = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan DefaultRunTimeout = TimeSpan.FromMinutes(10);
     private const int DurationMillisecondsMax = 3_000;
     private static readonly CheckLimits Limits = new() { StepsMax = 5_000_000, MemoryBytesMax = 256L << 20 };
     private static readonly IncidentKind[] Incidents = Enum.GetValues<IncidentKind>();
@@ -36,8 +36,8 @@ internal sealed class ShippedScenario(ShippedCluster cluster, TimeSpan runLimit)
 
     protected override string HistoryMachine => ShippedCluster.Clients;
 
-    public override string ToOptions() => runLimit == DefaultRunLimit ? "--shipped"
-        : string.Create(CultureInfo.InvariantCulture, $"--shipped --run-limit {runLimit.TotalSeconds:0}s");
+    public override string ToOptions() => runTimeout == DefaultRunTimeout ? "--shipped"
+        : string.Create(CultureInfo.InvariantCulture, $"--shipped --run-limit {runTimeout.TotalSeconds:0}s");
 
     public override RunResult Judge(RunResult result, string[] history)
     {
@@ -63,7 +63,7 @@ internal sealed class ShippedScenario(ShippedCluster cluster, TimeSpan runLimit)
         int count = profile switch { Profiles.Performance => 0, Profiles.Lite => 3, Profiles.Brutal => 12, _ => 6 };
         ServiceFault[] faults = [.. Enumerable.Range(0, count).Select(_ => DrawFault(choices, nodes + 1)).OrderBy(static one => one.At)];
         HostedPlan plan = cluster.Plan(nodes, Incidents[choices.Draw("incident", Incidents.Length)]);
-        return WithProfile(plan with { RunLimit = runLimit, Services = plan.Services! with { Faults = faults } }, profile);
+        return WithProfile(plan with { RunTimeout = runTimeout, Services = plan.Services! with { Faults = faults } }, profile);
     }
 
     private static ServiceFault DrawFault(PlanChoices choices, int services) => new(

@@ -22,7 +22,7 @@ public sealed partial class ConsensusCore
     /// True if this node leads, or had contact with a leader within the minimum election timeout. Seeing a newer term in the meantime does
     /// not reset this, because that leader's leases depend on it.
     /// </summary>
-    private bool HearsLiveLeader => Role == ConsensusRole.Leader || _now < _stickyUntilTick;
+    private bool HasLiveLeader => Role == ConsensusRole.Leader || _now < _stickyUntilTick;
 
     /// <summary>The number of upcoming ticks that only advance the time, unless a message arrives first.</summary>
     public int QuietTicks =>
@@ -53,7 +53,7 @@ public sealed partial class ConsensusCore
         // A sole voter waits only for a leader that is removing itself, and does not campaign again while its own vote is being written.
         if (_voterCount == 1 && IsVoter)
         {
-            if (Role != ConsensusRole.Candidate && !HearsLiveLeader)
+            if (Role != ConsensusRole.Candidate && !HasLiveLeader)
             {
                 BeginElection();
             }
@@ -78,7 +78,7 @@ public sealed partial class ConsensusCore
 
     private void TickLeader()
     {
-        if (!HeardFromQuorum())
+        if (!HasQuorumContact())
         {
             _probes.Reachable("raft.leader-stepped-down-without-quorum");
             BecomeFollower(Term);
@@ -98,12 +98,12 @@ public sealed partial class ConsensusCore
     /// A leader that a quorum may have replaced must step down (6.2). Counts the voters that responded within an election timeout,
     /// including this node.
     /// </summary>
-    private bool HeardFromQuorum()
+    private bool HasQuorumContact()
     {
         int responsive = 0;
         for (int i = 0; i < _progress.Length; i++)
         {
-            if (_progress[i].IsVoter && (i == _self || WasHeard(_progress[i])))
+            if (_progress[i].IsVoter && (i == _self || HasRecentContact(_progress[i])))
             {
                 responsive++;
             }
@@ -114,7 +114,7 @@ public sealed partial class ConsensusCore
 
     private void BackOff() => _splitVotes = Math.Min(_splitVotes + 1, _options.ElectionBackoffDoublingsMax);
 
-    private bool WasHeard(FollowerProgress follower) => _now - follower.HeardAtTick < (ulong)_options.ElectionTimeoutTicks;
+    private bool HasRecentContact(FollowerProgress follower) => _now - follower.LastContactTick < (ulong)_options.ElectionTimeoutTicks;
 
     /// <summary>Draws a new timeout from [n, 2n), so that nodes that once timed out together do not keep doing so (3.4).</summary>
     private void RestartElectionTimer()
@@ -163,7 +163,7 @@ public sealed partial class ConsensusCore
 
     private void OnPreVoteRequest(ConsensusMessage message)
     {
-        bool granted = message.Term > Term && !HearsLiveLeader && IsUpToDate(message.Previous);
+        bool granted = message.Term > Term && !HasLiveLeader && IsUpToDate(message.Previous);
         if (!granted)
         {
             _probes.Reachable("raft.pre-vote-rejected");

@@ -53,7 +53,7 @@ public sealed partial class ConsensusCore
     private void OnHeartbeatResponse(ConsensusMessage message, int sender)
     {
         FollowerProgress follower = _progress[sender];
-        follower.HeardAtTick = _now;
+        follower.LastContactTick = _now;
         if (message.Stamp > follower.AnsweredStamp && message.Stamp <= _clock)
         {
             follower.AnsweredStamp = message.Stamp;

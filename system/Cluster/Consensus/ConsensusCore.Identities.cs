@@ -31,15 +31,15 @@ public sealed partial class ConsensusCore
             return -1;
         }
 
-        if (sender.MetIncarnation != incarnation)
+        if (sender.SeenIncarnation != incarnation)
         {
-            if (sender.MetIncarnation != 0 && Role == ConsensusRole.Leader)
+            if (sender.SeenIncarnation != 0 && Role == ConsensusRole.Leader)
             {
                 // Acknowledgements from the previous folder do not apply to this one.
                 sender.Reset(Math.Max(1, _log.Last.Index), _now);
             }
 
-            sender.MetIncarnation = incarnation;
+            sender.SeenIncarnation = incarnation;
         }
 
         return slot;
@@ -111,7 +111,7 @@ public sealed partial class ConsensusCore
     /// folder could be mistaken for one from its successor.
     /// </summary>
     private ulong IncarnationOf(FollowerProgress member) =>
-        member.Id == _options.Self ? _options.Incarnation : member.Match >= MembershipIndex ? member.MetIncarnation : 0;
+        member.Id == _options.Self ? _options.Incarnation : member.Match >= MembershipIndex ? member.SeenIncarnation : 0;
 
     /// <summary>
     /// True if the member's progress is known to describe its current data folder, or if incarnations are not tracked. Only such a member

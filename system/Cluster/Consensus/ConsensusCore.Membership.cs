@@ -142,7 +142,7 @@ public sealed partial class ConsensusCore
     /// (4.2.1).
     /// </summary>
     private bool IsCaughtUp(FollowerProgress follower) =>
-        follower.State == FollowerState.Replicate && WasHeard(follower)
+        follower.State == FollowerState.Replicate && HasRecentContact(follower)
             && follower.Match + (ulong)_options.AppendEntriesMax >= _log.Last.Index;
 
     private void RestoreMembership(ConsensusState restored, LogPosition applied)
@@ -227,7 +227,7 @@ public sealed partial class ConsensusCore
         FollowerProgress? successor = null;
         foreach (FollowerProgress follower in _progress)
         {
-            if (follower.IsVoter && WasHeard(follower) && (successor is null || follower.Match > successor.Match))
+            if (follower.IsVoter && HasRecentContact(follower) && (successor is null || follower.Match > successor.Match))
             {
                 successor = follower;
             }

@@ -259,7 +259,7 @@ public sealed partial class ConsensusCore
 
     private void OnAppendResponse(ConsensusMessage message, FollowerProgress follower)
     {
-        follower.HeardAtTick = _now;
+        follower.LastContactTick = _now;
         if (message.Rejected)
         {
             OnAppendRejected(message, follower);

@@ -20,7 +20,7 @@ public sealed partial class ConsensusCore
 
             // A live leader is not disrupted (4.2.3). Otherwise a node that can send but cannot receive from the leader would end term
             // after term.
-            case MessageKind.VoteRequest when HearsLiveLeader && !message.Transfer:
+            case MessageKind.VoteRequest when HasLiveLeader && !message.Transfer:
                 _probes.Reachable("raft.vote-request-ignored");
                 return false;
 

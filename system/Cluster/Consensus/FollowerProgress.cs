@@ -35,13 +35,13 @@ internal sealed class FollowerProgress(NodeId id, int window)
     public ulong Incarnation { get; set; }
 
     /// <summary>The data folder that the follower's latest message came from; 0 before the first message.</summary>
-    public ulong MetIncarnation { get; set; }
+    public ulong SeenIncarnation { get; set; }
 
     /// <summary>The leader's clock when it sent the newest heartbeat that was answered; 0 before the first.</summary>
     public ulong AnsweredStamp { get; set; }
 
     /// <summary>Tick of the latest response in this term.</summary>
-    public ulong HeardAtTick { get; set; }
+    public ulong LastContactTick { get; set; }
 
     /// <summary>Number of unacknowledged, non-empty appends.</summary>
     public int InflightCount { get; private set; }
@@ -58,7 +58,7 @@ internal sealed class FollowerProgress(NodeId id, int window)
         Match = 0;
         CommitSent = 0;
         AnsweredStamp = 0;
-        HeardAtTick = tick;
+        LastContactTick = tick;
         BecomeProbe(next);
     }
 

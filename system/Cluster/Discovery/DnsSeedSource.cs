@@ -13,7 +13,7 @@ public sealed class DnsSeedSource : ISeedSource
 {
     private readonly object _gate = new();
     private readonly IPlatform _platform;
-    private readonly TimeSpan _limit;
+    private readonly TimeSpan _timeout;
     private readonly ILogger _logger;
     private readonly NetworkAddress[] _names;
     private readonly IReadOnlyList<string>[] _hosts;
@@ -28,8 +28,8 @@ public sealed class DnsSeedSource : ISeedSource
         _platform = platform;
         _names = StaticSeedSource.Check(names);
         _hosts = [.. _names.Select(static _ => Array.Empty<string>())];
-        _limit = limit ?? TimeSpan.FromSeconds(3);
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_limit, TimeSpan.Zero, nameof(limit));
+        _timeout = limit ?? TimeSpan.FromSeconds(3);
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_timeout, TimeSpan.Zero, nameof(limit));
         _logger = platform.Logging.CreateLogger("SimGraph.Discovery");
     }
 
@@ -54,7 +54,7 @@ public sealed class DnsSeedSource : ISeedSource
     private async Task<IReadOnlyList<string>> ResolveAsync(int index, CancellationToken cancellationToken)
     {
         string failure;
-        using var deadline = Deadline.After(_platform.Clock, _limit, cancellationToken);
+        using var deadline = Deadline.After(_platform.Clock, _timeout, cancellationToken);
         try
         {
             IReadOnlyList<string> hosts = await _platform.Names.ResolveAsync(_names[index].Host, deadline.Token);
@@ -71,7 +71,7 @@ public sealed class DnsSeedSource : ISeedSource
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            failure = $"no answer within {_limit.TotalSeconds:0.###} s";
+            failure = $"no answer within {_timeout.TotalSeconds:0.###} s";
         }
 
         ClusterLog.NameNotResolved(_logger, _names[index].Host, failure);

@@ -69,8 +69,11 @@ public sealed class MemberSnapshot
     public IReadOnlyList<ObservedMember> ByRole(MemberRole role) => [.. _members.Where(member => member.Record.Role == role)];
 
     /// <summary>The members that responded within the given time before the snapshot, sorted by id.</summary>
-    public IReadOnlyList<ObservedMember> HeardWithin(TimeSpan limit) =>
+    public IReadOnlyList<ObservedMember> SeenWithin(TimeSpan limit) =>
         [.. _members.Where(member => member.LastHeard is { } seen && At - seen <= limit)];
+
+    /// <summary>Another name for <see cref="SeenWithin"/>.</summary>
+    public IReadOnlyList<ObservedMember> HeardWithin(TimeSpan limit) => SeenWithin(limit);
 
     public int Count(MemberState state) => _members.Count(member => member.State == state);
 

@@ -19,7 +19,7 @@ public sealed partial class MemberTable
 
     private enum Source
     {
-        Hearsay,
+        Gossip,
         Announcement,
         Answer,
     }
@@ -30,13 +30,13 @@ public sealed partial class MemberTable
 
         internal TimeSpan KnownSince { get; set; } = now;
 
-        internal TimeSpan? FirstHeard { get; set; }
+        internal TimeSpan? FirstSeen { get; set; }
 
-        internal TimeSpan? LastHeard { get; set; }
+        internal TimeSpan? LastSeen { get; set; }
 
-        internal TimeSpan SilentSince => LastHeard ?? KnownSince;
+        internal TimeSpan SilentSince => LastSeen ?? KnownSince;
 
-        internal MemberState Told { get; set; } = MemberState.Unheard;
+        internal MemberState ReportedState { get; set; } = MemberState.Unheard;
 
         internal MemberRecord? ReportedRival { get; set; }
     }

@@ -81,43 +81,43 @@ public sealed partial class MemberTable
     }
 
     /// <summary>Handles the member's own response to a probe sent at <paramref name="askedAt"/>.</summary>
-    public Admission HearAnswer(MemberRecord record, TimeSpan askedAt, TimeSpan now)
+    public Admission ReceiveAnswer(MemberRecord record, TimeSpan askedAt, TimeSpan now)
     {
         ArgumentNullException.ThrowIfNull(record);
         now = Advance(now);
         askedAt = askedAt < now ? askedAt : now;
-        Admission admission = Believe(record, Source.Answer, now);
+        Admission admission = Admit(record, Source.Answer, now);
         if (admission.IsWelcome && record.Node != _self)
         {
             Entry entry = _entries[record.Node];
-            entry.FirstHeard ??= askedAt;
-            entry.LastHeard = entry.LastHeard is { } before && before > askedAt ? before : askedAt;
-            Judge(entry, now);
+            entry.FirstSeen ??= askedAt;
+            entry.LastSeen = entry.LastSeen is { } before && before > askedAt ? before : askedAt;
+            ReportStateChange(entry, now);
         }
 
         return admission;
     }
 
     /// <summary>Handles a member's announcement. Its record may be accepted, but an announcement does not mark it alive.</summary>
-    public Admission HearAnnouncement(MemberRecord record, TimeSpan now)
+    public Admission ReceiveAnnouncement(MemberRecord record, TimeSpan now)
     {
         ArgumentNullException.ThrowIfNull(record);
-        return Believe(record, Source.Announcement, Advance(now));
+        return Admit(record, Source.Announcement, Advance(now));
     }
 
     /// <summary>Handles a record forwarded by another member.</summary>
-    public Admission HearHearsay(MemberRecord record, TimeSpan now)
+    public Admission ReceiveGossip(MemberRecord record, TimeSpan now)
     {
         ArgumentNullException.ThrowIfNull(record);
-        return Believe(record, Source.Hearsay, Advance(now));
+        return Admit(record, Source.Gossip, Advance(now));
     }
 
     /// <summary>Handles another member's refusal of this node's record.</summary>
-    public void HearRefusal(Admission admission)
+    public void ReceiveRefusal(Admission admission)
     {
         if (admission.Verdict is AdmissionVerdict.Fenced or AdmissionVerdict.Conflict && admission.KnownEpoch >= _own.Epoch)
         {
-            BeFenced(_own, admission.Reason);
+            FenceSelf(_own, admission.Reason);
         }
     }
 
@@ -128,7 +128,7 @@ public sealed partial class MemberTable
         List<Entry>? expired = null;
         foreach (Entry entry in _entries.Values)
         {
-            Judge(entry, now);
+            ReportStateChange(entry, now);
             if (now - entry.SilentSince >= _options.ExpireAfter)
             {
                 (expired ??= []).Add(entry);
@@ -160,7 +160,7 @@ public sealed partial class MemberTable
         int count = 0;
         foreach (Entry entry in _entries.Values)
         {
-            members[count++] = new ObservedMember(entry.Record, StateOf(entry, now), entry.KnownSince, entry.FirstHeard, entry.LastHeard);
+            members[count++] = new ObservedMember(entry.Record, StateOf(entry, now), entry.KnownSince, entry.FirstSeen, entry.LastSeen);
         }
 
         members[count] = new ObservedMember(_own, MemberState.Alive, _startedAt, _startedAt, now);
@@ -169,7 +169,7 @@ public sealed partial class MemberTable
     }
 
     /// <summary>The records to gossip to another node: the healthy members, all of which have responded to this node directly.</summary>
-    public IReadOnlyList<MemberRecord> ToTell(NodeId? asker, TimeSpan now)
+    public IReadOnlyList<MemberRecord> ToGossip(NodeId? asker, TimeSpan now)
     {
         now = Advance(now);
         var records = new List<MemberRecord>();
@@ -212,18 +212,18 @@ public sealed partial class MemberTable
         return _latest;
     }
 
-    private Admission Believe(MemberRecord record, Source source, TimeSpan now)
+    private Admission Admit(MemberRecord record, Source source, TimeSpan now)
     {
         record.Validate();
         if (record.Node == _self)
         {
-            return BelieveOfSelf(record);
+            return AdmitOwnId(record);
         }
 
         return _entries.TryGetValue(record.Node, out Entry? entry) ? Merge(entry, record, source, now) : Add(record, source, now);
     }
 
-    private Admission BelieveOfSelf(MemberRecord record)
+    private Admission AdmitOwnId(MemberRecord record)
     {
         if (record.IsSameProcess(_own) || record.Epoch < _own.Epoch)
         {
@@ -235,11 +235,11 @@ public sealed partial class MemberTable
                 AdmissionVerdict.Fenced, record.Epoch,
                 $"node {_self.Value} runs in epoch {record.Epoch} at {record.Address}, this process is of epoch {_own.Epoch}")
             : Rival(record, _own);
-        BeFenced(record, admission.Reason);
+        FenceSelf(record, admission.Reason);
         return admission;
     }
 
-    private void BeFenced(MemberRecord rival, string reason)
+    private void FenceSelf(MemberRecord rival, string reason)
     {
         if (FencedBecause is null)
         {
@@ -258,7 +258,7 @@ public sealed partial class MemberTable
 
         if (record.Epoch == known.Epoch && !record.IsSameProcess(known))
         {
-            if (source != Source.Answer || entry.LastHeard is not null)
+            if (source != Source.Answer || entry.LastSeen is not null)
             {
                 return Refuse(entry, record, Rival(record, known), source);
             }
@@ -285,9 +285,9 @@ public sealed partial class MemberTable
         bool moved = entry.Record.Address != record.Address || entry.Record.DiscoveryAddress != record.DiscoveryAddress;
         entry.Record = record;
         entry.KnownSince = now;
-        entry.FirstHeard = null;
-        entry.LastHeard = null;
-        entry.Told = MemberState.Unheard;
+        entry.FirstSeen = null;
+        entry.LastSeen = null;
+        entry.ReportedState = MemberState.Unheard;
         entry.ReportedRival = null;
         Emit(moved ? MemberEventKind.AddressChanged : MemberEventKind.Restarted, record);
     }
@@ -297,7 +297,7 @@ public sealed partial class MemberTable
         if (_fences.TryGetValue(record.Node, out Fence? fence) && record.Epoch < fence.Epoch)
         {
             Admission stale = Stale(record, fence.Epoch);
-            if (source != Source.Hearsay && (fence.ReportedRival is null || !fence.ReportedRival.IsSameProcess(record)))
+            if (source != Source.Gossip && (fence.ReportedRival is null || !fence.ReportedRival.IsSameProcess(record)))
             {
                 fence.ReportedRival = record;
                 Emit(MemberEventKind.Fenced, record, stale.Reason);
@@ -332,12 +332,12 @@ public sealed partial class MemberTable
             }
         }
 
-        if (source == Source.Hearsay || silent is null)
+        if (source == Source.Gossip || silent is null)
         {
             return false;
         }
 
-        Judge(silent, now); // It may have failed since the last tick; observers must see that first.
+        ReportStateChange(silent, now); // It may have failed since the last tick; observers must see that first.
         Remove(silent);
         return true;
     }
@@ -358,7 +358,7 @@ public sealed partial class MemberTable
     private Admission Refuse(Entry entry, MemberRecord record, Admission refusal, Source source)
     {
         // Gossip is often just outdated. Only a process that claims the member's identity is worth reporting.
-        bool matters = source != Source.Hearsay || refusal.Verdict == AdmissionVerdict.Conflict;
+        bool matters = source != Source.Gossip || refusal.Verdict == AdmissionVerdict.Conflict;
         if (matters && (entry.ReportedRival is null || !entry.ReportedRival.IsSameProcess(record)))
         {
             entry.ReportedRival = record;
@@ -368,15 +368,15 @@ public sealed partial class MemberTable
         return refusal;
     }
 
-    private void Judge(Entry entry, TimeSpan now)
+    private void ReportStateChange(Entry entry, TimeSpan now)
     {
         MemberState state = StateOf(entry, now);
-        if (state == entry.Told)
+        if (state == entry.ReportedState)
         {
             return;
         }
 
-        entry.Told = state;
+        entry.ReportedState = state;
         Invariant.Check(state != MemberState.Unheard, "a member that has responded stays confirmed for that epoch");
         Emit(
             state switch
@@ -390,7 +390,7 @@ public sealed partial class MemberTable
 
     private MemberState StateOf(Entry entry, TimeSpan now)
     {
-        if (entry.LastHeard is not { } lastSeen)
+        if (entry.LastSeen is not { } lastSeen)
         {
             return MemberState.Unheard;
         }

@@ -20,7 +20,7 @@ internal static class FilterJson
     {
         if (filter.ValueKind != JsonValueKind.Object)
         {
-            return new ElementFilter(kind) { Ids = [.. MemberReading.Several(filter).Select(id => ReadId(id, name))] };
+            return new ElementFilter(kind) { Ids = [.. MemberReading.OneOrMany(filter).Select(id => ReadId(id, name))] };
         }
 
         var members = new JsonMembers(filter, $"'{name}'");

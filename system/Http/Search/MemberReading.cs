@@ -8,15 +8,15 @@ namespace SimGraph.Http.Search;
 internal static class MemberReading
 {
     /// <summary>Returns the elements of an array, or a single value as a sequence of one; empty if the member is missing.</summary>
-    public static IEnumerable<JsonElement> Several(this JsonMembers members, string name) =>
-        members.Find(name) is { } value ? Several(value) : [];
+    public static IEnumerable<JsonElement> OneOrMany(this JsonMembers members, string name) =>
+        members.Find(name) is { } value ? OneOrMany(value) : [];
 
     /// <summary>Returns the elements of an array, or a single value as a sequence of one.</summary>
-    public static IEnumerable<JsonElement> Several(JsonElement value) =>
+    public static IEnumerable<JsonElement> OneOrMany(JsonElement value) =>
         value.ValueKind == JsonValueKind.Array ? value.EnumerateArray() : [value];
 
     /// <summary>Reads a boolean; false if the member is missing.</summary>
-    public static bool Truth(this JsonMembers members, string name, string owner) => members.Find(name) switch
+    public static bool Flag(this JsonMembers members, string name, string owner) => members.Find(name) switch
     {
         null => false,
         { ValueKind: JsonValueKind.True or JsonValueKind.False } truth => truth.GetBoolean(),

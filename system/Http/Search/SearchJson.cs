@@ -29,16 +29,16 @@ internal static class SearchJson
         };
         var search = new GraphSearch(start)
         {
-            Steps = [.. members.Several("follow").Select(ReadStep)],
+            Steps = [.. members.OneOrMany("follow").Select(ReadStep)],
             Paths = members.Word(
                 "paths", Query, ("", PathSelection.None), ("shortest", PathSelection.Shortest), ("all", PathSelection.All)),
             Grouping = ReadGrouping(members),
-            Sort = [.. members.Several("sort").Select(ReadSortKey)],
+            Sort = [.. members.OneOrMany("sort").Select(ReadSortKey)],
             Nearest = members.Find("nearest") is { } nearest ? ReadTarget(nearest) : null,
             Algorithm = members.Find("algorithm") is { } algorithm ? AlgorithmJson.Read(algorithm) : null,
             Limit = members.Number("limit"),
         };
-        bool isExplained = members.Truth("explain", Query);
+        bool isExplained = members.Flag("explain", Query);
         members.Finish();
         search.Validate();
         return new SearchRequest(search, isExplained);
@@ -73,7 +73,7 @@ internal static class SearchJson
                 "distance", Nearest, ("cosine", VectorDistance.Cosine), ("euclidean", VectorDistance.Euclidean),
                 ("dot-product", VectorDistance.DotProduct)))
         {
-            IsApproximate = members.Truth("approximate", Nearest),
+            IsApproximate = members.Flag("approximate", Nearest),
         };
         members.Finish();
         return target;
@@ -81,9 +81,9 @@ internal static class SearchJson
 
     private static SearchGrouping? ReadGrouping(JsonMembers members)
     {
-        ImmutableArray<string> by = [.. members.Several("by").Select(static key => ReadKey(key, "by"))];
-        ImmutableArray<string> sums = [.. members.Several("sum").Select(static key => ReadKey(key, "sum"))];
-        return members.Truth("count", Query) || !by.IsEmpty || !sums.IsEmpty ? new SearchGrouping(by, sums) : null;
+        ImmutableArray<string> by = [.. members.OneOrMany("by").Select(static key => ReadKey(key, "by"))];
+        ImmutableArray<string> sums = [.. members.OneOrMany("sum").Select(static key => ReadKey(key, "sum"))];
+        return members.Flag("count", Query) || !by.IsEmpty || !sums.IsEmpty ? new SearchGrouping(by, sums) : null;
     }
 
     private static SortKey ReadSortKey(JsonElement key)

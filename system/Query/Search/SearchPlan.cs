@@ -5,7 +5,7 @@ namespace SimGraph.Query;
 /// <summary>Lists the plan steps that follow the selection of a search's start elements.</summary>
 internal static class SearchPlan
 {
-    public static IEnumerable<PlanStep> Behind(GraphSearch search, PlanStep start)
+    public static IEnumerable<PlanStep> StepsAfter(GraphSearch search, PlanStep start)
     {
         ImmutableArray<string> conditions = [.. Remaining(search.Start, start)];
         if (!conditions.IsEmpty)

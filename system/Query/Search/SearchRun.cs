@@ -67,7 +67,7 @@ internal sealed class SearchRun(
         }
 
         PlanStep start = (await ChooseStartAsync()).Plan;
-        return [start, .. SearchPlan.Behind(search, start)];
+        return [start, .. SearchPlan.StepsAfter(search, start)];
     }
 
     private async Task<StartElements> ChooseStartAsync() =>

@@ -174,12 +174,12 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
             Visit(start);
         }
 
-        while (open.TryDequeue(out Candidate next, out _) && !nearest.IsBehindAll(next))
+        while (open.TryDequeue(out Candidate next, out _) && !nearest.IsFartherThanAll(next))
         {
             cancellation.ThrowIfCancellationRequested();
             foreach (VectorEntry neighbour in next.Entry.Links[layer])
             {
-                if (neighbour.MetBy != _searches)
+                if (neighbour.VisitedBy != _searches)
                 {
                     Visit(Measure(target, neighbour));
                 }
@@ -190,8 +190,8 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
 
         void Visit(Candidate candidate)
         {
-            candidate.Entry.MetBy = _searches;
-            if (!nearest.IsBehindAll(candidate))
+            candidate.Entry.VisitedBy = _searches;
+            if (!nearest.IsFartherThanAll(candidate))
             {
                 open.Enqueue(candidate, candidate);
                 if (withWaypoints || candidate.Entry.Nodes.Count > 0)

@@ -7,7 +7,7 @@ internal sealed class NearestCandidates(int capacity)
     private readonly PriorityQueue<Candidate, Candidate> _kept = new(FarthestFirst);
 
     /// <summary>True if the set is full and every kept candidate is nearer.</summary>
-    public bool IsBehindAll(Candidate candidate) => _kept.Count == capacity && candidate.CompareTo(_kept.Peek()) > 0;
+    public bool IsFartherThanAll(Candidate candidate) => _kept.Count == capacity && candidate.CompareTo(_kept.Peek()) > 0;
 
     /// <summary>Adds a candidate, dropping the farthest if the set is full.</summary>
     public void Add(Candidate candidate)

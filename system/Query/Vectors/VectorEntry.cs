@@ -30,5 +30,5 @@ internal sealed class VectorEntry
     public SortedSet<ElementId> Nodes { get; } = [];
 
     /// <summary>The number of the last search that visited this entry.</summary>
-    public long MetBy { get; set; }
+    public long VisitedBy { get; set; }
 }

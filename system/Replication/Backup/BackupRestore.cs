@@ -43,7 +43,7 @@ public static class BackupRestore
         options.Validate();
         var folder = new BackupFolder(backupDisk, backupFolder);
         BackupManifest manifest = await folder.LoadAsync(cancellationToken);
-        ulong index = JudgeIndex(manifest, options);
+        ulong index = ResolveIndex(manifest, options);
         foreach (NodeId node in options.Members.Keys)
         {
             await RequireEmptyAsync(platform.Disk, options, node, cancellationToken);
@@ -59,7 +59,7 @@ public static class BackupRestore
         return restored!;
     }
 
-    private static ulong JudgeIndex(BackupManifest manifest, RestoreOptions options)
+    private static ulong ResolveIndex(BackupManifest manifest, RestoreOptions options)
     {
         if (options.ClusterId == manifest.ClusterId)
         {
@@ -107,7 +107,7 @@ public static class BackupRestore
                 platform, scope, reader, Below(options.State, folder), index, cancellationToken);
             var membership = new LogEntry(position.Index + 1, position.Term + 1, LogEntryKind.Membership, options.NewMembership.Encode());
             await WriteLogAsync(platform, scope, DiskPath.Join(folder, options.LogDirectory), position, membership, cancellationToken);
-            await (mark with { IsWhole = true, Position = position }).WriteAsync(platform.Disk, folder, cancellationToken);
+            await (mark with { IsComplete = true, Position = position }).WriteAsync(platform.Disk, folder, cancellationToken);
             ILogger logger = platform.Logging.CreateLogger("SimGraph.Replication.Backup");
             BackupLog.Restored(logger, manifest.ClusterId, position, folder, options.ClusterId);
             return new RestoreSummary(manifest.Summarize(), position, digest, new LogPosition(membership.Index, membership.Term));

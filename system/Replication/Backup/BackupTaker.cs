@@ -159,7 +159,7 @@ public sealed class BackupTaker
             {
                 BackupLog.SourceFailed(_logger, exception.Message);
                 manifest = await PublishAsync(archive, manifest, cancellationToken);
-                await rotation.RestAsync(cancellationToken);
+                await rotation.BackOffAsync(cancellationToken);
             }
         }
     }
@@ -173,7 +173,7 @@ public sealed class BackupTaker
         if (manifest.ClusterId != _options.ClusterId)
         {
             throw new BackupException(
-                $"'{_folder.Shown}' holds a backup of cluster '{manifest.ClusterId}', not of '{_options.ClusterId}'");
+                $"'{_folder.DisplayPath}' holds a backup of cluster '{manifest.ClusterId}', not of '{_options.ClusterId}'");
         }
 
         // A manifest that an earlier attempt failed to flush is readable, but a power loss could still revert it. Rewrite it before
@@ -273,7 +273,7 @@ public sealed class BackupTaker
 
     private async Task<BackupManifest> PublishAsync(EntryArchive archive, BackupManifest before, CancellationToken cancellationToken)
     {
-        if (!archive.HasNews || archive.IsUnconfirmed)
+        if (!archive.HasUnpublished || archive.IsUnconfirmed)
         {
             return before;
         }
@@ -293,14 +293,14 @@ public sealed class BackupTaker
         }
 
         BackupLog.SourceFailed(_logger, failure.Message);
-        await rotation.RestAsync(cancellationToken);
+        await rotation.BackOffAsync(cancellationToken);
     }
 
     private BackupGapException Gap(EntryArchive archive)
     {
         _platform.Probes.Reachable("backup.gap");
         return new BackupGapException(
-            $"the backup in '{_folder.Shown}' ends at {archive.End}, and no member's log reaches back to there: take a new one into a "
-                + "folder of its own, and continue it more often");
+            $"the backup in '{_folder.DisplayPath}' ends at {archive.End}, and no member's log reaches back to there: take a new "
+                + "one into a folder of its own, and continue it more often");
     }
 }

@@ -9,9 +9,9 @@ namespace SimGraph.Replication.Client;
 /// <param name="address">The node's address.</param>
 /// <param name="writer">Reused across the client's successive connections.</param>
 /// <param name="openedAt">When the connection was opened, on the monotonic clock.</param>
-/// <param name="ageLimit">The connection's maximum age.</param>
+/// <param name="ageTimeout">The connection's maximum age.</param>
 internal sealed class ClientConnection(
-    DialledConnection dialled, NetworkAddress address, FrameWriter writer, TimeSpan openedAt, TimeSpan ageLimit) : IClientConnection
+    DialledConnection dialled, NetworkAddress address, FrameWriter writer, TimeSpan openedAt, TimeSpan ageTimeout) : IClientConnection
 {
     private readonly TimeSpan _openedAt = openedAt;
     private TimeSpan _usedAt = openedAt;
@@ -34,7 +34,7 @@ internal sealed class ClientConnection(
             ? ClientResponse.Decode(payload.Span)
             : throw new ProtocolException($"{address} sent a frame of kind {(byte)kind} instead of a response");
 
-    public bool IsDue(TimeSpan now, TimeSpan idleLimit) => now - _openedAt > ageLimit || now - _usedAt > idleLimit;
+    public bool IsDue(TimeSpan now, TimeSpan idleTimeout) => now - _openedAt > ageTimeout || now - _usedAt > idleTimeout;
 
     public void Touch(TimeSpan now) => _usedAt = now;
 

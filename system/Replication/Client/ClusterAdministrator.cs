@@ -35,7 +35,8 @@ public sealed class ClusterAdministrator
     /// Returns the membership as of some moment during the call, at which it was committed and no change was in progress.
     /// </summary>
     /// <exception cref="TimeoutException">No leader with a quorum responded in time.</exception>
-    public Task<ClusterDescription> DescribeAsync(CancellationToken cancellationToken) => RequestAsync(Begin(), Describing, cancellationToken);
+    public Task<ClusterDescription> DescribeAsync(CancellationToken cancellationToken) =>
+        RequestAsync(Begin(), Describing, cancellationToken);
 
     /// <summary>Adds a node that receives the log but does not vote. Returns when the change is committed.</summary>
     /// <param name="node">An id that no node of this cluster has ever had.</param>
@@ -52,7 +53,8 @@ public sealed class ClusterAdministrator
     /// <exception cref="RequestRefusedException">The node is not a member.</exception>
     /// <exception cref="TimeoutException">The change did not complete in time, but may still take effect.</exception>
     public Task<ClusterDescription> MoveAsync(NodeId node, NetworkAddress address, CancellationToken cancellationToken) =>
-        RequestAsync(Begin(), new AdministrationRequest(AdministrationKind.Move, node.Value, Address: address.ToString()), cancellationToken);
+        RequestAsync(
+            Begin(), new AdministrationRequest(AdministrationKind.Move, node.Value, Address: address.ToString()), cancellationToken);
 
     /// <summary>Makes a learner a voter as soon as it has caught up. Returns when the change is committed.</summary>
     /// <exception cref="RequestRefusedException">The node is not a member.</exception>

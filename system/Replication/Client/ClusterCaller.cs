@@ -237,7 +237,7 @@ internal sealed class ClusterCaller
             return hint;
         }
 
-        await _members.LookAsync(cancellationToken);
+        await _members.RefreshAsync(cancellationToken);
         return _members.Next();
     }
 

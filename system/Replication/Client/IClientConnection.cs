@@ -9,7 +9,7 @@ internal interface IClientConnection
     NetworkAddress Address { get; }
 
     /// <summary>Whether the connection should be replaced before the next request.</summary>
-    bool IsDue(TimeSpan now, TimeSpan idleLimit);
+    bool IsDue(TimeSpan now, TimeSpan idleTimeout);
 
     /// <summary>Records that the connection was used.</summary>
     void Touch(TimeSpan now);

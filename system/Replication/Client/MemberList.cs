@@ -27,7 +27,7 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
 
     /// <summary>Queries discovery for the members, if a refresh is due.</summary>
     /// <exception cref="NetworkException">No member is known, and no seed answers.</exception>
-    public async Task LookAsync(CancellationToken cancellationToken)
+    public async Task RefreshAsync(CancellationToken cancellationToken)
     {
         if (options.Seeds is not { } seeds || (Count > 0 && _failedAttempts < Count))
         {

@@ -14,7 +14,7 @@ internal sealed class OperationTurns
 #pragma warning restore CA1001
 {
     private readonly TimeProvider _clock;
-    private readonly TimeSpan _limit;
+    private readonly TimeSpan _timeout;
     private readonly int _operationsMax;
     private readonly string _owner;
     private readonly AsyncLock _turn = new();
@@ -22,13 +22,13 @@ internal sealed class OperationTurns
     private int _operations;
 
     /// <param name="clock">Measures the wait for a turn.</param>
-    /// <param name="limit">Longest wait for a turn.</param>
+    /// <param name="timeout">Longest wait for a turn.</param>
     /// <param name="operationsMax">Maximum concurrent operations, including the running one; more are refused.</param>
     /// <param name="owner">Name of the client's type, for <see cref="ObjectDisposedException"/>.</param>
-    public OperationTurns(TimeProvider clock, TimeSpan limit, int operationsMax, string owner)
+    public OperationTurns(TimeProvider clock, TimeSpan timeout, int operationsMax, string owner)
     {
         _clock = clock;
-        _limit = limit;
+        _timeout = timeout;
         _operationsMax = operationsMax;
         _owner = owner;
     }
@@ -83,14 +83,14 @@ internal sealed class OperationTurns
 
     private async Task<AsyncLock.Holder> WaitAsync(CancellationToken token)
     {
-        using var deadline = Deadline.After(_clock, _limit, token);
+        using var deadline = Deadline.After(_clock, _timeout, token);
         try
         {
             return await _turn.EnterAsync(deadline.Token);
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            throw new TimeoutException($"earlier operations of this client took all of {_limit.TotalSeconds:0.###} s");
+            throw new TimeoutException($"earlier operations of this client took all of {_timeout.TotalSeconds:0.###} s");
         }
     }
 }

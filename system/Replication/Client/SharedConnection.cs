@@ -14,7 +14,7 @@ namespace SimGraph.Replication.Client;
 
 /// <summary>A connection with concurrent requests, at most one for each client. Thread-safe.</summary>
 internal sealed class SharedConnection(
-    IPlatform platform, ClientOptions options, NetworkAddress address, TimeSpan openedAt, TimeSpan ageLimit)
+    IPlatform platform, ClientOptions options, NetworkAddress address, TimeSpan openedAt, TimeSpan ageTimeout)
     : IClientConnection, ILentConnection
 {
     private const int OutboxBytesMax = 1024 * SharedConnections.CommandBytesMax;
@@ -37,8 +37,8 @@ internal sealed class SharedConnection(
     /// <summary>True once the connection has failed, or a client has closed it.</summary>
     public bool IsRetired => _isRetired;
 
-    public bool IsDue(TimeSpan now, TimeSpan idleLimit) =>
-        _isRetired || now - _openedAt > ageLimit || now.Ticks - Volatile.Read(ref _usedAtTicks) > idleLimit.Ticks;
+    public bool IsDue(TimeSpan now, TimeSpan idleTimeout) =>
+        _isRetired || now - _openedAt > ageTimeout || now.Ticks - Volatile.Read(ref _usedAtTicks) > idleTimeout.Ticks;
 
     public void Touch(TimeSpan now) => Volatile.Write(ref _usedAtTicks, now.Ticks);
 

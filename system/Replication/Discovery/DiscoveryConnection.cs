@@ -28,9 +28,9 @@ internal sealed class DiscoveryConnection : IAsyncDisposable
     /// <exception cref="NetworkException">No connection.</exception>
     /// <exception cref="TimeoutException">Connecting timed out.</exception>
     public static async Task<DiscoveryConnection> DialAsync(
-        IPlatform platform, NetworkAddress address, TimeSpan limit, CancellationToken cancellationToken)
+        IPlatform platform, NetworkAddress address, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using var deadline = Deadline.After(platform.Clock, limit, cancellationToken);
+        using var deadline = Deadline.After(platform.Clock, timeout, cancellationToken);
         try
         {
             IConnection connection = await platform.Network.ConnectAsync(address, deadline.Token);
@@ -38,7 +38,7 @@ internal sealed class DiscoveryConnection : IAsyncDisposable
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            throw new TimeoutException($"no connection to {address} within {limit.TotalSeconds:0.###} s");
+            throw new TimeoutException($"no connection to {address} within {timeout.TotalSeconds:0.###} s");
         }
     }
 
@@ -49,9 +49,9 @@ internal sealed class DiscoveryConnection : IAsyncDisposable
     /// <exception cref="ProtocolException">The other side does not speak this protocol.</exception>
     /// <exception cref="DiscoveryRefusedException">The other side refused the request.</exception>
     public async Task<(DiscoveryAnswer Answer, TimeSpan AskedAt)> AskAsync(
-        DiscoveryRequest request, TimeSpan limit, CancellationToken cancellationToken)
+        DiscoveryRequest request, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using var deadline = Deadline.After(_clock, limit, cancellationToken);
+        using var deadline = Deadline.After(_clock, timeout, cancellationToken);
         try
         {
             TimeSpan askedAt = _clock.Elapsed();
@@ -69,7 +69,7 @@ internal sealed class DiscoveryConnection : IAsyncDisposable
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            throw new TimeoutException($"{_address} did not answer within {limit.TotalSeconds:0.###} s");
+            throw new TimeoutException($"{_address} did not answer within {timeout.TotalSeconds:0.###} s");
         }
     }
 

@@ -54,7 +54,7 @@ public sealed record DiscoveryOptions
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Timeout of a heartbeat, after which its connection is replaced.</summary>
-    internal TimeSpan ProbeLimit => Min(Table.HeartbeatInterval * 2, ExchangeLimit);
+    internal TimeSpan ProbeTimeout => Min(Table.HeartbeatInterval * 2, ExchangeLimit);
 
     /// <summary>Throws if the options are invalid.</summary>
     /// <exception cref="ArgumentException">The message names the invalid option.</exception>

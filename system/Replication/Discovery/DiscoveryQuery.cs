@@ -7,8 +7,8 @@ namespace SimGraph.Replication.Discovery;
 /// <summary>Lets client libraries and tools query the members of a cluster without joining it.</summary>
 public static class DiscoveryQuery
 {
-    private static readonly TimeSpan DialLimit = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan ExchangeLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan DialTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ExchangeTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// Queries the seeds in order until one answers. Returns that seed and the members that it considers healthy, sorted by id. Pass their
@@ -35,9 +35,9 @@ public static class DiscoveryQuery
             try
             {
                 await using DiscoveryConnection connection = await DiscoveryConnection.DialAsync(
-                    platform, seed, DialLimit, cancellationToken);
+                    platform, seed, DialTimeout, cancellationToken);
                 var request = new DiscoveryRequest(DiscoveryRequest.CurrentVersion, clusterId, To: 0, WantsList: true, Announced: null);
-                (DiscoveryAnswer answer, _) = await connection.AskAsync(request, ExchangeLimit, cancellationToken);
+                (DiscoveryAnswer answer, _) = await connection.AskAsync(request, ExchangeTimeout, cancellationToken);
                 return [.. answer.Others.Append(answer.Own!).OrderBy(static record => record.Node)];
             }
             catch (Exception exception) when (DiscoveryFailure.IsExpected(exception))

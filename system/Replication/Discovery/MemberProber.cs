@@ -116,7 +116,7 @@ internal sealed class MemberProber(IPlatform platform, DiscoveryOptions options,
     private async Task AskAsync(DiscoveryConnection connection, NodeId node, bool wantsList, CancellationToken cancellationToken)
     {
         var request = new DiscoveryRequest(DiscoveryRequest.CurrentVersion, options.ClusterId, node.Value, wantsList, table.Own);
-        (DiscoveryAnswer answer, TimeSpan askedAt) = await connection.AskAsync(request, options.ProbeLimit, cancellationToken);
+        (DiscoveryAnswer answer, TimeSpan askedAt) = await connection.AskAsync(request, options.ProbeTimeout, cancellationToken);
         table.Take(answer, askedAt);
     }
 }

@@ -76,8 +76,8 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
         lock (_gate)
         {
             TimeSpan now = clock.Elapsed();
-            Admission admission = request.Announced is { } announced ? table.HearAnnouncement(announced, now) : default;
-            IReadOnlyList<MemberRecord> others = request.WantsList ? table.ToTell(request.Announced?.Node, now) : [];
+            Admission admission = request.Announced is { } announced ? table.ReceiveAnnouncement(announced, now) : default;
+            IReadOnlyList<MemberRecord> others = request.WantsList ? table.ToGossip(request.Announced?.Node, now) : [];
             answer = new DiscoveryAnswer(
                 DiscoveryRequest.CurrentVersion, (DiscoveryVerdict)admission.Verdict, admission.KnownEpoch,
                 admission.Reason ?? string.Empty, table.Own, others);
@@ -94,14 +94,14 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
         lock (_gate)
         {
             TimeSpan now = clock.Elapsed();
-            table.HearRefusal(new Admission((AdmissionVerdict)answer.Verdict, answer.KnownEpoch, answer.Reason));
+            table.ReceiveRefusal(new Admission((AdmissionVerdict)answer.Verdict, answer.KnownEpoch, answer.Reason));
 
             // Gossip from a refused member is ignored.
-            if (table.HearAnswer(answer.Own!, askedAt, now).IsWelcome)
+            if (table.ReceiveAnswer(answer.Own!, askedAt, now).IsWelcome)
             {
                 foreach (MemberRecord other in answer.Others)
                 {
-                    table.HearHearsay(other, now);
+                    table.ReceiveGossip(other, now);
                 }
             }
 

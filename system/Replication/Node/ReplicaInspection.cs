@@ -9,11 +9,11 @@ internal abstract class ReplicaInspection
     /// <summary>Called on the event loop, between two turns; must not block.</summary>
     /// <param name="core">Provides the log.</param>
     /// <param name="applied">The progress of the state machine.</param>
-    /// <returns>True if nothing more is needed; else <see cref="LookAtState"/> is called next.</returns>
-    public virtual bool LookAtLog(ConsensusCore core, in AppliedState applied) => false;
+    /// <returns>True if nothing more is needed; else <see cref="InspectState"/> is called next.</returns>
+    public virtual bool InspectLog(ConsensusCore core, in AppliedState applied) => false;
 
     /// <summary>Called between applying two entries; must not block.</summary>
-    public virtual void LookAtState(ReplicatedStateMachine machine)
+    public virtual void InspectState(ReplicatedStateMachine machine)
     {
     }
 

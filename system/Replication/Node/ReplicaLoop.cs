@@ -167,7 +167,7 @@ internal sealed class ReplicaLoop
 
     private void Inspect(ReplicaInspection inspection)
     {
-        if (!inspection.LookAtLog(_core, _state.Applied))
+        if (!inspection.InspectLog(_core, _state.Applied))
         {
             _state.Add(new StateWork(null, inspection));
         }

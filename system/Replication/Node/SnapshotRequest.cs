@@ -10,7 +10,7 @@ namespace SimGraph.Replication.Node;
 /// <param name="message">The consensus core's InstallSnapshot message.</param>
 internal sealed class SnapshotRequest(PeerSender sender, ConsensusMessage message) : ReplicaInspection
 {
-    public override void LookAtState(ReplicatedStateMachine machine)
+    public override void InspectState(ReplicatedStateMachine machine)
     {
         FrozenState state = machine.Freeze();
         Invariant.Check(state.Position.Index >= message.Snapshot.Index, "the log is cut only where the applied state covers it");

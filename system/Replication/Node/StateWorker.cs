@@ -194,7 +194,7 @@ internal sealed class StateWorker
                 }
                 else
                 {
-                    work.Inspection!.LookAtState(_machine);
+                    work.Inspection!.InspectState(_machine);
                 }
             }
         }

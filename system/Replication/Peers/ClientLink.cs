@@ -144,15 +144,15 @@ internal sealed class ClientLink : ILentConnection
     public void EndWrite() => Volatile.Write(ref _writeStarted, 0);
 
     /// <summary>Aborts the connection if a write, or closing after retirement, exceeds its timeout.</summary>
-    public void AbortIfStalled(TimeSpan writeLimit, TimeSpan renewalLimit)
+    public void AbortIfStalled(TimeSpan writeTimeout, TimeSpan renewalTimeout)
     {
-        if (IsOlder(Volatile.Read(ref _writeStarted), writeLimit) || IsOlder(Volatile.Read(ref _retiredAt), renewalLimit))
+        if (IsOlder(Volatile.Read(ref _writeStarted), writeTimeout) || IsOlder(Volatile.Read(ref _retiredAt), renewalTimeout))
         {
             _connection.Abort();
         }
     }
 
-    private bool IsOlder(long since, TimeSpan limit) => since != 0 && _clock.GetElapsedTime(since) > limit;
+    private bool IsOlder(long since, TimeSpan timeout) => since != 0 && _clock.GetElapsedTime(since) > timeout;
 
     // A leaked slot would only show once all have leaked and the connection is no longer read.
     private void CheckSlots() =>

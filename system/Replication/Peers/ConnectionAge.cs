@@ -8,5 +8,5 @@ internal static class ConnectionAge
     private const double Shortest = 0.75;
 
     /// <summary>A random age between three quarters of the limit and the limit.</summary>
-    public static TimeSpan Draw(TimeSpan limit, Random random) => limit * (Shortest + ((1 - Shortest) * random.NextDouble()));
+    public static TimeSpan Draw(TimeSpan timeout, Random random) => timeout * (Shortest + ((1 - Shortest) * random.NextDouble()));
 }

@@ -5,7 +5,7 @@ using SimGraph.Runtime.Network;
 namespace SimGraph.Replication.Peers;
 
 /// <summary>One accepted connection, as its registry sees it.</summary>
-internal sealed class InboundConnection(IConnection connection, long number, TimeProvider clock, TimeSpan ageLimit)
+internal sealed class InboundConnection(IConnection connection, long number, TimeProvider clock, TimeSpan ageTimeout)
 {
     private readonly long _accepted = clock.GetTimestamp();
     private long _lastActivity = clock.GetTimestamp();
@@ -50,7 +50,7 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
             }
 
             // A client that is fetching a state would have to restart, so its connection may exceed the age limit.
-            return (isIdle || age > ageLimit) && !HoldsState && client.TryRetire();
+            return (isIdle || age > ageTimeout) && !HoldsState && client.TryRetire();
         }
 
         if (isIdle || age > options.ConnectionAgeLimit + options.ConnectionRenewalLimit)

@@ -8,7 +8,7 @@ using SimGraph.Runtime.Probes;
 namespace SimGraph.Replication.Peers;
 
 /// <summary>All accepted connections, and the bounds on them. Thread-safe.</summary>
-internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int clientsMax, TimeSpan ageLimit, Random ages)
+internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int clientsMax, TimeSpan ageTimeout, Random ages)
 {
     private readonly object _gate = new();
 
@@ -37,7 +37,7 @@ internal sealed class InboundRegistry(TimeProvider clock, int pendingMax, int cl
             }
 
             _pending++;
-            var admitted = new InboundConnection(connection, ++_accepted, clock, ConnectionAge.Draw(ageLimit, ages));
+            var admitted = new InboundConnection(connection, ++_accepted, clock, ConnectionAge.Draw(ageTimeout, ages));
             _all.Add(admitted.Number, admitted);
             return admitted;
         }

@@ -120,7 +120,7 @@ internal sealed class InboundServer
     /// <summary>
     /// Closes the port, lets clients read their last responses within the timeout, and resets the remaining connections. Idempotent.
     /// </summary>
-    public async Task CloseAsync(TimeSpan drainLimit)
+    public async Task CloseAsync(TimeSpan drainTimeout)
     {
         _registry.Close();
         await _listener.DisposeAsync();
@@ -136,7 +136,7 @@ internal sealed class InboundServer
             }
         }
 
-        await _registry.ClientsGone.WaitAsync(_platform.Clock, drainLimit);
+        await _registry.ClientsGone.WaitAsync(_platform.Clock, drainTimeout);
         foreach (InboundConnection connection in _registry.ToArray())
         {
             connection.Connection.Abort();

@@ -10,7 +10,7 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Replication.Peers;
 
 /// <summary>Holds one incomplete snapshot. Thread-safe.</summary>
-internal sealed class PartialSnapshot(TimeProvider clock, TimeSpan keepLimit)
+internal sealed class PartialSnapshot(TimeProvider clock, TimeSpan keepTimeout)
 {
     private readonly object _gate = new();
     private NodeId _peer;
@@ -29,7 +29,7 @@ internal sealed class PartialSnapshot(TimeProvider clock, TimeSpan keepLimit)
             if (!_closed)
             {
                 (_peer, _transfer, _staged) = (peer, transfer, staged);
-                _until = clock.Elapsed() + keepLimit;
+                _until = clock.Elapsed() + keepTimeout;
             }
         }
 

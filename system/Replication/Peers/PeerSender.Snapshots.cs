@@ -106,7 +106,7 @@ internal sealed partial class PeerSender
             }
 
             _platform.Probes.Reachable("repl.snapshot-begun-anew");
-            transfer.BeginAnew(NextTransferId());
+            transfer.Restart(NextTransferId());
         }
     }
 

@@ -13,11 +13,11 @@ namespace SimGraph.Replication.Peers;
 /// <param name="dialled">A connection that has completed its handshake.</param>
 /// <param name="clock">Measures stalls and age.</param>
 /// <param name="outbox">Woken when the session's state changes.</param>
-/// <param name="ageLimit">The connection's maximum age.</param>
+/// <param name="ageTimeout">The connection's maximum age.</param>
 /// <param name="pingInterval">Time between two pings.</param>
 /// <param name="ended">Cancels the session's writes.</param>
 internal sealed class PeerSession(
-    DialledConnection dialled, TimeProvider clock, Outbox outbox, TimeSpan ageLimit, TimeSpan pingInterval, CancellationToken ended)
+    DialledConnection dialled, TimeProvider clock, Outbox outbox, TimeSpan ageTimeout, TimeSpan pingInterval, CancellationToken ended)
     : ILentConnection
 {
     private long _writeStarted;
@@ -112,9 +112,9 @@ internal sealed class PeerSession(
     }
 
     /// <summary>Retires the connection if it is too old, or has been idle for too long.</summary>
-    public void RetireIfDue(TimeSpan idleLimit)
+    public void RetireIfDue(TimeSpan idleTimeout)
     {
-        if (!_retired && (clock.GetElapsedTime(_opened) > ageLimit || clock.GetElapsedTime(Volatile.Read(ref _lastWrite)) > idleLimit))
+        if (!_retired && (clock.GetElapsedTime(_opened) > ageTimeout || clock.GetElapsedTime(Volatile.Read(ref _lastWrite)) > idleTimeout))
         {
             _retired = true;
             outbox.Wake();
@@ -124,18 +124,18 @@ internal sealed class PeerSession(
     /// <summary>
     /// Completes the writes and waits until the other side has read them and closed; false when that takes longer than the limit.
     /// </summary>
-    public async Task<bool> FinishAsync(TimeSpan limit)
+    public async Task<bool> FinishAsync(TimeSpan timeout)
     {
         CheckBetweenFrames();
         Connection.CompleteWrites();
-        return await _ended.WaitAsync(clock, limit) && !_stalled;
+        return await _ended.WaitAsync(clock, timeout) && !_stalled;
     }
 
     /// <summary>Aborts if a write or a pong takes longer than the limit.</summary>
-    public void AbortIfStalled(TimeSpan limit)
+    public void AbortIfStalled(TimeSpan timeout)
     {
-        if (IsOlder(Volatile.Read(ref _writeStarted), limit) || IsOlder(Volatile.Read(ref _pingSent), limit)
-            || IsOlder(Volatile.Read(ref _resumeAsked), limit))
+        if (IsOlder(Volatile.Read(ref _writeStarted), timeout) || IsOlder(Volatile.Read(ref _pingSent), timeout)
+            || IsOlder(Volatile.Read(ref _resumeAsked), timeout))
         {
             _stalled = true;
             Break();
@@ -186,5 +186,5 @@ internal sealed class PeerSession(
     // Zero means "none", so timestamps are shifted by one.
     private long Now() => clock.GetTimestamp() + 1;
 
-    private bool IsOlder(long since, TimeSpan limit) => since != 0 && clock.GetElapsedTime(since) > limit;
+    private bool IsOlder(long since, TimeSpan timeout) => since != 0 && clock.GetElapsedTime(since) > timeout;
 }

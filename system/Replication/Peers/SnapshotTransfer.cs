@@ -56,7 +56,7 @@ internal sealed class SnapshotTransfer(ConsensusMessage message, FrozenState sta
     }
 
     /// <summary>Restarts the transfer under a new id, which invalidates the data received so far.</summary>
-    public void BeginAnew(ulong id)
+    public void Restart(ulong id)
     {
         Id = id;
         _marks.Clear();

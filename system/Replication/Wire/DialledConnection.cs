@@ -58,16 +58,16 @@ internal sealed record DialledConnection(IConnection Connection, FrameReader Rea
     }
 
     private static async Task<IConnection> ConnectAsync(
-        IPlatform platform, NetworkAddress address, TimeSpan limit, CancellationToken cancellationToken)
+        IPlatform platform, NetworkAddress address, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using var deadline = Deadline.After(platform.Clock, limit, cancellationToken);
+        using var deadline = Deadline.After(platform.Clock, timeout, cancellationToken);
         try
         {
             return await platform.Network.ConnectAsync(address, deadline.Token);
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            throw new TimeoutException($"no connection to {address} within {limit.TotalSeconds:0.###} s");
+            throw new TimeoutException($"no connection to {address} within {timeout.TotalSeconds:0.###} s");
         }
     }
 

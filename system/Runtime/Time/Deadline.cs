@@ -14,11 +14,11 @@ public sealed class Deadline : IDisposable
     private readonly TokenSubscription _subscription;
     private readonly ITimer _timer;
 
-    private Deadline(TimeProvider clock, TimeSpan limit, CancellationToken outer)
+    private Deadline(TimeProvider clock, TimeSpan timeout, CancellationToken outer)
     {
         _outer = outer;
         _timer = clock.CreateTimer(
-            static state => ((CancellationTokenSource)state!).Cancel(), _source, limit, Timeout.InfiniteTimeSpan);
+            static state => ((CancellationTokenSource)state!).Cancel(), _source, timeout, Timeout.InfiniteTimeSpan);
         _subscription = outer.Subscribe(static state => ((CancellationTokenSource)state!).Cancel(), _source);
     }
 

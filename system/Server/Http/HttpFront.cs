@@ -25,10 +25,10 @@ internal sealed class HttpFront : IAsyncDisposable
 {
     // The service ends every request before the port closes, so open connections are idle or still receiving a request. A client gets this
     // long to read the last bytes of its response.
-    private static readonly TimeSpan CloseLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
 
     // Bounded because shutdown waits for startup to finish.
-    private static readonly TimeSpan ResolveLimit = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ResolveTimeout = TimeSpan.FromSeconds(5);
     private readonly WebApplication _application;
 
     private HttpFront(WebApplication application) => _application = application;
@@ -47,7 +47,7 @@ internal sealed class HttpFront : IAsyncDisposable
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Services.AddSingleton(logging);
         builder.Services.AddSingleton<IHostLifetime, SilentLifetime>();
-        builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = CloseLimit);
+        builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = CloseTimeout);
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration().ConfigureKestrel(options =>
         {
             options.AddServerHeader = false;
@@ -78,7 +78,7 @@ internal sealed class HttpFront : IAsyncDisposable
 
     private static async Task<IPAddress> ResolveAsync(string host)
     {
-        using var deadline = Deadline.After(TimeProvider.System, ResolveLimit, CancellationToken.None);
+        using var deadline = Deadline.After(TimeProvider.System, ResolveTimeout, CancellationToken.None);
         try
         {
             return await SocketNetwork.ResolveAsync(host, deadline.Token);
@@ -86,7 +86,7 @@ internal sealed class HttpFront : IAsyncDisposable
         catch (OperationCanceledException) when (deadline.Expired)
         {
             throw new TimeoutException(
-                $"--http: the name '{host}' does not resolve within {ResolveLimit.TotalSeconds:0} s; give an IP address, or * for all");
+                $"--http: the name '{host}' does not resolve within {ResolveTimeout.TotalSeconds:0} s; give an IP address, or * for all");
         }
     }
 

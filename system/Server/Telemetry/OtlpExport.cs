@@ -12,7 +12,7 @@ namespace SimGraph.Server.Telemetry;
 /// <summary>Sends metrics and traces to a collector, from background threads with bounded queues.</summary>
 internal sealed class OtlpExport : IAsyncDisposable
 {
-    private static readonly TimeSpan FlushLimit = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(2);
     private readonly List<IDisposable> _providers = [];
     private readonly OtlpFailureListener _failures;
     private readonly ILogger _logger;
@@ -49,7 +49,7 @@ internal sealed class OtlpExport : IAsyncDisposable
         try
         {
             // A provider blocks its thread during the last export and cannot be cancelled. Process exit ends it.
-            await Task.WhenAll(_providers.Select(static provider => Task.Run(provider.Dispose))).WaitAsync(FlushLimit);
+            await Task.WhenAll(_providers.Select(static provider => Task.Run(provider.Dispose))).WaitAsync(FlushTimeout);
         }
         catch (TimeoutException)
         {

@@ -20,7 +20,7 @@ internal sealed class AuditRetention(IPlatform platform, AuditOptions options, A
     /// <exception cref="DiskException">The disk failed; the call can be retried.</exception>
     public async Task ApplyAsync(CancellationToken cancellationToken)
     {
-        DateTimeOffset? now = _clock.Look() is { } wall && folder.LastTime is { } last ? (wall < last ? wall : last) : null;
+        DateTimeOffset? now = _clock.GetTrustedTime() is { } wall && folder.LastTime is { } last ? (wall < last ? wall : last) : null;
         AuditFile[] files = folder.List();
         long bytes = files.Sum(file => file.Bytes);
         var anchor = folder.Anchor;

@@ -14,7 +14,7 @@ internal sealed class ClockWatch(TimeProvider clock, TimeSpan settleTime, ILogge
     private TimeSpan _trustedFrom = TimeSpan.MinValue;
 
     /// <summary>Returns the wall-clock time, or null while the clock is not trusted.</summary>
-    public DateTimeOffset? Look()
+    public DateTimeOffset? GetTrustedTime()
     {
         DateTimeOffset wall = clock.GetUtcNow();
         TimeSpan monotonic = clock.Elapsed();

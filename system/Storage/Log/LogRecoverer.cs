@@ -88,7 +88,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
         _replay.BeginSegment(sequence);
         var reader = new SegmentReader(file, sequence, options.RecordBytesMax);
         SegmentScan scan = await reader.ReplayAsync(_replay, cancellationToken);
-        if (scan.HeadIsWhole && _last is { } before && !before.Scan.EndsAt(scan.Header.PreviousBytes))
+        if (scan.HeadIsIntact && _last is { } before && !before.Scan.EndsAt(scan.Header.PreviousBytes))
         {
             throw new LogCorruptException(
                 PathOf(before.Sequence), before.Scan.FileBytes,
@@ -100,7 +100,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
             await JudgeDamageAsync(reader, path, scan, isLast, cancellationToken);
         }
 
-        if (scan.HeadIsWhole)
+        if (scan.HeadIsIntact)
         {
             _last = new Segment(sequence, scan);
         }
@@ -124,7 +124,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
             throw new LogCorruptException(path, scan.GoodBytes, $"{scan.Damage}, and a later segment shows that it was durable");
         }
 
-        long later = await reader.FindBatchBehindAsync(scan.GoodBytes, cancellationToken);
+        long later = await reader.FindBatchAfterAsync(scan.GoodBytes, cancellationToken);
         if (later >= 0)
         {
             throw new LogCorruptException(

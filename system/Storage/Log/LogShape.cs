@@ -41,9 +41,9 @@ internal sealed class LogShape
 
             if (position.Index > start)
             {
-                effect = Holds(position) ? StartEffect.KeepsEntriesBehind : StartEffect.ForgetsAll;
+                effect = Holds(position) ? StartEffect.KeepsLaterEntries : StartEffect.ForgetsAll;
                 start = position.Index;
-                last = effect == StartEffect.KeepsEntriesBehind ? last : start;
+                last = effect == StartEffect.KeepsLaterEntries ? last : start;
             }
         }
 

@@ -49,7 +49,7 @@ internal sealed class RecordEncoder(WriteAheadLogOptions options)
 
         if (start != default)
         {
-            AddStart(start, StartEffect.KeepsEntriesBehind);
+            AddStart(start, StartEffect.KeepsLaterEntries);
         }
 
         SegmentFlags flags = options.PreallocatedBytes > 0 ? SegmentFlags.Preallocated : SegmentFlags.None;

@@ -36,7 +36,7 @@ internal sealed class SegmentReader
         await FillAsync(0, SegmentHeader.Bytes, cancellationToken);
         if (!SegmentHeader.TryRead(Peek(0, SegmentHeader.Bytes), out SegmentHeader header))
         {
-            return new SegmentScan(0, 0, _length, _length, default, HeadIsWhole: false, "the segment header is damaged");
+            return new SegmentScan(0, 0, _length, _length, default, HeadIsIntact: false, "the segment header is damaged");
         }
 
         CheckHeader(header);
@@ -76,7 +76,7 @@ internal sealed class SegmentReader
     /// Returns the offset of an intact record header whose batch begins after <paramref name="bad"/>, or -1 if there is none. Such a batch
     /// was written only after all earlier batches were durable.
     /// </summary>
-    public async Task<long> FindBatchBehindAsync(long bad, CancellationToken cancellationToken)
+    public async Task<long> FindBatchAfterAsync(long bad, CancellationToken cancellationToken)
     {
         for (long offset = bad + 1; offset + RecordHeader.Bytes <= _length;)
         {

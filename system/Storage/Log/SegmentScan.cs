@@ -6,10 +6,10 @@ namespace SimGraph.Storage.Log;
 /// <param name="FileBytes">Length of the file.</param>
 /// <param name="DamagedBytes">Number of bytes after the intact prefix, excluding preallocated zeros: a torn tail or corruption.</param>
 /// <param name="Header">The segment's header; meaningless unless the head is intact.</param>
-/// <param name="HeadIsWhole">False if the header or a record of the head is damaged.</param>
+/// <param name="HeadIsIntact">False if the header or a record of the head is damaged.</param>
 /// <param name="Damage">Description of the damage at <paramref name="GoodBytes"/>; null if the segment is intact.</param>
 internal sealed record SegmentScan(
-    long GoodBytes, long LastBatchStart, long FileBytes, long DamagedBytes, SegmentHeader Header, bool HeadIsWhole, string? Damage)
+    long GoodBytes, long LastBatchStart, long FileBytes, long DamagedBytes, SegmentHeader Header, bool HeadIsIntact, string? Damage)
 {
     /// <summary>
     /// True if the segment may have been sealed at this length. Truncated zeros can reappear: the flush of the truncation fails, the next

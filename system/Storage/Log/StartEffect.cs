@@ -10,7 +10,7 @@ internal enum StartEffect
     None,
 
     /// <summary>Entries up to the start are discarded.</summary>
-    KeepsEntriesBehind,
+    KeepsLaterEntries,
 
     /// <summary>All entries are discarded.</summary>
     ForgetsAll,

@@ -63,7 +63,7 @@ public sealed class LsmCursor : IAsyncDisposable
     /// <summary>Moves to the last key of the range that is not above <paramref name="key"/>.</summary>
     public async ValueTask SeekBackwardAsync(ReadOnlyMemory<byte> key, CancellationToken cancellationToken)
     {
-        if (_range.IsBehind(key.Span))
+        if (_range.IsAfter(key.Span))
         {
             await SeekBackAsync(_range.End, cancellationToken);
             return;
@@ -263,13 +263,13 @@ public sealed class LsmCursor : IAsyncDisposable
     }
 
     private bool IsInRange(LsmTable table) =>
-        !_range.IsBefore(table.Summary.LargestKey.Span) && !_range.IsBehind(table.Summary.SmallestKey.Span);
+        !_range.IsBefore(table.Summary.LargestKey.Span) && !_range.IsAfter(table.Summary.SmallestKey.Span);
 
     private LsmTable[] SliceOf(LsmTable[] tables)
     {
         int first = _range.Start is { } start ? TreeVersion.FirstReaching(tables, start.Span) : 0;
         int end = first;
-        while (end < tables.Length && !_range.IsBehind(tables[end].Summary.SmallestKey.Span))
+        while (end < tables.Length && !_range.IsAfter(tables[end].Summary.SmallestKey.Span))
         {
             end++;
         }

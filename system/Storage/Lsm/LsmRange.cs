@@ -10,13 +10,13 @@ public readonly record struct LsmRange(ReadOnlyMemory<byte>? Start, ReadOnlyMemo
     /// <summary>All keys that begin with a prefix.</summary>
     public static LsmRange Prefix(ReadOnlyMemory<byte> prefix) => new(prefix, EndOfPrefix(prefix.Span));
 
-    public bool Contains(ReadOnlySpan<byte> key) => !IsBefore(key) && !IsBehind(key);
+    public bool Contains(ReadOnlySpan<byte> key) => !IsBefore(key) && !IsAfter(key);
 
     /// <summary>True if the key lies below the range.</summary>
     internal bool IsBefore(ReadOnlySpan<byte> key) => Start is { } start && key.SequenceCompareTo(start.Span) < 0;
 
     /// <summary>True if the key lies above the range.</summary>
-    internal bool IsBehind(ReadOnlySpan<byte> key) => End is { } end && key.SequenceCompareTo(end.Span) >= 0;
+    internal bool IsAfter(ReadOnlySpan<byte> key) => End is { } end && key.SequenceCompareTo(end.Span) >= 0;
 
     // Increments the prefix's last byte that is below 255 and drops the bytes after it. The casts are needed because a null array would
     // convert to empty memory.

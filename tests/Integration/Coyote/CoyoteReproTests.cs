@@ -26,7 +26,7 @@ public sealed class CoyoteReproTests
         string other = Path.Combine(folder.Path, "other.trace");
         await File.WriteAllTextAsync(
             other, (await File.ReadAllTextAsync(trace, Token)).Replace("\nname ", "\nname no ", StringComparison.Ordinal), Token);
-        CommandRun.Of([], "repro", other).AssertIsMistake("did not replay it");
+        CommandRun.Of([], "repro", other).AssertIsUsageError("did not replay it");
     }
 
     [Theory]
@@ -43,7 +43,7 @@ public sealed class CoyoteReproTests
         lines[place] = line;
         string file = Path.Combine(folder.Path, "a.trace");
         await File.WriteAllLinesAsync(file, lines, Token);
-        CommandRun.Of([], "repro", file).AssertIsMistake(problem);
+        CommandRun.Of([], "repro", file).AssertIsUsageError(problem);
     }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -52,7 +52,7 @@ public sealed class CoyoteReproTests
     {
         string program = BuiltPrograms.Of("properties/Coyote", "SimGraph.Coyote.Tests");
         ChildResult child = await ChildProcess.RunAsync(
-            new ChildCommand("dotnet", [program, "-noColor", "-method", Tests + test], folder, RealTime.NoLimit)
+            new ChildCommand("dotnet", [program, "-noColor", "-method", Tests + test], folder, RealTime.NoTimeout)
             {
                 Environment = new Dictionary<string, string?> { [CoyoteTrace.FolderVariable] = folder },
             },

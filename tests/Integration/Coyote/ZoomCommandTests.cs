@@ -37,7 +37,7 @@ public sealed class ZoomCommandTests
     [InlineData("1 --scenario storage-lsm --machine storage --component wal", "no component of this run records its calls")]
     [InlineData("missing.simgraph --machine storage --component wal", "missing.simgraph")]
     [InlineData("missing.zoom", "missing.zoom cannot be read")]
-    public void Usage_errors_are_reported(string arguments, string problem) => Zoom($"{arguments} --no-build").AssertIsMistake(problem);
+    public void Usage_errors_are_reported(string arguments, string problem) => Zoom($"{arguments} --no-build").AssertIsUsageError(problem);
 
     [Fact]
     public void A_damaged_file_is_refused_with_its_line()
@@ -45,7 +45,7 @@ public sealed class ZoomCommandTests
         using var folder = new TemporaryFolder();
         string file = Path.Combine(folder.Path, "a.zoom");
         File.WriteAllText(file, "{\"format\":\"simgraph-zoom 1\"}\n");
-        Zoom($"{file} --no-build").AssertIsMistake("a damaged file of calls: line 1: ");
+        Zoom($"{file} --no-build").AssertIsUsageError("a damaged file of calls: line 1: ");
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class ZoomCommandTests
             """{"number":1,"step":1,"life":1,"caller":"main#1","call":"open","outcome":"Done","arguments":{"capacity":[4]}}""";
         const string Fly = """{"number":2,"step":1,"life":1,"caller":"main#1","call":"fly","outcome":"Done","arguments":{}}""";
         File.WriteAllLines(file, [Head, Open, Fly]);
-        Zoom($"{file} --no-build").AssertIsMistake("an inbox does not support 'fly'");
+        Zoom($"{file} --no-build").AssertIsUsageError("an inbox does not support 'fly'");
     }
 
     private static CommandRun Zoom(string arguments) => CommandRun.Of(ScenarioCatalog.All, ["zoom", .. arguments.Split(' ')]);

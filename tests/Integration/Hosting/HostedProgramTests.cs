@@ -17,7 +17,7 @@ namespace SimGraph.Tests.Hosting;
 public sealed class HostedProgramTests(PatchingFixture fixture)
 {
     private const ulong Seed = 7;
-    private static readonly HostedPlan Unlimited = new() { RunLimit = RealTime.NoLimit };
+    private static readonly HostedPlan Unlimited = new() { RunTimeout = RealTime.NoTimeout };
     private static readonly string Programs = BuiltPrograms.Hosted;
 
     [Fact]
@@ -129,7 +129,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
 
         var plan = (HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan));
         Assert.NotEqual(NetworkFaultOptions.None, plan.Network);
-        var options = new ShrinkOptions { Time = RealTime.NoLimit };
+        var options = new ShrinkOptions { Time = RealTime.NoTimeout };
         ShrinkReport shrunk = new Shrinker(recorded, FailingCase.Of(Seed, plan), options).Run(CancellationToken.None)!;
         var smallest = (HostedPlan)shrunk.Smallest.Plan;
         Assert.Equal(NetworkFaultOptions.None, smallest.Network);
@@ -180,7 +180,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [Fact]
     public async Task The_violation_exception_includes_a_repro_command()
     {
-        HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoLimit }
+        HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }
             .Add("m", new HostedProgram(Programs, "exit", "3"));
         HostedViolationException violation = await Assert.ThrowsAsync<HostedViolationException>(
             () => world.ExploreAsync(seeds: 3, fromSeed: Seed, TestContext.Current.CancellationToken));
@@ -188,7 +188,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Contains("What happened:", violation.Message, StringComparison.Ordinal);
         string again = $"simgraph host --seed {violation.Seed} --profile swarm --machine \"m={Programs} exit 3\"";
         Assert.Contains(again, violation.Message, StringComparison.Ordinal);
-        world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoLimit }
+        world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }
             .Add("m", new HostedProgram(Programs, "threads"));
         Assert.Contains("counted 1 of 4", await world.RunAsync(Seed, TestContext.Current.CancellationToken), StringComparison.Ordinal);
     }
@@ -244,7 +244,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         using var pool = new WarmPool(reports.Add);
         HostedPlan plan = Unlimited with { Machines = [$"m={Programs} coin"] };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool, ForwardsChoices = true };
-        var options = new CauseOptions { Jobs = 1, Time = RealTime.NoLimit };
+        var options = new CauseOptions { Jobs = 1, Time = RealTime.NoTimeout };
         CauseReport? report = new CauseSearch(scenario, FailingCase.Of(Seed, plan), options).Run(TestContext.Current.CancellationToken);
         Assert.Equal("random.hosted", report?.Sealed?.Choice.Site);
         Assert.Equal(1u, report!.Sealed!.Choice.Value % 2);

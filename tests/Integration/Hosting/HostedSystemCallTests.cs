@@ -182,7 +182,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     public void Only_an_allowed_call_reaches_the_real_system(string program, string allowed, string? violation)
     {
         var plan = new HostedPlan { Machines = [$"m={Programs} {program}"], AllowedCalls = [allowed] };
-        var scenario = new HostedScenario(plan with { RunLimit = RealTime.NoLimit }) { Runtime = fixture.Runtime };
+        var scenario = new HostedScenario(plan with { RunTimeout = RealTime.NoTimeout }) { Runtime = fixture.Runtime };
         Assert.Equal(violation, scenario.Run(new ScenarioRequest { Seed = Seed }).Result.Violation?.Name);
     }
 
@@ -198,7 +198,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     private List<string> Run(HostedPlan plan, string profile, Action<TraceRecord>? listener = null)
     {
         var lines = new List<string>();
-        plan = plan with { RunLimit = RealTime.NoLimit };
+        plan = plan with { RunTimeout = RealTime.NoTimeout };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
         Assert.Null(scenario.Run(new ScenarioRequest { Seed = Seed, Profile = profile, TraceListener = listener }).Result.Violation);
         return lines;

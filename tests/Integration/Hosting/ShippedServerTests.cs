@@ -20,7 +20,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
     public void The_cluster_stays_linearizable_after_wrong_starts_a_second_start_and_a_storage_outage()
     {
         var cluster = new ShippedCluster(RepositoryFiles.Find(), BuiltPrograms.Configuration);
-        var scenario = new ShippedScenario(cluster, RealTime.NoLimit) { Runtime = fixture.Runtime };
+        var scenario = new ShippedScenario(cluster, RealTime.NoTimeout) { Runtime = fixture.Runtime };
         ServiceFault[] faults =
         [
             new(MachineFaultKind.StartTwice, Service: 2, TimeSpan.FromSeconds(8.1), TimeSpan.FromSeconds(1)),
@@ -30,7 +30,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
         ServicePlan wrongStarts = cluster.Plan(ShippedCluster.NodesMin, IncidentKind.WrongStarts).Services!;
         plan = plan with
         {
-            RunLimit = RealTime.NoLimit,
+            RunTimeout = RealTime.NoTimeout,
             Network = NetworkFaultOptions.Lite,
             Services = plan.Services! with { Setup = wrongStarts.Setup, Faults = faults },
         };

@@ -18,9 +18,9 @@ public sealed class RealClusterTests(ITestOutputHelper output)
             ElectionTimeout = TimeSpan.FromMilliseconds(500),
             Seed = 7,
             AnswersPerRoundMin = 50,
-            RecoveryLimit = RealTime.NoLimit,
-            CheckLimit = RealTime.NoLimit,
-            StopLimit = RealTime.NoLimit,
+            RecoveryTimeout = RealTime.NoTimeout,
+            CheckTimeout = RealTime.NoTimeout,
+            StopTimeout = RealTime.NoTimeout,
         };
 
         RealClusterReport report = await new RealClusterRun(options, output.WriteLine).RunAsync(TestContext.Current.CancellationToken);

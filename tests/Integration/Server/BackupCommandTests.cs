@@ -31,7 +31,7 @@ public sealed class BackupCommandTests : IDisposable
             var client = new GraphClient(
                 new ProductionPlatform(
                     "client", new SocketNetwork(), new FileSystemDisk(Path.Combine(_directory, "client")), NullLoggerFactory.Instance),
-                new ClientOptions { Addresses = [addresses[0]], OperationLimit = RealTime.NoLimit });
+                new ClientOptions { Addresses = [addresses[0]], OperationLimit = RealTime.NoTimeout });
             await client.WriteAsync(new GraphCommand(new CreateNode(LabelSet.Of("kept"), PropertyMap.Empty)), Cancellation);
             await client.StopAsync();
             await ServerCommandLine.AssertRunsAsync(0, "any index from", "backup", "--from", $"{addresses[0]}", "--folder", backup);

@@ -83,7 +83,7 @@ public sealed class DiscoveryServerTests : IDisposable
         _servers[node] = server;
 
         // Discovery listens before the node has started.
-        await server.SaysAsync(static line => line.Contains(", state at entry ", StringComparison.Ordinal));
+        await server.LogsAsync(static line => line.Contains(", state at entry ", StringComparison.Ordinal));
     }
 
     /// <summary>Succeeds only once every voter has the write, which proves that the leader reaches all of them.</summary>
@@ -92,7 +92,7 @@ public sealed class DiscoveryServerTests : IDisposable
         var client = new GraphClient(
             new ProductionPlatform(
                 "client", new SocketNetwork(), new FileSystemDisk(Path.Combine(_directory, "client")), NullLoggerFactory.Instance),
-            new ClientOptions { Addresses = [], Seeds = new StaticSeedSource(Seeds), OperationLimit = RealTime.NoLimit });
+            new ClientOptions { Addresses = [], Seeds = new StaticSeedSource(Seeds), OperationLimit = RealTime.NoTimeout });
         Assert.True((await client.WriteAsync(Command, WriteAcknowledgement.All, Cancellation)).IsReplicated);
         await client.StopAsync();
     }

@@ -48,7 +48,7 @@ public sealed class ExampleApplicationTests : IDisposable
         using var replica = new ServerProcess(
             "read-replica", "--from", $"{publish}", "--data", Path.Combine(_directory, "replica"), "--http", http[1],
             "--http-tokens", tokens);
-        await replica.SaysAsync(static line => line.Contains("is Healthy", StringComparison.Ordinal));
+        await replica.LogsAsync(static line => line.Contains("is Healthy", StringComparison.Ordinal));
 
         string script = RepositoryFiles.Find("system", "Server", "examples", "bookshop.py");
         (int exitCode, string output, string errors) = await TestProcess.RunAsync(

@@ -39,21 +39,21 @@ public sealed class HttpTokensServerTests : IDisposable
             node, ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(node, _node), Path.Combine(_directory, "data"), "--http",
             $"{_http}", "--http-tokens", _file);
         await server.Leads;
-        Assert.Equal(HttpStatusCode.Unauthorized, await AskAsync("/count", null));
-        Assert.Equal(HttpStatusCode.OK, await AskAsync("/count", "first"));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetAsync("/count", null));
+        Assert.Equal(HttpStatusCode.OK, await GetAsync("/count", "first"));
 
         // Check readiness after a read, because the node logs its leadership before its status shows it.
-        Assert.Equal(HttpStatusCode.OK, await AskAsync("/health/ready", null));
-        Assert.Equal(HttpStatusCode.Forbidden, await AskAsync("/status", "first"));
+        Assert.Equal(HttpStatusCode.OK, await GetAsync("/health/ready", null));
+        Assert.Equal(HttpStatusCode.Forbidden, await GetAsync("/status", "first"));
 
         await File.WriteAllTextAsync(_file, $"{TokenLine.Of("ada", "operate", "second")}\nada", Cancellation);
-        await server.SaysAsync(line => line.Contains($"stay in force: {_file}:2: a line is", StringComparison.Ordinal));
-        Assert.Equal(HttpStatusCode.OK, await AskAsync("/count", "first"));
+        await server.LogsAsync(line => line.Contains($"stay in force: {_file}:2: a line is", StringComparison.Ordinal));
+        Assert.Equal(HttpStatusCode.OK, await GetAsync("/count", "first"));
 
         await File.WriteAllTextAsync(_file, TokenLine.Of("ada", "operate", "second"), Cancellation);
-        await server.SaysAsync(static line => line.Contains("1 HTTP tokens are in force", StringComparison.Ordinal));
-        Assert.Equal(HttpStatusCode.Unauthorized, await AskAsync("/count", "first"));
-        Assert.Equal(HttpStatusCode.OK, await AskAsync("/status", "second"));
+        await server.LogsAsync(static line => line.Contains("1 HTTP tokens are in force", StringComparison.Ordinal));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetAsync("/count", "first"));
+        Assert.Equal(HttpStatusCode.OK, await GetAsync("/status", "second"));
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
     }
 
@@ -67,7 +67,7 @@ public sealed class HttpTokensServerTests : IDisposable
         await ServerCommandLine.AssertRunsAsync(1, "--http-tokens names the tokens of --http", [.. Node, "--http-tokens", _file]);
     }
 
-    private async Task<HttpStatusCode> AskAsync(string path, string? token)
+    private async Task<HttpStatusCode> GetAsync(string path, string? token)
     {
         using var client = new HttpClient { BaseAddress = new Uri($"http://{_http}") };
         client.DefaultRequestHeaders.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);

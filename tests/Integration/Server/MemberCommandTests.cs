@@ -62,7 +62,7 @@ public sealed class MemberCommandTests : IDisposable
         Directory.Delete(Folder(3), recursive: true);
         using (var interrupted = new ServerProcess(["member", "replace", "--id", "3", "--from", $"{_addresses[0]}", .. NoLimit]))
         {
-            await interrupted.SaysAsync(static line => line.Contains("node 3 has not caught up", StringComparison.Ordinal));
+            await interrupted.LogsAsync(static line => line.Contains("node 3 has not caught up", StringComparison.Ordinal));
             Assert.Equal(130, await interrupted.TerminateAsync(Cancellation));
             Assert.Contains($"again, with --address {_addresses[2]} --priority 0", interrupted.Output, StringComparison.Ordinal);
         }
@@ -103,7 +103,7 @@ public sealed class MemberCommandTests : IDisposable
         ];
         foreach (string difference in differences)
         {
-            await _servers[1].SaysAsync(line => line.Contains(difference, StringComparison.Ordinal));
+            await _servers[1].LogsAsync(line => line.Contains(difference, StringComparison.Ordinal));
         }
 
         string[] move = ["member", "move", "--id", "2", "--address", $"{_addresses[4]}", .. from];
@@ -144,7 +144,7 @@ public sealed class MemberCommandTests : IDisposable
         const string Prefix = "waiting: ";
         bool IsWanted(string line) => line.StartsWith(Prefix, StringComparison.Ordinal) && line.Contains(reason, StringComparison.Ordinal);
         using var command = new ServerProcess(["member", "list", .. args, .. NoLimit]);
-        await command.SaysAsync(IsWanted);
+        await command.LogsAsync(IsWanted);
         return command.Output.Split('\n').First(IsWanted)[Prefix.Length..];
     }
 

@@ -40,7 +40,7 @@ public sealed class ProtectedPublishingTests : IDisposable
     public async Task The_forwarding_port_of_a_protected_node_is_open_only_on_request(string protection, string? option, bool isOpen)
     {
         using ServerProcess server = Start([.. OptionsOf(protection), .. option is null ? [] : new[] { option }]);
-        await SaysAsync(server, " publishes at ");
+        await LogsAsync(server, " publishes at ");
         if (isOpen)
         {
             await AssertForwardedWriteIsAppliedAsync(keys: null);
@@ -50,7 +50,7 @@ public sealed class ProtectedPublishingTests : IDisposable
             NetworkException refusal = await Assert.ThrowsAsync<NetworkException>(
                 async () => await new SocketNetwork().ConnectAsync(Port(2), Cancellation));
             Assert.Equal(NetworkError.Refused, refusal.Error);
-            await SaysAsync(server, "--publish-writes opens it");
+            await LogsAsync(server, "--publish-writes opens it");
         }
 
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
@@ -67,14 +67,14 @@ public sealed class ProtectedPublishingTests : IDisposable
             new { CurveKey = PathOf("node"), CurveClients = PathOf("listed.pub"), PublishWrites = true });
         await File.WriteAllTextAsync(PathOf("server.json"), settings, Cancellation);
         using ServerProcess server = Start("--config", PathOf("server.json"));
-        await SaysAsync(server, " publishes at ");
+        await LogsAsync(server, " publishes at ");
         using ServerProcess other = StartReplica("other");
-        await SaysAsync(other, "follows from entry");
+        await LogsAsync(other, "follows from entry");
 
         await AssertForwardedWriteIsAppliedAsync(
             new CurveKeys(CurveKeyFile.ReadSecret(PathOf("listed")), CurveKeyFile.ReadPublic(PathOf("node.pub"))));
         using ServerProcess listed = StartReplica("listed");
-        await listed.SaysAsync(static line =>
+        await listed.LogsAsync(static line =>
             line.Contains("has applied entry", StringComparison.Ordinal) && !line.Contains("entry 0 ", StringComparison.Ordinal));
 
         Assert.Equal(0, await other.TerminateAsync(Cancellation));
@@ -103,8 +103,8 @@ public sealed class ProtectedPublishingTests : IDisposable
         await ServerCommandLine.AssertRunsAsync(1, "cannot be read", [.. publishing, .. keys[..3], PathOf("missing")]);
     }
 
-    private static Task SaysAsync(ServerProcess process, string text) =>
-        process.SaysAsync(line => line.Contains(text, StringComparison.Ordinal));
+    private static Task LogsAsync(ServerProcess process, string text) =>
+        process.LogsAsync(line => line.Contains(text, StringComparison.Ordinal));
 
     private string PathOf(string name) => Path.Combine(_directory, name);
 

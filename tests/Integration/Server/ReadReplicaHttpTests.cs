@@ -33,7 +33,7 @@ public sealed class ReadReplicaHttpTests : IDisposable
         using var replica = new ServerProcess(
             "read-replica", "--from", $"{publish}", "--data", Path.Combine(_directory, "replica"), "--http", $"127.0.0.1:{ports[1]}",
             "--http-tokens", tokens);
-        await replica.SaysAsync(static line => line.Contains("is Healthy", StringComparison.Ordinal));
+        await replica.LogsAsync(static line => line.Contains("is Healthy", StringComparison.Ordinal));
 
         using HttpClient writer = Client(ports[0]);
         using HttpClient reader = Client(ports[1]);

@@ -32,9 +32,9 @@ public sealed partial class ReadReplicaServerTests : IDisposable
         await WriteAsync(address, Writes);
         using var replica = new ServerProcess(
             "read-replica", "--from", $"{publish}", "--data", Path.Combine(_directory, "replica"), "--name", "one");
-        await replica.SaysAsync(line => AppliedIn(line) >= Writes);
+        await replica.LogsAsync(line => AppliedIn(line) >= Writes);
         await WriteAsync(address, Writes);
-        await replica.SaysAsync(line => AppliedIn(line) >= 2 * Writes);
+        await replica.LogsAsync(line => AppliedIn(line) >= 2 * Writes);
         AssertUsesNetMq(replica, true);
         AssertUsesNetMq(server, true);
         Assert.Equal(0, await replica.TerminateAsync(Cancellation));
@@ -46,7 +46,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
     {
         using var replica = new ServerProcess(
             "read-replica", "--from", $"{Addresses().Publish}", "--data", Path.Combine(_directory, "replica"));
-        await replica.SaysAsync(static line => line.Contains("follows from entry", StringComparison.Ordinal));
+        await replica.LogsAsync(static line => line.Contains("follows from entry", StringComparison.Ordinal));
         Assert.Equal(0, await replica.TerminateAsync(Cancellation));
     }
 
@@ -55,7 +55,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
     {
         using var replica = new ServerProcess(
             "read-replica", "--from", "no-such-host.invalid:9090", "--data", Path.Combine(_directory, "replica"));
-        await replica.SaysAsync(static line => line.Contains("'no-such-host.invalid' does not resolve", StringComparison.Ordinal));
+        await replica.LogsAsync(static line => line.Contains("'no-such-host.invalid' does not resolve", StringComparison.Ordinal));
         Assert.Equal(0, await replica.TerminateAsync(Cancellation));
     }
 
@@ -66,7 +66,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
         using ServerProcess server = StartServer("data", address, "--cluster", "other", "--publish", $"{publish}");
         await server.Leads;
         using var replica = new ServerProcess("read-replica", "--from", $"{publish}", "--data", Path.Combine(_directory, "replica"));
-        await replica.SaysAsync(
+        await replica.LogsAsync(
             static line => line.Contains("the cluster 'other', and this replica follows 'simgraph'; --cluster", StringComparison.Ordinal));
         Assert.Equal(0, await replica.TerminateAsync(Cancellation));
         Assert.Contains("has applied entry 0 of 0", replica.Output, StringComparison.Ordinal);
@@ -126,7 +126,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
         var client = new GraphClient(
             new ProductionPlatform(
                 "client", new SocketNetwork(), new FileSystemDisk(Path.Combine(_directory, "client")), NullLoggerFactory.Instance),
-            new ClientOptions { Addresses = [address], OperationLimit = RealTime.NoLimit });
+            new ClientOptions { Addresses = [address], OperationLimit = RealTime.NoTimeout });
         for (int i = 0; i < count; i++)
         {
             Assert.True((await client.WriteAsync(Command, Cancellation)).IsApplied);

@@ -49,10 +49,10 @@ internal sealed class ServerProcess : IDisposable
     public NodeId Node { get; }
 
     /// <summary>Completes when the node logs that it is listening; fails if the process exits first.</summary>
-    public Task Listens => SaysAsync(static line => line.Contains(" listens at ", StringComparison.Ordinal));
+    public Task Listens => LogsAsync(static line => line.Contains(" listens at ", StringComparison.Ordinal));
 
     /// <summary>Completes when the node first logs that it is the leader; fails if the process exits first.</summary>
-    public Task Leads => SaysAsync(static line => line.Contains(LeadsText, StringComparison.Ordinal));
+    public Task Leads => LogsAsync(static line => line.Contains(LeadsText, StringComparison.Ordinal));
 
     /// <summary>The latest term in which this node logged that it was the leader; 0 if there is none.</summary>
     public ulong LedTerm
@@ -80,7 +80,7 @@ internal sealed class ServerProcess : IDisposable
     public int ProcessId => _process.Id;
 
     /// <summary>Completes when the process has written a matching line; fails if the process exits first.</summary>
-    public async Task SaysAsync(Func<string, bool> wanted)
+    public async Task LogsAsync(Func<string, bool> wanted)
     {
         var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_gate)

@@ -102,5 +102,5 @@ public sealed class ServerProcessTests : IAsyncDisposable
     private GraphClient NewClient() => new(
         new ProductionPlatform(
             "client", new SocketNetwork(), new FileSystemDisk(Path.Combine(_directory, "client")), NullLoggerFactory.Instance),
-        new ClientOptions { Addresses = [.. _members.Values], OperationLimit = RealTime.NoLimit });
+        new ClientOptions { Addresses = [.. _members.Values], OperationLimit = RealTime.NoTimeout });
 }

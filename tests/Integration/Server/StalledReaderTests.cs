@@ -105,7 +105,7 @@ public sealed class StalledReaderTests : IDisposable
     private async Task CauseWarningAsync()
     {
         var hello = new HandshakeRequest(HandshakeRequest.CurrentVersion, HandshakeRole.Client, 0, 0, "another", string.Empty);
-        var limits = new DialLimits(RealTime.NoLimit, RealTime.NoLimit, FrameFormat.DefaultPayloadMax);
+        var limits = new DialLimits(RealTime.NoTimeout, RealTime.NoTimeout, FrameFormat.DefaultPayloadMax);
         await Assert.ThrowsAsync<HandshakeRefusedException>(
             () => DialledConnection.DialAsync(NewPlatform(), _address, hello, limits, Cancellation));
     }

@@ -38,7 +38,7 @@ public sealed class TlsServerTests : IDisposable
         await server.Listens;
         var client = new GraphClient(
             Platform(await OpenAsync(_authority.Issue("client"))),
-            new ClientOptions { Addresses = [address], OperationLimit = RealTime.NoLimit });
+            new ClientOptions { Addresses = [address], OperationLimit = RealTime.NoTimeout });
         Assert.True((await client.WriteAsync(Command, Cancellation)).IsApplied);
         await client.StopAsync();
 

@@ -25,13 +25,13 @@ internal sealed class FinalCheck(RealClusterOptions options, ServerCluster clust
     /// <summary>Stops the servers. Each must exit in time with code 0, release its port and leave no temporary files.</summary>
     public async Task StopServersAsync()
     {
-        int?[] codes = await Task.WhenAll(cluster.Nodes.Select(node => node.TerminateAsync(options.StopLimit)));
+        int?[] codes = await Task.WhenAll(cluster.Nodes.Select(node => node.TerminateAsync(options.StopTimeout)));
         for (int i = 0; i < codes.Length; i++)
         {
             if (codes[i] != 0)
             {
                 throw new ClusterFailureException(
-                    $"node {i + 1} {(codes[i] is { } code ? $"ended with exit code {code}" : $"did not end within {options.StopLimit}")} "
+                    $"node {i + 1} {(codes[i] is { } code ? $"ended with exit code {code}" : $"did not end within {options.StopTimeout}")} "
                         + $"after SIGTERM:\n{cluster.Nodes[i].LastLines}");
             }
         }
@@ -118,10 +118,10 @@ internal sealed class FinalCheck(RealClusterOptions options, ServerCluster clust
                 return;
             }
 
-            if (Stopwatch.GetElapsedTime(since) > options.RecoveryLimit)
+            if (Stopwatch.GetElapsedTime(since) > options.RecoveryTimeout)
             {
                 throw new ClusterFailureException(
-                    $"the replicas do not agree within {options.RecoveryLimit}:\n{string.Join<ReplicaStatus>('\n', statuses)}");
+                    $"the replicas do not agree within {options.RecoveryTimeout}:\n{string.Join<ReplicaStatus>('\n', statuses)}");
             }
 
             await Task.Delay(PollInterval, cancellationToken);

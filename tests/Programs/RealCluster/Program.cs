@@ -29,8 +29,10 @@ var folder = new Option<string>("--folder")
 };
 var root = new RootCommand(
     """
-    Starts real servers on loopback, kills their leader again and again with kill -9, stops and continues nodes, cuts, delays and resets their connections in a proxy, while
-    clients write and read; judges the history, and compares all replicas at the end. Exit codes: 0 all held, 1 usage, 2 a promise was broken, 130 interrupted.
+    Starts real servers on loopback, kills their leader again and again with kill -9, stops and continues nodes, cuts, delays and
+    resets their connections in a proxy, while
+    clients write and read; judges the history, and compares all replicas at the end. Exit codes: 0 all held, 1 usage, 2 a promise
+    was broken, 130 interrupted.
     """)
 {
     nodes, kills, repairs, clients, seed, electionTimeout, folder,

@@ -36,13 +36,13 @@ internal sealed record RealClusterOptions
     public int OperationsPerKeyMax { get; init; } = 200;
 
     /// <summary>How long the cluster may take to acknowledge a write after all faults have ended.</summary>
-    public TimeSpan RecoveryLimit { get; init; } = TimeSpan.FromMinutes(2);
+    public TimeSpan RecoveryTimeout { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>How long the check of one round may take.</summary>
-    public TimeSpan CheckLimit { get; init; } = TimeSpan.FromMinutes(1);
+    public TimeSpan CheckTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>How long a server may take to stop after SIGTERM.</summary>
-    public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(20);
+    public TimeSpan StopTimeout { get; init; } = TimeSpan.FromSeconds(20);
 
     /// <summary>The parent of the run's folder.</summary>
     public string Folder { get; init; } = Path.GetTempPath();
@@ -56,7 +56,7 @@ internal sealed record RealClusterOptions
         Require(ElectionTimeout >= TimeSpan.FromMilliseconds(50), "the election time-out is below 50 ms");
         Require(ThinkTimeMax >= TimeSpan.Zero, "the think time is negative");
         Require(OperationsPerKeyMax >= 1, "at least one operation per key is required");
-        Require(RecoveryLimit > TimeSpan.Zero && CheckLimit > TimeSpan.Zero && StopLimit > TimeSpan.Zero, "limits are positive");
+        Require(RecoveryTimeout > TimeSpan.Zero && CheckTimeout > TimeSpan.Zero && StopTimeout > TimeSpan.Zero, "limits are positive");
     }
 
     private static void Require(bool condition, string message)

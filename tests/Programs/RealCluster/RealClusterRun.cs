@@ -98,7 +98,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
             HandshakeLimit = options.ElectionTimeout,
             RequestLimit = options.ElectionTimeout * 2,
             RetryDelayMax = options.ElectionTimeout / 5,
-            OperationLimit = options.RecoveryLimit,
+            OperationLimit = options.RecoveryTimeout,
         };
         return new RealClient(number, options, clientOptions, Path.Combine(cluster.Folder, "clients"), _acknowledgements, _counts);
     }
@@ -156,7 +156,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
     {
         long began = Stopwatch.GetTimestamp();
         var model = new GraphModel();
-        var limits = new CheckLimits { IsTimeUp = () => Stopwatch.GetElapsedTime(began) > options.CheckLimit };
+        var limits = new CheckLimits { IsTimeUp = () => Stopwatch.GetElapsedTime(began) > options.CheckTimeout };
         HistoryVerdict<GraphState, GraphAction> verdict = new HistoryChecker<GraphState, GraphAction>(model, limits)
             .Check(round.History.Operations());
         TimeSpan took = Stopwatch.GetElapsedTime(began);
@@ -172,7 +172,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
             string file = Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"round-{round.Number}.history"));
             File.WriteAllLines(file, round.History.Lines());
             string explanation = verdict.Broken?.Explanation is { } found ? ExplanationText.Write(found, model, "line")
-                : $"the check took longer than {options.CheckLimit}";
+                : $"the check took longer than {options.CheckTimeout}";
             throw new ClusterFailureException($"round {round.Number} is {verdict.Verdict}; its history is {file}\n{explanation}");
         }
     }

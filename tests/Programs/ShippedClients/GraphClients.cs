@@ -16,9 +16,9 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
     private const int Clients = 4;
     private const int RequestsPerTurn = 10;
     private const int NodeCount = 8;
-    private static readonly TimeSpan RecoveryLimit = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
 
     private readonly string[] _nodes = new string[NodeCount];
     private int _value;
@@ -30,8 +30,8 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
     /// <param name="replica">A read replica, which must catch up.</param>
     public static async Task<int> RunAsync(string certificates, string[] servers, string[] members, string replica)
     {
-        using var handler = new SocketsHttpHandler { ConnectTimeout = RequestLimit, SslOptions = TlsOptions(certificates) };
-        using var http = new HttpClient(handler) { Timeout = RequestLimit };
+        using var handler = new SocketsHttpHandler { ConnectTimeout = RequestTimeout, SslOptions = TlsOptions(certificates) };
+        using var http = new HttpClient(handler) { Timeout = RequestTimeout };
         var clients = new GraphClients(http, servers);
         var end = new TaskCompletionSource();
         using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => context.Cancel = end.TrySetResult());
@@ -46,7 +46,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
 
         // A connection attempt outlives its request and even the client's disposal, and its end cannot be observed. The program runs in the
         // simulator, where this delay takes no real time.
-        await Task.Delay(RequestLimit);
+        await Task.Delay(RequestTimeout);
         return 0;
     }
 
@@ -64,12 +64,12 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
 
     private static async Task EventuallyAsync(string failure, Func<Task<bool>> attempt)
     {
-        using var limit = new CancellationTokenSource(RecoveryLimit);
+        using var limit = new CancellationTokenSource(RecoveryTimeout);
         while (!await attempt())
         {
             if (limit.IsCancellationRequested)
             {
-                throw new TimeoutException($"{failure} after {RecoveryLimit.TotalMinutes} minutes");
+                throw new TimeoutException($"{failure} after {RecoveryTimeout.TotalMinutes} minutes");
             }
 
             await Task.Delay(Pause);

@@ -11,7 +11,7 @@ namespace SimGraph.ShippedClients;
 internal static class LeaseReads
 {
     // A small part of a lease, so that the lease outlasts the check.
-    private static readonly TimeSpan ReadLimit = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromMilliseconds(50);
 
     public static async Task<int> ExpectAsync(bool hasLease, string certificates, string[] servers, int port)
     {
@@ -31,7 +31,7 @@ internal static class LeaseReads
 
     private static async Task<bool> TryReadAsync(ProductionPlatform platform, NetworkAddress server)
     {
-        var client = new GraphClient(platform, new ClientOptions { Addresses = [server], OperationLimit = ReadLimit });
+        var client = new GraphClient(platform, new ClientOptions { Addresses = [server], OperationLimit = ReadTimeout });
         try
         {
             await client.ReadAsync(new GetNode(new ElementId(1)), ReadMode.Lease, CancellationToken.None);

@@ -26,7 +26,7 @@ public static class AuditWriting
     {
         const int EventsAtOnce = 4;
         AuditLog log = await AuditLog.OpenAsync(platform, scope, Options, stop);
-        report.Say("audit-opened", 0);
+        report.WriteLine("audit-opened", 0);
         ulong next = log.Recovered.Sequence;
         var appends = new Queue<Task<AuditPosition>>();
         while (!stop.IsCancellationRequested)
@@ -35,7 +35,7 @@ public static class AuditWriting
             if (appends.Count >= EventsAtOnce)
             {
                 AuditPosition position = await appends.Dequeue();
-                report.Say("audit", position.Sequence);
+                report.WriteLine("audit", position.Sequence);
             }
         }
     }

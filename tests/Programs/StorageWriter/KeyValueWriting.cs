@@ -50,7 +50,7 @@ public static class KeyValueWriting
     {
         const int BatchesAtOnce = 3;
         KeyValueStore store = await KeyValueStore.OpenAsync(platform, scope, Options, stop);
-        report.Say("kv-opened", 0);
+        report.WriteLine("kv-opened", 0);
         LsmValue last = await store.GetAsync(LastKey, at: null, stop);
         ulong number = last.Found ? BinaryPrimitives.ReadUInt64LittleEndian(last.Value.Span) : 0;
         var writes = new Queue<(Task Write, ulong Number)>();
@@ -62,7 +62,7 @@ public static class KeyValueWriting
             {
                 (Task write, ulong durable) = writes.Dequeue();
                 await write;
-                report.Say("kv", durable);
+                report.WriteLine("kv", durable);
             }
         }
     }

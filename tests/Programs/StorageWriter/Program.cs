@@ -15,7 +15,7 @@ if (args.Length != 1)
 var platform = new ProductionPlatform("writer", new SocketNetwork(), new FileSystemDisk(args[0]), NullLoggerFactory.Instance);
 await using var scope = new TaskScope(platform.Tasks, "writer");
 var report = new Report(Console.OpenStandardOutput());
-report.Say("started", 0);
+report.WriteLine("started", 0);
 ScopedTask[] writers =
 [
     scope.Run("wal", stop => WalWriting.RunAsync(platform, scope, report, stop)),

@@ -8,7 +8,7 @@ internal sealed class Report(Stream output)
 {
     private readonly object _gate = new();
 
-    public void Say(string name, ulong number)
+    public void WriteLine(string name, ulong number)
     {
         byte[] line = Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{name} {number}\n"));
         lock (_gate)

@@ -22,7 +22,7 @@ public static class WalWriting
         const int BatchesAtOnce = 3;
         const ulong EntriesKept = 200;
         WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, scope, Options, stop);
-        report.Say("wal-opened", 0);
+        report.WriteLine("wal-opened", 0);
         ulong last = log.Recovered.Entries.Count > 0 ? log.Recovered.Entries[^1].Index : log.Recovered.Start.Index;
         ulong start = log.Recovered.Start.Index;
         log.ReleaseRecovered();
@@ -44,7 +44,7 @@ public static class WalWriting
 
             (Task append, ulong durable) = appends.Dequeue();
             await append;
-            report.Say("wal", durable);
+            report.WriteLine("wal", durable);
             if (durable > start + (2 * EntriesKept))
             {
                 start = durable - EntriesKept;

@@ -62,8 +62,8 @@ internal sealed class LoopbackCluster : IAsyncDisposable
         LeaseDriftBound = LeaseDriftBound,
         HeartbeatInterval = TimeSpan.FromMilliseconds(50),
         ElectionTimeout = TimeSpan.FromMilliseconds(300),
-        AcknowledgeAllLimit = RealTime.NoLimit,
-        StopLimit = RealTime.NoLimit,
+        AcknowledgeAllLimit = RealTime.NoTimeout,
+        StopLimit = RealTime.NoTimeout,
         FlushEntries = 10,
         SnapshotChunkBytes = 100,
     };
@@ -116,7 +116,7 @@ internal sealed class LoopbackCluster : IAsyncDisposable
     {
         Addresses = [.. Members.Values],
         ClusterId = clusterId,
-        OperationLimit = RealTime.NoLimit,
+        OperationLimit = RealTime.NoTimeout,
     };
 
     /// <summary>

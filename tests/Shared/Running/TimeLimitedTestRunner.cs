@@ -14,10 +14,10 @@ internal sealed class TimeLimitedTestRunner : XunitTestRunner
 {
     private const string LoadFile = "/proc/loadavg";
 
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(NightlySettings.Read("TEST_LIMIT_MINUTES", 10))
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(NightlySettings.Read("TEST_LIMIT_MINUTES", 10))
         * Math.Max(NightlySettings.Read("SIMGRAPH_STOPS_FACTOR", 1), NightlySettings.Read("SIMGRAPH_PLANS_FACTOR", 1));
 
-    private static readonly TimeSpan Grace = Limit / 60;
+    private static readonly TimeSpan Grace = Timeout / 60;
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     /// <summary>The fraction of a core that a thread gets, given the content of /proc/loadavg.</summary>
@@ -30,7 +30,7 @@ internal sealed class TimeLimitedTestRunner : XunitTestRunner
 
         // On another thread, because a synchronous test does not return from this call.
         Task<TimeSpan> test = Task.Run(() => base.RunTest(ctxt).AsTask(), CancellationToken.None);
-        if (Debugger.IsAttached || await EndsWithinAsync(test, Limit))
+        if (Debugger.IsAttached || await EndsWithinAsync(test, Timeout))
         {
             return await test;
         }
@@ -38,14 +38,14 @@ internal sealed class TimeLimitedTestRunner : XunitTestRunner
         // Cancellation can run the rest of the test on the calling thread.
         _ = Task.Run(TestContext.Current.CancelCurrentTest, CancellationToken.None);
         await EndsWithinAsync(test, Grace);
-        ctxt.Aggregator.Add(new TimeoutException($"{ctxt.Test.TestDisplayName} has not ended within {Limit.TotalSeconds} s"));
+        ctxt.Aggregator.Add(new TimeoutException($"{ctxt.Test.TestDisplayName} has not ended within {Timeout.TotalSeconds} s"));
         return Stopwatch.GetElapsedTime(start);
     }
 
     /// <summary>Counts time only in proportion to the share of a core that the test can get.</summary>
-    private static async Task<bool> EndsWithinAsync(Task test, TimeSpan limit)
+    private static async Task<bool> EndsWithinAsync(Task test, TimeSpan timeout)
     {
-        for (TimeSpan used = TimeSpan.Zero; used < limit;)
+        for (TimeSpan used = TimeSpan.Zero; used < timeout;)
         {
             await test.WaitAsync(Interval, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (test.IsCompleted)

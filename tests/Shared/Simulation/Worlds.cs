@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Simulation;
 /// <summary>Helpers that run a scenario in a fresh world.</summary>
 internal static class Worlds
 {
-    public static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
 
     public static RunResult Run(ulong seed, Func<World, IPlatform, Task> scenario, Func<WorldOptions, WorldOptions>? configure = null)
     {

@@ -18,14 +18,14 @@ internal sealed record CommandRun(int ExitCode, string Out, string Error)
         return new CommandRun(exitCode, output.ToString(), error.ToString());
     }
 
-    public void AssertIsMistake(string problem)
+    public void AssertIsUsageError(string problem)
     {
-        AssertIsMistake();
+        AssertIsUsageError();
         Assert.Contains(problem, Error, StringComparison.Ordinal);
     }
 
     /// <summary>Asserts that the command was rejected with a one-line error message.</summary>
-    public void AssertIsMistake()
+    public void AssertIsUsageError()
     {
         Assert.Equal(1, ExitCode);
         Assert.StartsWith("simgraph: ", Error, StringComparison.Ordinal);

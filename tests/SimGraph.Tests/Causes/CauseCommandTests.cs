@@ -29,5 +29,6 @@ public sealed class CauseCommandTests
     [InlineData("cause 1 --scenario sound")]
     [InlineData("cause 1 --scenario errands --courses 0")]
     [InlineData("cause 1 --scenario nothing")]
-    public void A_usage_error_prints_one_line_and_exits_with_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line) =>
+        CommandRun.Of(Scenarios, line.Split(' ')).AssertIsUsageError();
 }

@@ -94,7 +94,7 @@ public sealed class CauseSearchTests
     }
 
     private static CauseReport Search(IPlannedScenario scenario, FailingCase failing, int jobs = 2) =>
-        new CauseSearch(scenario, failing, new CauseOptions { Jobs = jobs, Time = RealTime.NoLimit })
+        new CauseSearch(scenario, failing, new CauseOptions { Jobs = jobs, Time = RealTime.NoTimeout })
             .Run(TestContext.Current.CancellationToken)!;
 
     private static FailingCase FirstFailing(IPlannedScenario scenario, object plan) =>

@@ -82,7 +82,7 @@ public abstract partial class NetworkConformance
             while (!waited)
             {
                 Assert.True(queued.Count < Backlog * 4 + 16, "the backlog has no bound");
-                using var limit = Deadline.After(client.Clock, Patience, CancellationToken.None);
+                using var limit = Deadline.After(client.Clock, ShortWait, CancellationToken.None);
                 try
                 {
                     queued.Add(await client.Network.ConnectAsync(listener.LocalAddress, limit.Token));
@@ -233,7 +233,7 @@ public abstract partial class NetworkConformance
         if (queued)
         {
             // The last step of the handshake may still be in flight. After this delay, the connection is in the backlog.
-            await server.Clock.DelayAsync(Patience, CancellationToken.None);
+            await server.Clock.DelayAsync(ShortWait, CancellationToken.None);
         }
 
         await listener.DisposeAsync();

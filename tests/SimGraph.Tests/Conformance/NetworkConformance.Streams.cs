@@ -156,7 +156,7 @@ public abstract partial class NetworkConformance
     public Task Cancelling_a_write_blocked_by_backpressure_resets_the_connection() => RunConnectedAsync(
         async ends =>
     {
-        using var limit = Deadline.After(ends.Client.Clock, Patience, CancellationToken.None);
+        using var limit = Deadline.After(ends.Client.Clock, ShortWait, CancellationToken.None);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(
             async () => await ends.Near.WriteAsync(new byte[MoreThanAnyBuffer], limit.Token));
         Assert.True(limit.Expired);
@@ -200,7 +200,8 @@ public abstract partial class NetworkConformance
         while (filled < received.Length)
         {
             using var cancellation = new CancellationTokenSource();
-            ValueTask<int> reading = ends.Far.ReadAsync(received.AsMemory(filled, Math.Min(37, received.Length - filled)), cancellation.Token);
+            ValueTask<int> reading =
+                ends.Far.ReadAsync(received.AsMemory(filled, Math.Min(37, received.Length - filled)), cancellation.Token);
             cancellation.Cancel();
             try
             {

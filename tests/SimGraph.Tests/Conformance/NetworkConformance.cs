@@ -16,7 +16,7 @@ public abstract partial class NetworkConformance
     /// <summary>More bytes than any kernel buffers for one connection.</summary>
     private const int MoreThanAnyBuffer = 64 * 1024 * 1024;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan ShortWait = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Runs the body on a server machine and a client machine. Fails if the body throws or hangs.</summary>
     protected abstract Task RunAsync(Func<IPlatform, IPlatform, Task> body);

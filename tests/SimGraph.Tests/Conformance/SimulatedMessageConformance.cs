@@ -26,8 +26,8 @@ public sealed class SimulatedMessageConformance : MessageConformance
                 (Machine server, IPlatform serverPlatform) = await Worlds.BootIdleAsync(world, "server");
                 (Machine client, IPlatform clientPlatform) = await Worlds.BootIdleAsync(world, "client");
                 await body(serverPlatform, clientPlatform);
-                await client.StopAsync(Worlds.StopLimit);
-                await server.StopAsync(Worlds.StopLimit);
+                await client.StopAsync(Worlds.StopTimeout);
+                await server.StopAsync(Worlds.StopTimeout);
             });
             Assert.Null(result.Violation);
         }

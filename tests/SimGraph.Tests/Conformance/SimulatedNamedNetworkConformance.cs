@@ -77,9 +77,9 @@ public sealed class SimulatedNamedNetworkConformance : NamedNetworkConformance
                         ["first", "second"],
                         (name, hosts) => world.Network.Names.Set(name, hosts),
                         () => world.Network.Names.Latency = Timeout.InfiniteTimeSpan));
-                    await client.StopAsync(Worlds.StopLimit);
-                    await first.StopAsync(Worlds.StopLimit);
-                    await second.StopAsync(Worlds.StopLimit);
+                    await client.StopAsync(Worlds.StopTimeout);
+                    await first.StopAsync(Worlds.StopTimeout);
+                    await second.StopAsync(Worlds.StopTimeout);
                 },
                 options => options with { Network = Options });
             Assert.Null(result.Violation);

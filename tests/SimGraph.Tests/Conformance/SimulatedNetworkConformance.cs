@@ -31,8 +31,8 @@ public sealed class SimulatedNetworkConformance : NetworkConformance
                     (Machine server, IPlatform serverPlatform) = await Worlds.BootIdleAsync(world, "server");
                     (Machine client, IPlatform clientPlatform) = await Worlds.BootIdleAsync(world, "client");
                     await body(serverPlatform, clientPlatform);
-                    await client.StopAsync(Worlds.StopLimit);
-                    await server.StopAsync(Worlds.StopLimit);
+                    await client.StopAsync(Worlds.StopTimeout);
+                    await server.StopAsync(Worlds.StopTimeout);
                 },
                 options => options with { Network = new NetworkOptions { BacklogConnections = Backlog, PendingReadResets = true } });
             Assert.Null(result.Violation);

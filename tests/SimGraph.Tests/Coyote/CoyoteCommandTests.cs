@@ -56,7 +56,8 @@ public sealed class CoyoteCommandTests
     [InlineData("coyote --scenario sound --strategy wild")]
     [InlineData("coyote --scenario sound --runs 0")]
     [InlineData("repro missing.trace --scenario sound")]
-    public void A_usage_error_prints_one_line_and_exits_with_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line) =>
+        CommandRun.Of(Scenarios, line.Split(' ')).AssertIsUsageError();
 
     private static string HashIn(CommandRun run) =>
         run.Out.Split('\n').Single(static line => line.TrimStart().StartsWith("hash ", StringComparison.Ordinal));

@@ -9,7 +9,7 @@ public sealed class ZoomFileTests
     private static readonly ZoomFile File = new(
         new ZoomHead
         {
-            Format = ZoomHead.PresentFormat,
+            Format = ZoomHead.CurrentFormat,
             Scenario = "storage-wal",
             Profile = "swarm",
             Seed = ulong.MaxValue,

@@ -42,5 +42,6 @@ public sealed class GuideCommandTests
     [InlineData("guide --scenario stairs --fresh 101")]
     [InlineData("guide --scenario stairs --runs 0")]
     [InlineData("guide --scenario stairs --until-flat many")]
-    public void A_usage_error_prints_one_line_and_exits_with_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line) =>
+        CommandRun.Of(Scenarios, line.Split(' ')).AssertIsUsageError();
 }

@@ -76,7 +76,7 @@ internal sealed class HttpLab
             world.Network.HealAll();
             foreach (Machine machine in lab.Machines.Where(static machine => machine.IsOn))
             {
-                await machine.StopAsync(Worlds.StopLimit);
+                await machine.StopAsync(Worlds.StopTimeout);
             }
         });
         Assert.Null(result.Violation);

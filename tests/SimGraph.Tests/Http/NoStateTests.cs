@@ -76,7 +76,7 @@ public sealed class NoStateTests
         await service.StopAsync();
         await replica.StopAsync();
         await changes.DisposeAsync();
-        await machine.StopAsync(Worlds.StopLimit);
+        await machine.StopAsync(Worlds.StopTimeout);
     }).Violation);
 
     private static async Task AssertReadsAreRefusedAsync(HttpService service, string reason)

@@ -75,7 +75,7 @@ public sealed class CheckCommandTests
     {
         CommandRun run = CommandRun.Of(ScenarioCatalog.All, line);
 
-        run.AssertIsMistake();
+        run.AssertIsUsageError();
     }
 
     [Fact]

@@ -14,7 +14,7 @@ public sealed class AnsweredInspectionTests : IDisposable
     [Fact]
     public async Task A_frozen_state_reaches_its_caller_even_if_the_caller_cancels_afterwards()
     {
-        _inspection.LookAtState(_machine.Machine);
+        _inspection.InspectState(_machine.Machine);
         using FrozenState? state = await _inspection.WaitAsync(new CancellationToken(canceled: true));
         Assert.Same(Assert.Single(_inspection.Frozen), state);
     }
@@ -23,7 +23,7 @@ public sealed class AnsweredInspectionTests : IDisposable
     public async Task Nothing_is_frozen_for_a_caller_that_has_cancelled()
     {
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _inspection.WaitAsync(new CancellationToken(canceled: true)));
-        _inspection.LookAtState(_machine.Machine);
+        _inspection.InspectState(_machine.Machine);
         Assert.Empty(_inspection.Frozen);
     }
 
@@ -31,7 +31,7 @@ public sealed class AnsweredInspectionTests : IDisposable
     public async Task Nothing_is_frozen_after_a_refusal()
     {
         _inspection.Refuse();
-        _inspection.LookAtState(_machine.Machine);
+        _inspection.InspectState(_machine.Machine);
         Assert.Null(await _inspection.WaitAsync(TestContext.Current.CancellationToken));
         Assert.Empty(_inspection.Frozen);
     }
@@ -42,7 +42,7 @@ public sealed class AnsweredInspectionTests : IDisposable
 
         protected override FrozenState? Nothing => null;
 
-        public override void LookAtState(ReplicatedStateMachine machine) => AnswerFrozen(machine, state =>
+        public override void InspectState(ReplicatedStateMachine machine) => AnswerFrozen(machine, state =>
         {
             Frozen.Add(state);
             return state;

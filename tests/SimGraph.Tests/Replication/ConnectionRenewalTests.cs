@@ -88,7 +88,7 @@ public sealed class ConnectionRenewalTests
     [InlineData(true)]
     public void An_idle_or_expired_client_connection_is_closed_and_then_aborted(bool isIdle)
     {
-        TimeSpan limit = TimeSpan.FromSeconds(10);
+        TimeSpan timeout = TimeSpan.FromSeconds(10);
         SimulatedCluster.Run(
             1,
             async cluster =>
@@ -100,7 +100,7 @@ public sealed class ConnectionRenewalTests
                     DialledConnection dialled = await DialAsync(platform);
                     byte[] buffer = new byte[64];
                     Assert.Equal(0, await dialled.Connection.ReadAsync(buffer, CancellationToken.None));
-                    Assert.InRange(platform.Clock.Elapsed() - begin, limit * (isIdle ? 1 : 0.75), limit + TimeSpan.FromSeconds(1));
+                    Assert.InRange(platform.Clock.Elapsed() - begin, timeout * (isIdle ? 1 : 0.75), timeout + TimeSpan.FromSeconds(1));
 
                     // The client does not close the connection, so the node resets it.
                     await platform.Clock.DelayAsync(Renewal + TimeSpan.FromSeconds(1), CancellationToken.None);
@@ -110,8 +110,8 @@ public sealed class ConnectionRenewalTests
                 });
             },
             options => isIdle
-                ? options with { IdleLimit = limit, ConnectionRenewalLimit = Renewal }
-                : options with { ConnectionAgeLimit = limit, ConnectionRenewalLimit = Renewal });
+                ? options with { IdleLimit = timeout, ConnectionRenewalLimit = Renewal }
+                : options with { ConnectionAgeLimit = timeout, ConnectionRenewalLimit = Renewal });
     }
 
     [Fact]

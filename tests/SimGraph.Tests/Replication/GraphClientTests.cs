@@ -17,7 +17,7 @@ namespace SimGraph.Tests.Replication;
 public sealed class GraphClientTests
 {
     private const int Port = 7000;
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
     private static readonly GraphCommand Command = new(new CreateNode(LabelSet.Of("written"), PropertyMap.Empty));
 
     private enum Behaviour
@@ -36,7 +36,7 @@ public sealed class GraphClientTests
         (Exception? ended, TimeSpan took) = Write((Behaviour)behaviour, static options => options, CancelNever);
 
         Assert.IsType<OutcomeUnknownException>(ended);
-        AssertNear(Limit, took);
+        AssertNear(Timeout, took);
     }
 
     [Theory]
@@ -48,7 +48,7 @@ public sealed class GraphClientTests
         (Exception? ended, TimeSpan took) = Write((Behaviour)behaviour, static options => options, CancelNever);
 
         Assert.IsType<TimeoutException>(ended);
-        AssertNear(Limit, took);
+        AssertNear(Timeout, took);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class GraphClientTests
         Assert.IsType<RequestRefusedException>(ended[0].Exception);
         Assert.Equal(1, ended.Count(end => end.Exception is OutcomeUnknownException));
         Assert.Equal(2, ended.Count(end => end.Exception is TimeoutException));
-        Assert.All(ended, end => Assert.True(end.At <= Limit + TimeSpan.FromMilliseconds(100), $"{end}"));
+        Assert.All(ended, end => Assert.True(end.At <= Timeout + TimeSpan.FromMilliseconds(100), $"{end}"));
     }
 
     private static TimeSpan? CancelNever => null;
@@ -144,13 +144,13 @@ public sealed class GraphClientTests
             Machine machine = world.AddMachine("client", new MachineOptions());
             Incarnation process = machine.Boot(async (platform, _) =>
             {
-                var options = new ClientOptions { Addresses = [new NetworkAddress("server", Port)], OperationLimit = Limit };
+                var options = new ClientOptions { Addresses = [new NetworkAddress("server", Port)], OperationLimit = Timeout };
                 var client = new GraphClient(platform, configure(options));
                 await use(client, platform);
                 await client.StopAsync();
             });
             await process.Exited;
-            await server.StopAsync(Worlds.StopLimit);
+            await server.StopAsync(Worlds.StopTimeout);
         });
         Assert.Null(result.Violation);
     }

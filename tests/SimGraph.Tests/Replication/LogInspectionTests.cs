@@ -32,7 +32,7 @@ public sealed class LogInspectionTests
     public async Task The_end_of_a_backup_is_compared_up_to_the_last_applied_entry(ulong index, ulong term, string outcome)
     {
         var inspection = new EntriesInspection(new LogPosition(index, term), bytesMax: 1000);
-        Assert.True(inspection.LookAtLog(_core, Applied));
+        Assert.True(inspection.InspectLog(_core, Applied));
         Assert.Equal(outcome, (await inspection.WaitAsync(TestContext.Current.CancellationToken))!.Outcome.ToString());
     }
 
@@ -42,7 +42,7 @@ public sealed class LogInspectionTests
     public async Task A_replica_that_lacks_only_the_last_entry_does_not_get_NothingNewer(ulong from, string reason)
     {
         var inspection = new CatchUpInspection(from, bytesMax: 1000, mayFreeze: false);
-        Assert.True(inspection.LookAtLog(_core, Applied));
+        Assert.True(inspection.InspectLog(_core, Applied));
         Assert.Equal(reason, (await inspection.WaitAsync(TestContext.Current.CancellationToken)).Reason.ToString());
     }
 }

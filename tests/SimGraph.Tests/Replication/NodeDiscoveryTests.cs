@@ -95,7 +95,7 @@ public sealed class NodeDiscoveryTests
                 cluster.Machines[2].Crash();
                 cluster.Boot(2);
                 await cluster.UseAsync(WriteToAllAsync);
-                await liar.StopAsync(Worlds.StopLimit);
+                await liar.StopAsync(Worlds.StopTimeout);
             },
             Find);
     }
@@ -112,7 +112,7 @@ public sealed class NodeDiscoveryTests
                 Machine liar = await LieAsync(cluster);
                 cluster.Boot(2);
                 await cluster.UseAsync(WriteToAllAsync);
-                await liar.StopAsync(Worlds.StopLimit);
+                await liar.StopAsync(Worlds.StopTimeout);
             },
             options => Find(ByNumber(options)));
     }
@@ -149,7 +149,7 @@ public sealed class NodeDiscoveryTests
                 await cluster.UseAsync(
                     WriteWithShortDeadlinesAsync, options => FindBySeeds(options) with { Seeds = new StaticSeedSource([seed, .. Seeds]) });
                 await discovery.StopAsync();
-                await isolated.StopAsync(Worlds.StopLimit);
+                await isolated.StopAsync(Worlds.StopTimeout);
             },
             Find);
     }

@@ -128,7 +128,7 @@ public sealed class ReplicaLifecycleTests
         await cluster.StartAsync(1);
         NetworkAddress address = cluster.Members.Values.First();
         var hello = new HandshakeRequest(HandshakeRequest.CurrentVersion, HandshakeRole.Client, 0, 0, "simgraph");
-        var limits = new DialLimits(RealTime.NoLimit, RealTime.NoLimit, 1024);
+        var limits = new DialLimits(RealTime.NoTimeout, RealTime.NoTimeout, 1024);
         DialledConnection dialled = await DialledConnection.DialAsync(cluster.Platform(0), address, hello, limits, Cancellation);
         await using IConnection connection = dialled.Connection;
         var caller = new ClientConnection(dialled, address, new FrameWriter(), openedAt: default, TimeSpan.MaxValue);

@@ -42,7 +42,7 @@ public sealed class SharedConnectionsTests
                 int leader = await cluster.LeaderAsync();
                 Task writing = cluster.UseAsync(async (reader, platform) =>
                 {
-                    await WriteAsync(platform, count => done = count, ageLimit: TimeSpan.FromMilliseconds(20));
+                    await WriteAsync(platform, count => done = count, ageTimeout: TimeSpan.FromMilliseconds(20));
                     Assert.Equal(new CountAnswer(Clients * Writes), await reader.ReadAsync(new CountNodes(), None));
                 });
                 await cluster.UntilAsync(() => done > 0);
@@ -76,9 +76,9 @@ public sealed class SharedConnectionsTests
 
     private static ClientOptions Options() => new() { Addresses = [.. Enumerable.Range(1, 3).Select(SimulatedCluster.AddressOf)] };
 
-    private static async Task WriteAsync(IPlatform platform, Action<int> progress, TimeSpan? ageLimit = null)
+    private static async Task WriteAsync(IPlatform platform, Action<int> progress, TimeSpan? ageTimeout = null)
     {
-        var shared = new SharedConnections(platform, Options() with { ConnectionAgeLimit = ageLimit ?? TimeSpan.FromHours(1) });
+        var shared = new SharedConnections(platform, Options() with { ConnectionAgeLimit = ageTimeout ?? TimeSpan.FromHours(1) });
         int done = 0;
         Task[] writers = [.. Enumerable.Range(0, Clients).Select(async _ =>
         {

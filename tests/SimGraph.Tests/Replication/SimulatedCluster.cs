@@ -68,7 +68,7 @@ internal sealed class SimulatedCluster
             {
                 if (machine.IsOn)
                 {
-                    await machine.StopAsync(Worlds.StopLimit);
+                    await machine.StopAsync(Worlds.StopTimeout);
                 }
             }
         }, options => options with { ChancePoints = chancePoints });

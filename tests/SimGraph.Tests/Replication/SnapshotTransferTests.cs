@@ -115,7 +115,7 @@ public sealed class SnapshotTransferTests : IDisposable
 
         Assert.Null(transfer.Find(100, 5));
         Assert.NotNull(transfer.Find(1199, 999));
-        transfer.BeginAnew(8);
+        transfer.Restart(8);
         Assert.Null(transfer.Find(1199, 999));
         Assert.Equal(8UL, transfer.Id);
     }

@@ -44,5 +44,6 @@ public sealed class ShrinkCommandTests
     [InlineData("shrink 1 --scenario errands --time soon")]
     [InlineData("shrink 1 --scenario errands --jobs 0")]
     [InlineData("shrink 1 --scenario nothing")]
-    public void A_usage_error_prints_one_line_and_exits_with_1(string line) => CommandRun.Of(Scenarios, line.Split(' ')).AssertIsMistake();
+    public void A_usage_error_prints_one_line_and_exits_with_1(string line) =>
+        CommandRun.Of(Scenarios, line.Split(' ')).AssertIsUsageError();
 }

@@ -67,7 +67,7 @@ public sealed class ShrinkerTests
         (ulong seed, long first) = FindLateFailure(scenario);
         long before = scenario.MillisecondsWatched;
         var shrinker = new Shrinker(
-            scenario, FailingCase.Of(seed, new NightWatchPlan()), new ShrinkOptions { Jobs = 1, Time = RealTime.NoLimit })
+            scenario, FailingCase.Of(seed, new NightWatchPlan()), new ShrinkOptions { Jobs = 1, Time = RealTime.NoTimeout })
         {
             Progress = (_, _, accepted) => before = accepted == 1 ? scenario.MillisecondsWatched - before : before,
         };
@@ -122,12 +122,12 @@ public sealed class ShrinkerTests
     private static ShrinkReport ShrinkFirstSeed(IPlannedScenario scenario) =>
         new Shrinker(
             scenario, FailingCase.Of(1, scenario.Plan(new ScenarioRequest { Seed = 1 })),
-            new ShrinkOptions { Jobs = 2, Time = RealTime.NoLimit }).Run(TestContext.Current.CancellationToken)!;
+            new ShrinkOptions { Jobs = 2, Time = RealTime.NoTimeout }).Run(TestContext.Current.CancellationToken)!;
 
     private static FailingCase Failing() =>
         FailingCase.Of(ErrandScenario.FailingSeed, Scenario.Plan(new ScenarioRequest { Seed = ErrandScenario.FailingSeed }));
 
     private static ShrinkReport? Shrink(int jobs) =>
-        new Shrinker(Scenario, Failing(), new ShrinkOptions { Jobs = jobs, Time = RealTime.NoLimit })
+        new Shrinker(Scenario, Failing(), new ShrinkOptions { Jobs = jobs, Time = RealTime.NoTimeout })
             .Run(TestContext.Current.CancellationToken);
 }

@@ -18,7 +18,7 @@ public sealed class CancelledProgramTests
             Machine machine = world.AddMachine("m", new MachineOptions());
             Incarnation process = machine.Boot((platform, stop) => platform.Clock.DelayAsync(Hour, stop));
             await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
             exit = await process.Exited;
         });
 
@@ -38,7 +38,7 @@ public sealed class CancelledProgramTests
                 return platform.Clock.DelayAsync(Hour, stop);
             });
             await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
         });
 
         Assert.Equal("leak.outlived-stop", result.Violation?.Name);

@@ -20,7 +20,7 @@ public sealed class MachineLifeTests
                 scope.Run("work", cancellationToken => platform.Clock.DelayAsync(TimeSpan.FromHours(1), cancellationToken));
                 await Worlds.UntilStoppedAsync(stop);
             });
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
             exit = await process.Exited;
             Assert.False(machine.IsOn);
             Assert.Equal(0, process.Ledger.Count);
@@ -42,7 +42,7 @@ public sealed class MachineLifeTests
                 scope.Run("forgotten", async _ => await new TaskCompletionSource().Task);
                 await Worlds.UntilStoppedAsync(stop);
             });
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
         });
 
         Assert.Equal(ViolationClass.Leak, result.Violation!.Class);
@@ -62,7 +62,7 @@ public sealed class MachineLifeTests
                     platform.Clock.CreateTimer(_ => { }, null, TimeSpan.FromHours(1), Timeout.InfiniteTimeSpan);
                     await Worlds.UntilStoppedAsync(stop);
                 });
-                await machine.StopAsync(Worlds.StopLimit);
+                await machine.StopAsync(Worlds.StopTimeout);
             },
             options => options with { CaptureStacks = true });
 
@@ -78,11 +78,11 @@ public sealed class MachineLifeTests
         {
             Machine machine = world.AddMachine("m", new MachineOptions());
             machine.Boot(async (platform, _) => await platform.Clock.DelayAsync(TimeSpan.FromMinutes(1), CancellationToken.None));
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
         });
 
         Assert.Equal("leak.stop-too-slow", result.Violation!.Name);
-        Assert.Equal(Worlds.StopLimit, result.Violation.At);
+        Assert.Equal(Worlds.StopTimeout, result.Violation.At);
     }
 
     [Fact]
@@ -97,7 +97,7 @@ public sealed class MachineLifeTests
                 await platform.Clock.DelayAsync(TimeSpan.FromSeconds(work), CancellationToken.None);
                 await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
             });
-            Task stopped = machine.StopAsync(Worlds.StopLimit);
+            Task stopped = machine.StopAsync(Worlds.StopTimeout);
             await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
             machine.Pause();
             await harness.Clock.DelayAsync(TimeSpan.FromSeconds(60), CancellationToken.None);
@@ -108,7 +108,7 @@ public sealed class MachineLifeTests
         Assert.Null(Stop(work: 5).Violation);
         Violation late = Assert.IsType<Violation>(Stop(work: 75).Violation);
         Assert.Equal("leak.stop-too-slow", late.Name);
-        Assert.Equal(60 + Worlds.StopLimit.TotalSeconds, late.At.TotalSeconds, tolerance: 1.1);
+        Assert.Equal(60 + Worlds.StopTimeout.TotalSeconds, late.At.TotalSeconds, tolerance: 1.1);
     }
 
     [Fact]
@@ -227,7 +227,7 @@ public sealed class MachineLifeTests
             await harness.Clock.DelayAsync(TimeSpan.FromSeconds(2), CancellationToken.None);
             Assert.Equal(TimeSpan.FromSeconds(secondsOnItsClock).Ticks, machine.Clock.MonotonicTicks);
             Assert.Equal(World.Epoch.AddSeconds(10), machine.Clock.WallTime);
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
         });
 
         Assert.Null(result.Violation);
@@ -264,7 +264,7 @@ public sealed class MachineLifeTests
                 scope.Run("bad", _ => throw new InvalidOperationException("broken"));
                 await Worlds.UntilStoppedAsync(stop);
             });
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
         });
 
         Assert.Equal(ViolationClass.Unhandled, result.Violation!.Class);

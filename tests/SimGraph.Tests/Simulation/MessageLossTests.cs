@@ -193,7 +193,7 @@ public sealed class MessageLossTests
                 _ = platform.Messaging.Open(MessageSocketKind.Pull, Narrow);
                 return Worlds.UntilStoppedAsync(stop);
             });
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
         });
 
         Assert.Equal("leak.outlived-stop", result.Violation?.Name);
@@ -282,8 +282,8 @@ public sealed class MessageLossTests
                     await bound.DisposeAsync();
                 }
 
-                await clientMachine.StopAsync(Worlds.StopLimit);
-                await serverMachine.StopAsync(Worlds.StopLimit);
+                await clientMachine.StopAsync(Worlds.StopTimeout);
+                await serverMachine.StopAsync(Worlds.StopTimeout);
             },
             options => options with { Network = new NetworkOptions { WindowBytes = 4096, Faults = faults ?? NetworkFaultOptions.None } });
         Assert.Null(result.Violation);

@@ -104,8 +104,8 @@ public sealed class MessagingOptionsTests
                 (Machine server, IPlatform serverPlatform) = await Worlds.BootIdleAsync(world, "server");
                 (Machine client, IPlatform clientPlatform) = await Worlds.BootIdleAsync(world, "client");
                 await body(world, serverPlatform, clientPlatform);
-                await client.StopAsync(Worlds.StopLimit);
-                await server.StopAsync(Worlds.StopLimit);
+                await client.StopAsync(Worlds.StopTimeout);
+                await server.StopAsync(Worlds.StopTimeout);
             },
             options => options with { Network = new NetworkOptions { Messaging = messaging } });
         Assert.Null(result.Violation);

@@ -55,7 +55,8 @@ public sealed class RetainedItemsTests
         StringComparison.Ordinal);
 
     [Fact]
-    public void An_item_that_expires_before_the_timeout_is_not_a_leak() => Assert.Null(ViolationOf(static server => server.Expiring.Enqueue("key")));
+    public void An_item_that_expires_before_the_timeout_is_not_a_leak() =>
+        Assert.Null(ViolationOf(static server => server.Expiring.Enqueue("key")));
 
     private static Violation? ViolationOf(Action<Server> work, int sessionsMax = 0) =>
         new World(new WorldOptions { Seed = 1 }).Run((world, harness) => new IdleRun(world, harness, work, sessionsMax).RunAsync())

@@ -11,7 +11,7 @@ public sealed class SideBySideTests
     [InlineData(20)]
     public void Results_are_returned_in_submission_order(int jobs) =>
         Assert.Equal(
-            Enumerable.Range(0, 10), SideBySide.Run(
+            Enumerable.Range(0, 10), ParallelRunner.Run(
                 [.. Enumerable.Range(0, 10).Select(place => (Func<int>)(() => place))], jobs, TimeSpan.MaxValue, static (_, _) => -1));
 
     [Fact]
@@ -22,7 +22,7 @@ public sealed class SideBySideTests
         bool hasEnded = false;
         try
         {
-            string[] results = SideBySide.Run(
+            string[] results = ParallelRunner.Run(
                 [Endless, static () => "done"], jobs: 1, -EndlessStep.Grace,
                 static (place, wasBegun) => $"{place} {(wasBegun ? "lost" : "not begun")}");
             Assert.Equal(["0 lost", "1 not begun"], results);

@@ -55,7 +55,7 @@ public sealed class UserScenarioTests
     {
         foreach (string command in (string[])["run", "explore", "repro 1", "shrink 1", "cause 1", "scenarios"])
         {
-            CommandRun.Of([], [.. command.Split(' '), "--assembly", assembly]).AssertIsMistake(problem);
+            CommandRun.Of([], [.. command.Split(' '), "--assembly", assembly]).AssertIsUsageError(problem);
         }
     }
 }

@@ -58,7 +58,7 @@ internal sealed class TinyProgram(int tasks, int yields) : IScenario
             }
 
             await ended.Task;
-            await scope.StopAsync(Worlds.StopLimit);
+            await scope.StopAsync(Worlds.StopTimeout);
         });
         _orders.Add(string.Concat(order));
         return new ScenarioOutcome(result, []);

@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Testing;
 /// <summary>Tests the messages of simulation tests that fail or that never hit a required probe.</summary>
 public sealed class SimulationTestTests
 {
-    private static readonly TimeSpan Time = RealTime.NoLimit;
+    private static readonly TimeSpan Time = RealTime.NoTimeout;
 
     [Fact]
     public void A_failed_assertion_is_a_violation_with_its_message_and_the_line_of_the_test()

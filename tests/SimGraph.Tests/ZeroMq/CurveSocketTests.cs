@@ -13,7 +13,7 @@ public sealed class CurveSocketTests
     private const int GreetingBytes = 64;
     private static readonly NetworkAddress AnyPort = new("127.0.0.1", 0);
     private static readonly MessageSocketOptions Options = new();
-    private static readonly TimeSpan NoLimit = TimeSpan.FromHours(1);
+    private static readonly TimeSpan NoTimeout = TimeSpan.FromHours(1);
     private static readonly byte[] Question = "a confidential question"u8.ToArray();
     private static readonly byte[] Answer = "a confidential answer"u8.ToArray();
     private static readonly byte[] CurveGreeting = [0xFF, .. new byte[8], 0x7F, 3, 0, .. "CURVE"u8, .. new byte[47]];
@@ -155,7 +155,7 @@ public sealed class CurveSocketTests
     }
 
     private static NetMqSockets Sockets(CurveKeys? keys, int peersMax = 1000) =>
-        new("zeromq", new DnsNameResolver(), peersMax, NoLimit) { Keys = keys };
+        new("zeromq", new DnsNameResolver(), peersMax, NoTimeout) { Keys = keys };
 
     private async Task AssertAllowedClientIsFirstAsync(IMessageSocket pull, NetworkAddress address)
     {

@@ -17,7 +17,7 @@ public sealed class PeerLimitTests
     [Fact]
     public async Task Silent_peers_are_closed_when_there_are_too_many_and_the_others_reconnect()
     {
-        await using var sockets = new NetMqSockets("zeromq", new DnsNameResolver(), PeersMax, handshakeLimit: RealTime.NoLimit);
+        await using var sockets = new NetMqSockets("zeromq", new DnsNameResolver(), PeersMax, handshakeLimit: RealTime.NoTimeout);
         await using IMessageSocket pull = sockets.Open(MessageSocketKind.Pull, Options);
         NetworkAddress address = await pull.BindAsync(new NetworkAddress("127.0.0.1", 0), Cancellation);
         await using IMessageSocket push = sockets.Open(MessageSocketKind.Push, Options);

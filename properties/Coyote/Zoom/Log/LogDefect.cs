@@ -10,7 +10,7 @@ internal enum LogDefect
     StopDoesNotWait,
 
     /// <summary>An append to a stopped log never completes.</summary>
-    RefusesNobody,
+    HangsAfterStop,
 
     /// <summary>The log writes a batch but reports it as refused.</summary>
     KeepsWhatItRefused,

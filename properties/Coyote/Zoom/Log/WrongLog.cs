@@ -19,7 +19,7 @@ internal sealed class WrongLog(IZoomedLog log, LogDefect defect) : IZoomedLog
             return Task.CompletedTask;
         }
 
-        if (_stopping && defect == LogDefect.RefusesNobody)
+        if (_stopping && defect == LogDefect.HangsAfterStop)
         {
             return new TaskCompletionSource().Task;
         }

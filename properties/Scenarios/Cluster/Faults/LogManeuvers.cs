@@ -237,9 +237,9 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         HappensAsync(condition, action, Patience, cancellationToken);
 
     /// <summary>Acts within the step of the node that makes the condition true. Returns false on a timeout.</summary>
-    private async Task<bool> HappensAsync(Func<bool> condition, Action action, TimeSpan limit, CancellationToken cancellationToken)
+    private async Task<bool> HappensAsync(Func<bool> condition, Action action, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using Deadline deadline = Deadline.After(harness.Clock, limit, cancellationToken);
+        using Deadline deadline = Deadline.After(harness.Clock, timeout, cancellationToken);
         try
         {
             await world.Trace.Triggers.WhenAsync(NodeChanged, TryAct, [.. cluster.Nodes.Select(static n => n.Machine)], deadline.Token);

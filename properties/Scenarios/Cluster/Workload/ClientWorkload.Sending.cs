@@ -78,7 +78,7 @@ internal sealed partial class ClientWorkload
         world.Count("client.writes");
         try
         {
-            using var deadline = Deadline.After(_platform!.Clock, options.OperationLimit, stop);
+            using var deadline = Deadline.After(_platform!.Clock, options.OperationTimeout, stop);
             if (await SendAsync(command, acknowledgement, deadline.Token) is not { } outcome)
             {
                 Note("accepted", command, "not yet replicated");
@@ -113,7 +113,7 @@ internal sealed partial class ClientWorkload
         world.Count("client.reads");
         try
         {
-            using var deadline = Deadline.After(_platform!.Clock, options.OperationLimit, stop);
+            using var deadline = Deadline.After(_platform!.Clock, options.OperationTimeout, stop);
             ReadMode mode = options.LeaseReadPercent > 0 && _random!.Next(100) < options.LeaseReadPercent ? ReadMode.Lease
                 : ReadMode.Quorum;
             GraphAnswer answer = await _client!.ReadAsync(query, mode, deadline.Token);

@@ -64,7 +64,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
     }
 
     /// <summary>Lets the client continue beyond <see cref="WorkloadOptions.OperationsMax"/>.</summary>
-    public void GoOn() => _resumed.Set();
+    public void Resume() => _resumed.Set();
 
     public async ValueTask DisposeAsync()
     {

@@ -5,7 +5,7 @@ namespace SimGraph.Properties.Cluster.Workload;
 
 /// <summary>The options of a <see cref="ClientWorkload"/>.</summary>
 /// <param name="Client">How the client reaches the cluster.</param>
-/// <param name="OperationLimit">The timeout of one operation.</param>
+/// <param name="OperationTimeout">The timeout of one operation.</param>
 /// <param name="ThinkTimeMax">The longest pause between operations.</param>
 /// <param name="ReadPercent">The share of reads among the operations.</param>
 /// <param name="LeaseReadPercent">The share of reads that use the lease.</param>
@@ -14,7 +14,7 @@ namespace SimGraph.Properties.Cluster.Workload;
 /// <param name="Sizes">The size of its commands; null for small ones.</param>
 /// <param name="SharesConnections">Whether it writes through a pool of connections.</param>
 internal sealed record WorkloadOptions(
-    ClientOptions Client, TimeSpan OperationLimit, TimeSpan ThinkTimeMax, int ReadPercent, int LeaseReadPercent, int OperationsMax,
+    ClientOptions Client, TimeSpan OperationTimeout, TimeSpan ThinkTimeMax, int ReadPercent, int LeaseReadPercent, int OperationsMax,
     AcknowledgementPlan? Acknowledgements,
     SizePlan? Sizes = null,
     bool SharesConnections = false);

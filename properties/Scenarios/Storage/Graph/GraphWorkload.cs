@@ -23,7 +23,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
 
     // On average, one check in DamageInterval ends by damaging the store.
     private const uint DamageInterval = 4;
-    private static readonly TimeSpan FlushLimit = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(20);
     private GraphExpectation _expectation = GraphExpectation.Nothing;
     private GraphState _model = null!;
     private LsmSnapshot? _snapshot;
@@ -237,7 +237,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
 
     private static async Task FlushAsync(IPlatform platform, LoggedGraph graph, GraphStepKind kind, CancellationToken stop)
     {
-        using Deadline deadline = Deadline.After(platform.Clock, FlushLimit, stop);
+        using Deadline deadline = Deadline.After(platform.Clock, FlushTimeout, stop);
         try
         {
             if (kind == GraphStepKind.Flush)

@@ -154,7 +154,7 @@ public sealed class CauseSearch
                 break;
             }
 
-            failing += SideBySide.Run(batch, _options.Jobs, _options.Time - _clock.Elapsed, static (_, _) => null)
+            failing += ParallelRunner.Run(batch, _options.Jobs, _options.Time - _clock.Elapsed, static (_, _) => null)
                 .Count(static outcome => outcome is not null);
             _runs += batch.Length;
         }

@@ -67,7 +67,7 @@ public sealed class GuidedCampaign
         while (!HasEnded && !cancellation.IsCancellationRequested && _clock.Elapsed < (_options.Time ?? TimeSpan.MaxValue))
         {
             GuidedCandidate[] batch = [.. Enumerable.Range(0, BatchLength).Select(_ => Next())];
-            (RunDigest Run, Coverage Shown)[] results = SideBySide.Run(
+            (RunDigest Run, Coverage Shown)[] results = ParallelRunner.Run(
                 [.. batch.Select(candidate => (Func<(RunDigest, Coverage)>)(() => RunOnce(candidate, cancellation)))],
                 _options.Jobs,
                 BatchTimeMax,

@@ -147,7 +147,7 @@ public sealed class Shrinker
     private bool TryBatch(List<(string Key, FailingCase Case)> batch, HashSet<string> tried)
     {
         long stepsMax = Math.Max(StepsLeast, _fewestSteps * StepsFactor);
-        ScenarioOutcome?[] outcomes = SideBySide.Run(
+        ScenarioOutcome?[] outcomes = ParallelRunner.Run(
             [.. batch.Select(candidate => (Func<ScenarioOutcome?>)(() => _same!.Find(candidate.Case, stepsMax)))], _options.Jobs,
             _options.Time - _clock.Elapsed, static (_, _) => null);
         _candidates += batch.Count;

@@ -16,12 +16,12 @@ internal readonly record struct MachineLife(MachineState State, long From, long 
         {
             MachineState? next = record.Kind switch
             {
-                TraceKind.Boot or TraceKind.Resume => MachineState.Runs,
-                TraceKind.Pause => MachineState.StandsStill,
-                TraceKind.Exit or TraceKind.Abort or TraceKind.Crash or TraceKind.PowerLoss => MachineState.IsOff,
+                TraceKind.Boot or TraceKind.Resume => MachineState.Running,
+                TraceKind.Pause => MachineState.Paused,
+                TraceKind.Exit or TraceKind.Abort or TraceKind.Crash or TraceKind.PowerLoss => MachineState.Off,
                 _ => null,
             };
-            if (next is not { } state || (state == MachineState.Runs && record.Kind == TraceKind.Resume && present is null))
+            if (next is not { } state || (state == MachineState.Running && record.Kind == TraceKind.Resume && present is null))
             {
                 continue;
             }
@@ -31,7 +31,7 @@ internal readonly record struct MachineLife(MachineState State, long From, long 
                 lives.Add(new MachineLife(past.State, past.From, record.Number));
             }
 
-            present = state == MachineState.IsOff ? null : (state, record.Number);
+            present = state == MachineState.Off ? null : (state, record.Number);
         }
 
         if (present is { } last)

@@ -3,9 +3,9 @@ namespace SimGraph.Simulation.Trace.Picture;
 /// <summary>The state of a machine's process.</summary>
 internal enum MachineState
 {
-    IsOff,
+    Off,
 
-    Runs,
+    Running,
 
-    StandsStill,
+    Paused,
 }

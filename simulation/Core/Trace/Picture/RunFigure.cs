@@ -61,7 +61,7 @@ internal sealed class RunFigure(IReadOnlyList<TraceRecord> events, IReadOnlyList
                 (Y(RowFrom(life.From)) - (RowHeight / 2), life.To == long.MaxValue ? Y(rows.Count) : Y(RowFrom(life.To)));
             if (to > from)
             {
-                string look = life.State == MachineState.StandsStill ? "stroke=\"#b8bec6\" stroke-width=\"3\" stroke-dasharray=\"2 4\""
+                string look = life.State == MachineState.Paused ? "stroke=\"#b8bec6\" stroke-width=\"3\" stroke-dasharray=\"2 4\""
                     : "stroke=\"#c9d9ea\" stroke-width=\"6\"";
                 _svg.Append(
                     CultureInfo.InvariantCulture, $"<line x1=\"{x:0.#}\" y1=\"{from:0.#}\" x2=\"{x:0.#}\" y2=\"{to:0.#}\" {look}/>\n");

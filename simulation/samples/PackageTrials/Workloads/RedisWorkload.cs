@@ -9,13 +9,13 @@ namespace PackageTrials.Workloads;
 internal static class RedisWorkload
 {
     // Two commands, whose timeouts are checked once a second, with a wide margin.
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
 
     public static async Task RunAsync(string server)
     {
         ConnectionMultiplexer redis = await ConnectionMultiplexer.ConnectAsync(
             $"{server},abortConnect=false,asyncTimeout=1000,syncTimeout=1000,connectTimeout=2000,keepAlive=2,protocol=resp2");
-        var trial = new Trial(Limit, static failure => failure is RedisConnectionException or TimeoutException);
+        var trial = new Trial(Timeout, static failure => failure is RedisConnectionException or TimeoutException);
         var inbox = new Inbox();
         RedisChannel channel = RedisChannel.Literal("news");
         await trial.RepeatUntilSuccessAsync("subscribing", async () =>
@@ -26,6 +26,6 @@ internal static class RedisWorkload
             Check.Equal(call.Text, (string?)await database.ExecuteAsync("ECHO", call.Text).WaitAsync(call.Token));
             await inbox.RoundTripAsync(call, () => database.PublishAsync(channel, call.Text).WaitAsync(call.Token));
         });
-        await Check.EndsWithinAsync(Limit, "disposal", () => redis.DisposeAsync().AsTask());
+        await Check.EndsWithinAsync(Timeout, "disposal", () => redis.DisposeAsync().AsTask());
     }
 }

@@ -33,7 +33,7 @@ internal sealed class ReplicationBenchRun(ReplicationBenchOptions options, Termi
 
         view.WriteFanout(fanout);
         var recoveries = new List<RecoveryTime>();
-        for (int entries = ShortestLog; entries <= options.EntriesMost; entries *= LogGrowth)
+        for (int entries = ShortestLog; entries <= options.EntriesMax; entries *= LogGrowth)
         {
             recoveries.Add(await RecoveryBench.MeasureAsync(folders.New(), entries));
             terminal.Interrupted.ThrowIfCancellationRequested();
@@ -55,7 +55,7 @@ internal sealed class ReplicationBenchRun(ReplicationBenchOptions options, Termi
             }
 
             var bench = new WriteBench(options.Rounds, options.Slice, terminal.Interrupted);
-            foreach (int clients in Clients.Where(clients => clients <= options.ClientsMost))
+            foreach (int clients in Clients.Where(clients => clients <= options.ClientsMax))
             {
                 IReadOnlyList<WriteRate> rates = await bench.MeasureAsync(
                     [.. opened.Where((_, i) => clients <= contenders[i].ClientsMax)], clients);

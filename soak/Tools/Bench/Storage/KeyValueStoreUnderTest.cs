@@ -82,7 +82,7 @@ internal sealed class KeyValueStoreUnderTest : IMeasuredStore
         while (cursor.IsValid)
         {
             bytes += cursor.Key.Length + cursor.Value.Length;
-            if ((++pairs & 0xFFF) == 0 && !slice.Goes)
+            if ((++pairs & 0xFFF) == 0 && !slice.HasTimeLeft)
             {
                 break;
             }

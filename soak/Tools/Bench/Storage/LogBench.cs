@@ -15,7 +15,7 @@ internal sealed class LogBench(StorageBenchOptions options, StorageFolders folde
         MeasureAsync(logs, async (_, log, payload, slice) =>
         {
             long appends = 0;
-            for (; slice.Goes; appends++)
+            for (; slice.HasTimeLeft; appends++)
             {
                 await log.AppendAsync(payload);
             }
@@ -44,7 +44,7 @@ internal sealed class LogBench(StorageBenchOptions options, StorageFolders folde
     private static async Task<long> AppendBatchesAsync(IMeasuredLog log, byte[] payload, TimeSlice slice)
     {
         long appends = 0;
-        for (; slice.Goes; appends += BatchRecords)
+        for (; slice.HasTimeLeft; appends += BatchRecords)
         {
             await log.AppendBatchAsync(payload, BatchRecords);
         }
@@ -57,7 +57,7 @@ internal sealed class LogBench(StorageBenchOptions options, StorageFolders folde
         async Task<long> WriteAsync()
         {
             long appends = 0;
-            for (; slice.Goes; appends++)
+            for (; slice.HasTimeLeft; appends++)
             {
                 await log.AppendAsync(payload);
             }

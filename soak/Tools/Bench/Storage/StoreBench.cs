@@ -63,7 +63,7 @@ internal sealed class StoreBench(StorageBenchOptions options, StorageFolders fol
         var random = new Random(7);
         byte[] key = new byte[StoreData.KeyBytes];
         long gets = 0;
-        for (; slice.Goes; gets++)
+        for (; slice.HasTimeLeft; gets++)
         {
             StoreData.WriteKey(key, random.NextInt64(options.Keys));
             if (await store.GetAsync(key) != StoreData.ValueBytes)
@@ -78,7 +78,7 @@ internal sealed class StoreBench(StorageBenchOptions options, StorageFolders fol
     public Task<IReadOnlyList<MeasuredRate>> ScansAsync() => MeasureAsync(_loaded, static async (_, store, slice) =>
     {
         long pairs = 0;
-        while (slice.Goes)
+        while (slice.HasTimeLeft)
         {
             pairs += await store.ScanAsync(slice);
         }
@@ -123,7 +123,7 @@ internal sealed class StoreBench(StorageBenchOptions options, StorageFolders fol
     private async Task<long> PutAsync(IMeasuredStore store, TimeSlice slice)
     {
         long puts = 0;
-        for (; slice.Goes; puts++)
+        for (; slice.HasTimeLeft; puts++)
         {
             long number = Interlocked.Increment(ref _nextKey);
             await store.PutAsync(StoreData.Key(number), _data.Value(number));

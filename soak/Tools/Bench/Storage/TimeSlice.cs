@@ -7,5 +7,5 @@ internal sealed class TimeSlice(TimeSpan length, CancellationToken abort)
 {
     private readonly long _end = Stopwatch.GetTimestamp() + (long)(length.TotalSeconds * Stopwatch.Frequency);
 
-    public bool Goes => Stopwatch.GetTimestamp() < _end && !abort.IsCancellationRequested;
+    public bool HasTimeLeft => Stopwatch.GetTimestamp() < _end && !abort.IsCancellationRequested;
 }

@@ -41,7 +41,7 @@ internal sealed record ZoomFile(ZoomHead Head, IReadOnlyList<ZoomCall> Calls)
     {
         string[] lines = text.ReplaceLineEndings("\n").TrimEnd('\n').Split('\n');
         ZoomHead head = Read(lines, 0, ZoomJson.Default.ZoomHead);
-        Check(head.Format == ZoomHead.PresentFormat, 0, $"the format is '{head.Format}', not '{ZoomHead.PresentFormat}'");
+        Check(head.Format == ZoomHead.CurrentFormat, 0, $"the format is '{head.Format}', not '{ZoomHead.CurrentFormat}'");
         Check(Components.Contains(head.Component), 0, $"there is no component '{head.Component}'");
         Check(lines.Length <= (2 * CallsMax) + 1, lines.Length - 1, $"more than {CallsMax} calls");
         var calls = new List<ZoomCall>();

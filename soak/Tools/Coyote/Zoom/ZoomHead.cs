@@ -3,7 +3,7 @@ namespace SimGraph.Soak.Tools.Coyote.Zoom;
 /// <summary>The first line of a zoom file, which identifies the run and the window.</summary>
 internal sealed record ZoomHead
 {
-    public const string PresentFormat = "simgraph-zoom 1";
+    public const string CurrentFormat = "simgraph-zoom 1";
 
     public required string Format { get; init; }
 

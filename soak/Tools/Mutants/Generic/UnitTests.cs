@@ -10,7 +10,7 @@ namespace SimGraph.Soak.Tools.Mutants.Generic;
 /// <summary>Runs the unit tests of a mutant's area until one fails.</summary>
 internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, MutantsOptions options)
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(20);
 
     /// <summary>The projects that have the tests of areas, the quickest first.</summary>
     public static IReadOnlyList<string> Projects { get; } =
@@ -81,7 +81,7 @@ internal sealed partial class UnitTests(Checkout checkout, Workspace workspace, 
         .FirstOrDefault(static match => match.Success)?.Groups["test"].Value;
 
     private Task<ChildResult> RunAsync(string project, string folder, string[] arguments, CancellationToken cancellation) =>
-        workspace.RunTestsAsync(project, folder, ["-parallel", "none", .. arguments], Limit, cancellation);
+        workspace.RunTestsAsync(project, folder, ["-parallel", "none", .. arguments], Timeout, cancellation);
 
     // The second form is that of a test that hangs (TimeLimitedTestRunner).
     [GeneratedRegex(@"(?<test>SimGraph\.Tests\.[\w.+`]+)(\(.*\))? (\[FAIL\]|has not ended)")]

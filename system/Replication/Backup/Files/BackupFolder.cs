@@ -23,7 +23,7 @@ internal sealed class BackupFolder(IDisk disk, string folder)
     public int BufferBytes { get; init; } = BackupFileWriter.DefaultBufferBytes;
 
     /// <summary>The folder's path, for use in messages.</summary>
-    public string Shown => folder.Length == 0 ? "." : folder;
+    public string DisplayPath => folder.Length == 0 ? "." : folder;
 
     /// <summary>Path of the folder for the temporary files of a trial restore.</summary>
     public string TrialPath => DiskPath.Join(folder, "trial");
@@ -81,8 +81,8 @@ internal sealed class BackupFolder(IDisk disk, string folder)
 
         throw new BackupException(
             await FindLeftoverAsync(cancellationToken) is { } leftover
-                ? $"'{Shown}' holds an incomplete backup ('{leftover}' and no '{ManifestName}'): it cannot be used; take it again"
-                : $"'{Shown}' holds no backup: there is no '{ManifestName}'");
+                ? $"'{DisplayPath}' holds an incomplete backup ('{leftover}' and no '{ManifestName}'): it cannot be used; take it again"
+                : $"'{DisplayPath}' holds no backup: there is no '{ManifestName}'");
     }
 
     /// <summary>Creates the folder, and deletes the leftovers of an interrupted attempt.</summary>
@@ -94,8 +94,8 @@ internal sealed class BackupFolder(IDisk disk, string folder)
         if (await TryLoadAsync(cancellationToken) is { } present)
         {
             throw new BackupException(
-                $"'{Shown}' holds a backup of cluster '{present.ClusterId}' from {present.Base} to {present.End} already: continue it, or "
-                    + "take another one into a folder of its own");
+                $"'{DisplayPath}' holds a backup of cluster '{present.ClusterId}' from {present.Base} to {present.End} already: "
+                    + "continue it, or take another one into a folder of its own");
         }
 
         foreach (string name in await disk.ListAsync(folder, cancellationToken))

@@ -11,11 +11,11 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Backup.Restoring;
 
 /// <summary>The mark of a restored node's folder.</summary>
-/// <param name="IsWhole">Whether the restore completed.</param>
+/// <param name="IsComplete">Whether the restore completed.</param>
 /// <param name="Backup">The id of the source backup.</param>
 /// <param name="Position">The last restored entry.</param>
 /// <param name="ClusterId">The name of the new cluster.</param>
-internal sealed record RestoreMark(bool IsWhole, ulong Backup, LogPosition Position, string ClusterId)
+internal sealed record RestoreMark(bool IsComplete, ulong Backup, LogPosition Position, string ClusterId)
 {
     private const string Name = "restored";
     private const uint Version = 1;
@@ -47,7 +47,7 @@ internal sealed record RestoreMark(bool IsWhole, ulong Backup, LogPosition Posit
             throw new RecoveryException($"'{path}' is damaged ({exception.Message}): restore the node again");
         }
 
-        if (!mark.IsWhole)
+        if (!mark.IsComplete)
         {
             throw new RecoveryException(
                 $"the restore that made this folder did not complete (according to '{path}'): delete the folder and restore the node "
@@ -79,7 +79,7 @@ internal sealed record RestoreMark(bool IsWhole, ulong Backup, LogPosition Posit
     public byte[] Encode()
     {
         FrameWriter writer = CheckedFile.Begin(Magic, Version);
-        writer.WriteBool(IsWhole);
+        writer.WriteBool(IsComplete);
         writer.WriteUInt64(Backup);
         writer.WriteUInt64(Position.Index);
         writer.WriteUInt64(Position.Term);

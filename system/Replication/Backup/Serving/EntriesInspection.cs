@@ -13,7 +13,7 @@ internal sealed class EntriesInspection(LogPosition previous, int bytesMax) : An
 {
     protected override EntriesAnswer? Nothing => null;
 
-    public override bool LookAtLog(ConsensusCore core, in AppliedState applied)
+    public override bool InspectLog(ConsensusCore core, in AppliedState applied)
     {
         (EntriesOutcome outcome, IReadOnlyList<LogEntry> entries) = Find(core, applied.Position.Index);
         Answer(new EntriesAnswer(outcome, applied.Position, applied.Digest, entries));

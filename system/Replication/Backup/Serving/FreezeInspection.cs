@@ -8,6 +8,6 @@ internal sealed class FreezeInspection : AnsweredInspection<FreezeResult>
 {
     protected override FreezeResult Nothing => default;
 
-    public override void LookAtState(ReplicatedStateMachine machine) =>
+    public override void InspectState(ReplicatedStateMachine machine) =>
         AnswerFrozen(machine, state => new FreezeResult(state, machine.Digest));
 }

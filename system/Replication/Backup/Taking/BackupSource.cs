@@ -37,7 +37,7 @@ internal sealed class BackupSource : IAsyncDisposable
             DialledConnection dialled = await DialledConnection.DialAsync(platform, address, hello, limits, cancellationToken);
             return new BackupSource(
                 platform, options,
-                new ClientConnection(dialled, address, new FrameWriter(), platform.Clock.Elapsed(), ageLimit: TimeSpan.MaxValue));
+                new ClientConnection(dialled, address, new FrameWriter(), platform.Clock.Elapsed(), ageTimeout: TimeSpan.MaxValue));
         }
         catch (Exception exception) when (ConnectionFailure.IsExpected(exception))
         {
@@ -48,13 +48,13 @@ internal sealed class BackupSource : IAsyncDisposable
     /// <summary>Makes the member freeze its state for this connection.</summary>
     /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
     public Task<FrozenAnswer> FreezeAsync(CancellationToken cancellationToken) =>
-        AskAsync(new BackupRequest(BackupAction.Freeze), static body => FrozenAnswer.Decode(body.Span), cancellationToken);
+        RequestAsync(new BackupRequest(BackupAction.Freeze), static body => FrozenAnswer.Decode(body.Span), cancellationToken);
 
     /// <summary>Reads the next chunk of the frozen state.</summary>
     /// <exception cref="SourceFailedException">The member did not send the chunk.</exception>
     public async Task<ChunkAnswer> ReadChunkAsync(uint number, CancellationToken cancellationToken)
     {
-        ChunkAnswer chunk = await AskAsync(
+        ChunkAnswer chunk = await RequestAsync(
             new BackupRequest(BackupAction.Chunk, number), static body => ChunkAnswer.Decode(body), cancellationToken);
         return chunk.Number == number ? chunk
             : throw new SourceFailedException($"{Address} sent chunk {chunk.Number} instead of chunk {number}");
@@ -64,14 +64,14 @@ internal sealed class BackupSource : IAsyncDisposable
     /// <exception cref="BackupException">The member has another entry at that position.</exception>
     /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
     public Task<EntriesAnswer> ReadEntriesAsync(LogPosition previous, CancellationToken cancellationToken) =>
-        AskAsync(
+        RequestAsync(
             new BackupRequest(BackupAction.Entries, Previous: previous), body => RequireSameHistory(body, previous), cancellationToken);
 
     /// <summary>Releases the frozen state, if there is one.</summary>
     /// <returns>The UID of the member's cluster; the default value if the member does not report one.</returns>
     /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
     public Task<ClusterUid> ReleaseAsync(CancellationToken cancellationToken) =>
-        AskAsync(new BackupRequest(BackupAction.Release), static body => ReleaseAnswer.Decode(body.Span).Cluster, cancellationToken);
+        RequestAsync(new BackupRequest(BackupAction.Release), static body => ReleaseAnswer.Decode(body.Span).Cluster, cancellationToken);
 
     public async ValueTask DisposeAsync() => await _connection.CloseAsync();
 
@@ -84,7 +84,7 @@ internal sealed class BackupSource : IAsyncDisposable
                     + "cluster that the backup is from");
     }
 
-    private async Task<TAnswer> AskAsync<TAnswer>(
+    private async Task<TAnswer> RequestAsync<TAnswer>(
         BackupRequest request, Func<ReadOnlyMemory<byte>, TAnswer> decode, CancellationToken cancellationToken)
     {
         using var deadline = Deadline.After(_platform.Clock, _options.RequestLimit, cancellationToken);

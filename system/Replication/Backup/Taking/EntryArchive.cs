@@ -23,7 +23,7 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
     public LogPosition End { get; private set; } = before.End;
 
     /// <summary>True if there are changes that no manifest covers yet.</summary>
-    public bool HasNews { get; private set; }
+    public bool HasUnpublished { get; private set; }
 
     /// <summary>The digest of the state at <see cref="End"/>, if a member has reported it.</summary>
     public UInt128? EndDigest { get; private set; } = before.EndDigest;
@@ -45,7 +45,7 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
         if (ClusterUid == 0 && clusterUid != 0)
         {
             ClusterUid = clusterUid;
-            HasNews = true;
+            HasUnpublished = true;
         }
     }
 
@@ -67,13 +67,13 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
             _head[2 * sizeof(ulong)] = (byte)entry.Kind;
             await _writer.AppendAsync(_head, entry.Payload, cancellationToken);
             End = new LogPosition(entry.Index, entry.Term);
-            HasNews = true;
+            HasUnpublished = true;
             EndDigest = null;
         }
 
         if (answer.Applied == End)
         {
-            HasNews |= EndDigest is null;
+            HasUnpublished |= EndDigest is null;
             EndDigest = answer.Digest;
         }
     }
@@ -90,7 +90,7 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
         }
 
         // Unconfirmed entries are flushed only for a trial restore, and still have to be published.
-        HasNews &= IsUnconfirmed;
+        HasUnpublished &= IsUnconfirmed;
         return before with { Files = files, EndDigest = EndDigest, ClusterUid = ClusterUid };
     }
 
@@ -110,8 +110,8 @@ internal sealed class EntryArchive(BackupFolder folder, BackupManifest before, l
         if (_ended.Count >= BackupManifest.FilesMax)
         {
             throw new BackupException(
-                $"'{folder.Shown}' has {_ended.Count} files of entries, and no room for another: take a new backup into a folder of its "
-                    + "own");
+                $"'{folder.DisplayPath}' has {_ended.Count} files of entries, and no room for another: take a new backup into a "
+                    + "folder of its own");
         }
 
         _previous = End;

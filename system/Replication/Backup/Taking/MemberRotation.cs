@@ -25,7 +25,7 @@ internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
     public void Succeeded() => Failed = 0;
 
     /// <summary>Counts a failed attempt and waits before the next one.</summary>
-    public async Task RestAsync(CancellationToken cancellationToken)
+    public async Task BackOffAsync(CancellationToken cancellationToken)
     {
         TimeSpan delay = options.RetryDelayMin * (1 << Math.Min(Failed++, DoublingsMax));
         delay = (delay < options.RetryDelayMax ? delay : options.RetryDelayMax) * (0.5 + (0.5 * _jitter.NextDouble()));

@@ -4,9 +4,9 @@
 namespace SimGraph.Replication.Fanout.Following;
 
 /// <summary>The single outstanding request for missed entries, and the results of recent ones. Not thread-safe.</summary>
-/// <param name="limit">The time after which a response counts as late.</param>
+/// <param name="timeout">The time after which a response counts as late.</param>
 /// <param name="bytesMax">Upper bound of the response size.</param>
-internal sealed class CatchUpCall(TimeSpan limit, int bytesMax)
+internal sealed class CatchUpCall(TimeSpan timeout, int bytesMax)
 {
     private const int BytesMin = 1024;
     private int _halvings;
@@ -43,7 +43,7 @@ internal sealed class CatchUpCall(TimeSpan limit, int bytesMax)
     /// <summary>Records that a response made progress.</summary>
     public void Progressed(TimeSpan now)
     {
-        if (Failures == 0 && now - AskedAt < limit / 4)
+        if (Failures == 0 && now - AskedAt < timeout / 4)
         {
             _halvings = Math.Max(0, _halvings - 1);
         }

@@ -55,7 +55,7 @@ public sealed class HealthMonitor
 
     /// <summary>Records a replica's report.</summary>
     /// <returns>The replica's health before the report, and its standing after it.</returns>
-    public (ReplicaHealth Before, ReplicaStanding After) Heard(string name, ulong appliedIndex, TimeSpan now)
+    public (ReplicaHealth Before, ReplicaStanding After) RecordReport(string name, ulong appliedIndex, TimeSpan now)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
         lock (_gate)
@@ -74,6 +74,10 @@ public sealed class HealthMonitor
             return (before, StandingOf(name, replica, now));
         }
     }
+
+    /// <summary>Another name for <see cref="RecordReport"/>.</summary>
+    public (ReplicaHealth Before, ReplicaStanding After) Heard(string name, ulong appliedIndex, TimeSpan now) =>
+        RecordReport(name, appliedIndex, now);
 
     /// <summary>The current standing of every replica, sorted by name.</summary>
     public IReadOnlyList<ReplicaStanding> Assess(TimeSpan now)

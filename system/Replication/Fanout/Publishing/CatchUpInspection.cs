@@ -11,7 +11,7 @@ internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze
 {
     protected override CatchUpResult Nothing => default;
 
-    public override bool LookAtLog(ConsensusCore core, in AppliedState applied)
+    public override bool InspectLog(ConsensusCore core, in AppliedState applied)
     {
         ulong last = applied.Position.Index;
         IReadOnlyList<LogEntry> entries = core.ReadCommitted(from, last, EntriesMessage.EntriesMax, bytesMax);
@@ -31,6 +31,6 @@ internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze
         return true;
     }
 
-    public override void LookAtState(ReplicatedStateMachine machine) =>
+    public override void InspectState(ReplicatedStateMachine machine) =>
         AnswerFrozen(machine, static state => new CatchUpResult(RefusalReason.None, null, state));
 }

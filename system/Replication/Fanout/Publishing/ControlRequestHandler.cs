@@ -93,7 +93,7 @@ internal sealed class ControlRequestHandler(
         ulong last = feed.Last.Index;
         TimeSpan now = platform.Clock.Elapsed();
         monitor.Published(last, now);
-        (ReplicaHealth before, ReplicaStanding after) = monitor.Heard(name, report.Applied.Index, now);
+        (ReplicaHealth before, ReplicaStanding after) = monitor.RecordReport(name, report.Applied.Index, now);
         platform.Probes.Sometimes(
             before == ReplicaHealth.Unhealthy && after.Health != ReplicaHealth.Unhealthy, "fanout.unhealthy-replica-back");
         platform.Probes.Always(after.IndexesBehind <= last, "fanout.lag-within-log");

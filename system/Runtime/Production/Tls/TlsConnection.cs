@@ -14,7 +14,7 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
     private const int RecordBytesMax = 16 * 1024;
 
     // Enough time to send close_notify unless the kernel's buffer is full, in which case the peer does not get it.
-    private static readonly TimeSpan FarewellLimit = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan FarewellTimeout = TimeSpan.FromMilliseconds(100);
 
     private readonly byte[] _received = new byte[RecordBytesMax];
     private readonly object _gate = new();
@@ -124,7 +124,7 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
             else
             {
                 CompleteIfIdle();
-                await EndOfAsync(_closeNotify, FarewellLimit);
+                await EndOfAsync(_closeNotify, FarewellTimeout);
             }
         }
 
@@ -193,7 +193,7 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
         inner.CompleteWrites();
     }
 
-    private static async Task EndOfAsync(Task? task, TimeSpan limit)
+    private static async Task EndOfAsync(Task? task, TimeSpan timeout)
     {
         if (task is null)
         {
@@ -202,7 +202,7 @@ internal sealed class TlsConnection(IConnection inner, SslStream stream) : IConn
 
         try
         {
-            await task.WaitAsync(limit);
+            await task.WaitAsync(timeout);
         }
         catch (Exception failure) when (failure is TimeoutException || IsOfConnection(failure))
         {

@@ -16,7 +16,7 @@ internal sealed partial class ChangeApplier
 
         _nodesByKey ??= new PendingNodeIndex(changes, names);
         IReadOnlyCollection<PendingNode> candidates = _nodesByKey.Find(upsert.Key, upsert.Value);
-        if (!TryTakeAlong(candidates.Count))
+        if (!TryAddSideEffects(candidates.Count))
         {
             return GraphError.TooLarge;
         }

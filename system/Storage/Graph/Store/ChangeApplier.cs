@@ -273,7 +273,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
 
         foreach (PendingEdge edge in edges)
         {
-            if (edge.Exists && (!TryTakeAlong(1) || Delete(edge) != GraphError.None))
+            if (edge.Exists && (!TryAddSideEffects(1) || Delete(edge) != GraphError.None))
             {
                 return false;
             }
@@ -307,7 +307,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
         }
 
         long elements = index.Target == ElementKind.Node ? _before.Nodes + changes.NodesDelta : _before.Edges + changes.EdgesDelta;
-        if (changes.Indexes.Count == GraphLimits.IndexesMax || !TryTakeAlong(elements) || !TrySumValues(index, out long bytes)
+        if (changes.Indexes.Count == GraphLimits.IndexesMax || !TryAddSideEffects(elements) || !TrySumValues(index, out long bytes)
             || !TryRewrite(bytes))
         {
             return GraphError.TooLarge;
@@ -376,7 +376,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
         return _rewrittenBytes <= GraphLimits.RewrittenBytesPerCommandMax;
     }
 
-    private bool TryTakeAlong(long elements)
+    private bool TryAddSideEffects(long elements)
     {
         _sideEffects += elements;
         return _sideEffects <= GraphLimits.SideEffectsPerCommandMax;

@@ -220,8 +220,8 @@ internal sealed class ChangeLoader(LsmTree tree, PendingChanges changes)
 
     private void CountSideEffect(PendingEdge edge)
     {
-        _sideEffects += edge.IsTakenAlong ? 0 : 1;
-        edge.IsTakenAlong = true;
+        _sideEffects += edge.IsCountedAsSideEffect ? 0 : 1;
+        edge.IsCountedAsSideEffect = true;
     }
 
     private static LsmRange Prefix(PairBuffer prefix)

@@ -21,7 +21,7 @@ internal sealed class PendingEdge(ElementId id)
     public bool IsChanged { get; private set; }
 
     /// <summary>True if the edge was loaded for a node that the command deletes, or for a new index.</summary>
-    public bool IsTakenAlong { get; set; }
+    public bool IsCountedAsSideEffect { get; set; }
 
     public static PendingEdge Stored(ElementId id, ReadOnlyMemory<byte> value) => new(id)
     {

@@ -108,7 +108,7 @@ internal static class CompactionPicker
 
     private static LsmTable[] InRange(TreeVersion version, int level, LsmRange range) => Array.FindAll(
         version.Levels[level],
-        table => !range.IsBefore(table.Summary.LargestKey.Span) && !range.IsBehind(table.Summary.SmallestKey.Span));
+        table => !range.IsBefore(table.Summary.LargestKey.Span) && !range.IsAfter(table.Summary.SmallestKey.Span));
 
     private static CompactionPlan PlanOf(TreeVersion version, int level, int outputLevel, LsmTable[] upper)
     {

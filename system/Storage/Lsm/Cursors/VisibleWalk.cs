@@ -92,7 +92,7 @@ internal sealed class VisibleWalk(MergingCursor merge, RangeTombstoneSet tombsto
             return false;
         }
 
-        if (range.IsBehind(key))
+        if (range.IsAfter(key))
         {
             return true;
         }

@@ -19,7 +19,7 @@ public sealed class KeyValueStore
     private static readonly TimeSpan StopShare = TaskScope.DefaultStopLimit / 2;
 
     // Ample for a disk that is not hung. A caller whose open failed or was cancelled should not have to wait for a hung disk.
-    private static readonly TimeSpan AbandonLimit = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AbandonTimeout = TimeSpan.FromSeconds(1);
     private readonly TimeProvider _clock;
     private readonly KeyValueWriter _writer;
     private readonly TaskScope _scope;
@@ -134,7 +134,7 @@ public sealed class KeyValueStore
     {
         try
         {
-            await scope.StopAsync(AbandonLimit);
+            await scope.StopAsync(AbandonTimeout);
         }
         catch (StopTimeoutException)
         {

@@ -32,10 +32,10 @@ internal sealed class KeyValueWriter(
     }
 
     /// <summary>Refuses new writes, and completes when the accepted ones are done or the timeout has elapsed.</summary>
-    public async Task CloseAsync(TimeProvider clock, TimeSpan limit)
+    public async Task CloseAsync(TimeProvider clock, TimeSpan timeout)
     {
         _queue.Close();
-        await _ended.WaitAsync(clock, limit);
+        await _ended.WaitAsync(clock, timeout);
     }
 
     public async Task RunAsync(CancellationToken stopping)

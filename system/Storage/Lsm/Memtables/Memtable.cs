@@ -57,7 +57,7 @@ internal sealed class Memtable
     /// <summary>The newest version of the key with a sequence of at most <paramref name="sequence"/>.</summary>
     public bool TryFind(ReadOnlySpan<byte> key, ulong sequence, out EntryKind kind, out ulong found, out ReadOnlyMemory<byte> value)
     {
-        int node = _list.FindAtOrBehind(key, sequence);
+        int node = _list.FindAtOrAfter(key, sequence);
         if (node != 0)
         {
             _list.Read(node, out byte[] data, out int offset, out int keyLength, out int valueLength, out found, out kind);

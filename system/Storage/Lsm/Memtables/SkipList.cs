@@ -78,7 +78,7 @@ internal sealed class SkipList
     }
 
     /// <summary>The first node at or after (key, sequence); 0 if there is none.</summary>
-    public int FindAtOrBehind(ReadOnlySpan<byte> key, ulong sequence)
+    public int FindAtOrAfter(ReadOnlySpan<byte> key, ulong sequence)
     {
         Prefix prefix = PrefixOf(key);
         int node = Head;

@@ -9,7 +9,7 @@ internal sealed class SkipListCursor(SkipList list) : EntryCursor
 
     public override ValueTask SeekAsync(ReadOnlyMemory<byte> key, ulong sequence, CancellationToken cancellationToken)
     {
-        GoTo(list.FindAtOrBehind(key.Span, sequence));
+        GoTo(list.FindAtOrAfter(key.Span, sequence));
         return ValueTask.CompletedTask;
     }
 

@@ -12,7 +12,7 @@ namespace SimGraph.Peers.Replication;
 internal sealed class DotNextCluster : IMeasuredCluster
 {
     private const int Nodes = 3;
-    private static readonly TimeSpan LeaderLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(30);
     private readonly List<RaftCluster> _clusters = [];
     private readonly List<WriteAheadLog> _logs = [];
 
@@ -88,7 +88,7 @@ internal sealed class DotNextCluster : IMeasuredCluster
         }
 
         await Task.WhenAll(opened._clusters.Select(static cluster => cluster.StartAsync(CancellationToken.None)));
-        await opened._clusters[0].WaitForLeaderAsync(LeaderLimit, CancellationToken.None);
+        await opened._clusters[0].WaitForLeaderAsync(LeaderTimeout, CancellationToken.None);
         await opened.Connect()([0]);
         return opened;
     }

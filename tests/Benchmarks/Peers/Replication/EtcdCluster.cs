@@ -12,7 +12,7 @@ internal sealed class EtcdCluster : IMeasuredCluster
 {
     private const int Nodes = 3;
     private const long QuotaBytes = 8L << 30;
-    private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
     private readonly List<Process> _processes = [];
     private readonly List<GrpcChannel> _channels = [];
     private KV.KVClient? _leader;
@@ -87,7 +87,7 @@ internal sealed class EtcdCluster : IMeasuredCluster
 
     private async Task FindLeaderAsync()
     {
-        CallOptions waitForReady = new CallOptions(deadline: DateTime.UtcNow + StartLimit).WithWaitForReady();
+        CallOptions waitForReady = new CallOptions(deadline: DateTime.UtcNow + StartTimeout).WithWaitForReady();
         foreach (GrpcChannel channel in _channels)
         {
             // A member serves clients only after the first election.

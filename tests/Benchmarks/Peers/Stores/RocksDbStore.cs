@@ -61,7 +61,7 @@ internal sealed class RocksDbStore : IMeasuredStore
         for (iterator.SeekToFirst(); iterator.Valid(); iterator.Next())
         {
             bytes += iterator.GetKeySpan().Length + iterator.GetValueSpan().Length;
-            if ((++pairs & 0xFFF) == 0 && !slice.Goes)
+            if ((++pairs & 0xFFF) == 0 && !slice.HasTimeLeft)
             {
                 break;
             }

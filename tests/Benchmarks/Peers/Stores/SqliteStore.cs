@@ -75,7 +75,7 @@ internal sealed class SqliteStore : IMeasuredStore
         while (reader.Read())
         {
             bytes += reader.GetFieldValue<byte[]>(0).Length + reader.GetFieldValue<byte[]>(1).Length;
-            if ((++pairs & 0xFFF) == 0 && !slice.Goes)
+            if ((++pairs & 0xFFF) == 0 && !slice.HasTimeLeft)
             {
                 break;
             }

@@ -63,7 +63,7 @@ internal sealed class ZoneTreeStore : IMeasuredStore
         while (iterator.Next())
         {
             bytes += iterator.CurrentKey.Length + iterator.CurrentValue.Length;
-            if ((++pairs & 0xFFF) == 0 && !slice.Goes)
+            if ((++pairs & 0xFFF) == 0 && !slice.HasTimeLeft)
             {
                 break;
             }

@@ -42,7 +42,7 @@ internal sealed class PostgresServer : IAsyncDisposable
         string[] user = Environment.IsPrivilegedProcess ? [InstalledPrograms.Require("runuser", "/usr/sbin"), "-u", "nobody", "--"] : [];
         string[] line = [.. user, path, "-D", _folder, .. arguments];
         ChildResult result = await ChildProcess.RunAsync(
-            new ChildCommand(line[0], line[1..], Path.GetTempPath(), RealTime.NoLimit), CancellationToken.None);
+            new ChildCommand(line[0], line[1..], Path.GetTempPath(), RealTime.NoTimeout), CancellationToken.None);
         Assert.True(result.Succeeded, result.Explanation);
     }
 }

@@ -120,7 +120,7 @@ public sealed class SoakCommandTests : IDisposable
     public void A_state_file_that_is_not_a_database_is_refused_and_left_unchanged()
     {
         _project.Write("soak.db", "notes");
-        CommandRun.Of([], "soak", "--state", _project.PathOf("soak.db")).AssertIsMistake("soak.db");
+        CommandRun.Of([], "soak", "--state", _project.PathOf("soak.db")).AssertIsUsageError("soak.db");
         Assert.Equal("notes", _project.Read("soak.db"));
     }
 
@@ -133,5 +133,5 @@ public sealed class SoakCommandTests : IDisposable
     [InlineData("--postgres x --campaign c --seeds 1", "not of the form")]
     [InlineData("--postgres x --campaign c --seeds 1 --shard 1/2", "replaces")]
     public void Wrong_options_are_refused(string options, string problem) =>
-        CommandRun.Of([], ["soak", .. options.Split(' ')]).AssertIsMistake(problem);
+        CommandRun.Of([], ["soak", .. options.Split(' ')]).AssertIsUsageError(problem);
 }

@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Soak.Nightly;
 /// <summary>A temporary project folder in which <c>simgraph soak</c> runs <see cref="FileDefectsScenario"/>.</summary>
 internal sealed class SoakProject : IDisposable
 {
-    private static readonly TimeSpan Limit = RealTime.NoLimit;
+    private static readonly TimeSpan Timeout = RealTime.NoTimeout;
 
     private readonly TemporaryFolder _folder = new();
 
@@ -35,7 +35,7 @@ internal sealed class SoakProject : IDisposable
         string line = $"git init -q && {change} && git add -A -- . ':!bin' "
             + $"&& git -c user.name=Test -c user.email=test@example.com -c commit.gpgsign=false commit -q --allow-empty -m '{subject}'";
         ChildResult result = await ChildProcess.RunAsync(
-            ChildCommand.Shell(line, _folder.Path, Limit), TestContext.Current.CancellationToken);
+            ChildCommand.Shell(line, _folder.Path, Timeout), TestContext.Current.CancellationToken);
         Assert.True(result.Succeeded, result.Explanation);
     }
 
@@ -59,7 +59,7 @@ internal sealed class SoakProject : IDisposable
             "--scenario", "files", "--jobs", "1", .. arguments.Contains("--time") ? [] : new[] { "--time", "1ms" }, .. arguments,
         ],
         _folder.Path,
-        Limit)
+        Timeout)
     {
         Environment = new Dictionary<string, string?>(ShortRuns) { ["TMPDIR"] = _folder.Path },
     };

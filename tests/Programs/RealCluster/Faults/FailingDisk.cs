@@ -14,9 +14,9 @@ internal static class FailingDisk
     /// <summary>Returns the server's exit code.</summary>
     /// <param name="node">The node whose disk fails.</param>
     /// <param name="trace">The file that records the failed calls.</param>
-    /// <param name="limit">How long the server may keep running.</param>
+    /// <param name="timeout">How long the server may keep running.</param>
     /// <exception cref="ClusterFailureException">The server keeps running, or strace cannot attach to it.</exception>
-    public static async Task<int> FailAsync(ServerNode node, string trace, TimeSpan limit)
+    public static async Task<int> FailAsync(ServerNode node, string trace, TimeSpan timeout)
     {
         const string Calls = "fsync,fdatasync";
         string process = node.ProcessId.ToString(CultureInfo.InvariantCulture);
@@ -29,11 +29,11 @@ internal static class FailingDisk
         Task<string> errors = strace.StandardError.ReadToEndAsync();
         try
         {
-            int? exitCode = await node.EndAsync(limit, strace.WaitForExitAsync());
+            int? exitCode = await node.EndAsync(timeout, strace.WaitForExitAsync());
             return exitCode ?? throw new ClusterFailureException(
                 strace.HasExited
                     ? $"strace cannot attach to node {node.Number}: {await errors}"
-                    : $"node {node.Number} still runs although every fsync has failed for {limit}:\n{node.LastLines}");
+                    : $"node {node.Number} still runs although every fsync has failed for {timeout}:\n{node.LastLines}");
         }
         finally
         {

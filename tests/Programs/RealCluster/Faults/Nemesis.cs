@@ -64,9 +64,9 @@ internal sealed class Nemesis(RealClusterOptions options, ServerCluster cluster,
         long since = Stopwatch.GetTimestamp();
         while (!acknowledgements.HasNewerThan(moment))
         {
-            if (Stopwatch.GetElapsedTime(since) > options.RecoveryLimit)
+            if (Stopwatch.GetElapsedTime(since) > options.RecoveryTimeout)
             {
-                throw new ClusterFailureException($"no write is acknowledged within {options.RecoveryLimit}, {what}");
+                throw new ClusterFailureException($"no write is acknowledged within {options.RecoveryTimeout}, {what}");
             }
 
             await Task.Delay(PollInterval, cancellationToken);
@@ -83,9 +83,9 @@ internal sealed class Nemesis(RealClusterOptions options, ServerCluster cluster,
                 return leader;
             }
 
-            if (Stopwatch.GetElapsedTime(since) > options.RecoveryLimit)
+            if (Stopwatch.GetElapsedTime(since) > options.RecoveryTimeout)
             {
-                throw new ClusterFailureException($"no node leads within {options.RecoveryLimit}");
+                throw new ClusterFailureException($"no node leads within {options.RecoveryTimeout}");
             }
 
             await Task.Delay(PollInterval, cancellationToken);

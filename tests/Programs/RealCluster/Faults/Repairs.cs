@@ -19,7 +19,7 @@ internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster,
     private async Task FailDiskAsync(CancellationToken cancellationToken)
     {
         ServerNode leader = await nemesis.LeaderAsync(cancellationToken);
-        int exitCode = await FailingDisk.FailAsync(leader, Path.Combine(cluster.Folder, "strace.log"), options.RecoveryLimit);
+        int exitCode = await FailingDisk.FailAsync(leader, Path.Combine(cluster.Folder, "strace.log"), options.RecoveryTimeout);
         if (exitCode != Failed)
         {
             throw new ClusterFailureException(
@@ -40,8 +40,8 @@ internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster,
             string port = LoopbackPorts.Free(1)[0].ToString(CultureInfo.InvariantCulture);
             string[] elsewhere = [.. node.Arguments];
             elsewhere[Array.IndexOf(elsewhere, "--listen") + 1] = $"127.0.0.1:{port}";
-            await ServerProgram.RunAsync(node.Arguments, Failed, InUse, options.RecoveryLimit, cancellationToken);
-            await ServerProgram.RunAsync(elsewhere, Failed, InUse, options.RecoveryLimit, cancellationToken);
+            await ServerProgram.RunAsync(node.Arguments, Failed, InUse, options.RecoveryTimeout, cancellationToken);
+            await ServerProgram.RunAsync(elsewhere, Failed, InUse, options.RecoveryTimeout, cancellationToken);
         }
 
         await RecoverAsync("after second starts", cancellationToken);
@@ -56,7 +56,7 @@ internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster,
         await wiped.KillAsync();
         Directory.Delete(cluster.FolderOf(wiped.Number), recursive: true);
         await wiped.StartAsync();
-        await wiped.SaysAsync($"simgraph-server member replace --id {id}", options.RecoveryLimit, cancellationToken);
+        await wiped.WaitForOutputAsync($"simgraph-server member replace --id {id}", options.RecoveryTimeout, cancellationToken);
         await AdministerAsync($"node {id} is a voter", cancellationToken, "replace", "--id", id);
 
         // With another node down, a write is acknowledged only if the replaced node votes.
@@ -89,6 +89,6 @@ internal sealed class Repairs(RealClusterOptions options, ServerCluster cluster,
     private Task AdministerAsync(string expected, CancellationToken cancellationToken, params string[] command)
     {
         IEnumerable<string> from = cluster.Nodes.SelectMany(node => new[] { "--from", $"{cluster.AddressOf(node.Number)}" });
-        return ServerProgram.RunAsync(["member", .. command, .. from], exitCode: 0, expected, options.RecoveryLimit, cancellationToken);
+        return ServerProgram.RunAsync(["member", .. command, .. from], exitCode: 0, expected, options.RecoveryTimeout, cancellationToken);
     }
 }

@@ -79,7 +79,7 @@ internal sealed class ServerCluster : IAsyncDisposable
     {
         foreach (ServerNode node in Nodes)
         {
-            if (await node.TerminateAsync(_options.StopLimit) is not 0)
+            if (await node.TerminateAsync(_options.StopTimeout) is not 0)
             {
                 throw new ClusterFailureException($"node {node.Number} did not stop cleanly:\n{node.LastLines}");
             }

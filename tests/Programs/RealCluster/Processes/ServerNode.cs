@@ -85,14 +85,14 @@ internal sealed class ServerNode : IDisposable
         await listens.Task;
     }
 
-    public async Task SaysAsync(string text, TimeSpan limit, CancellationToken cancellationToken)
+    public async Task WaitForOutputAsync(string text, TimeSpan timeout, CancellationToken cancellationToken)
     {
         long since = Stopwatch.GetTimestamp();
         while (!LastLines.Contains(text, StringComparison.Ordinal))
         {
-            if (Stopwatch.GetElapsedTime(since) > limit)
+            if (Stopwatch.GetElapsedTime(since) > timeout)
             {
-                throw new ClusterFailureException($"node {Number} did not print '{text}' within {limit}:\n{LastLines}");
+                throw new ClusterFailureException($"node {Number} did not print '{text}' within {timeout}:\n{LastLines}");
             }
 
             await Task.Delay(PollInterval, cancellationToken);
@@ -118,21 +118,21 @@ internal sealed class ServerNode : IDisposable
     }
 
     /// <summary>Sends SIGTERM. Returns the exit code, or null if the process did not exit in time.</summary>
-    public Task<int?> TerminateAsync(TimeSpan limit)
+    public Task<int?> TerminateAsync(TimeSpan timeout)
     {
         Signal.Terminate(_process!.Id);
-        return EndAsync(limit);
+        return EndAsync(timeout);
     }
 
     /// <summary>
     /// Waits until the process exits. Returns the exit code, or null if it does not exit in time or within a second after <paramref
     /// name="other"/> completes.
     /// </summary>
-    public async Task<int?> EndAsync(TimeSpan limit, Task? other = null)
+    public async Task<int?> EndAsync(TimeSpan timeout, Task? other = null)
     {
         try
         {
-            using var late = new CancellationTokenSource(limit);
+            using var late = new CancellationTokenSource(timeout);
             Task ended = _process!.WaitForExitAsync(late.Token);
             if (other is not null && await Task.WhenAny(ended, other) == other)
             {

@@ -17,10 +17,10 @@ internal static class ServerProgram
     /// <summary>Runs the server until it exits, and checks its exit code and that its output contains the expected text.</summary>
     /// <exception cref="ClusterFailureException">The server does not exit in time, or its exit code or output is wrong.</exception>
     public static async Task RunAsync(
-        IReadOnlyList<string> arguments, int exitCode, string expected, TimeSpan limit, CancellationToken cancellationToken)
+        IReadOnlyList<string> arguments, int exitCode, string expected, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        late.CancelAfter(limit);
+        late.CancelAfter(timeout);
         using Process process = Process.Start(Describe(arguments))!;
         string command = $"simgraph-server {string.Join(' ', arguments)}";
         try
@@ -36,7 +36,7 @@ internal static class ServerProgram
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new ClusterFailureException($"'{command}' did not end within {limit}");
+            throw new ClusterFailureException($"'{command}' did not end within {timeout}");
         }
         finally
         {

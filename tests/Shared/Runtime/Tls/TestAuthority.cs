@@ -64,7 +64,7 @@ internal sealed class TestAuthority : IDisposable
             KeyPath = Path.Combine(_folder, $"{owner}.key"),
             AuthorityPath = Path.Combine(_folder, $"{owner}.authority.pem"),
             ReloadInterval = TimeSpan.Zero,
-            HandshakeLimit = RealTime.NoLimit,
+            HandshakeLimit = RealTime.NoTimeout,
         };
         File.WriteAllText(options.CertificatePath, issued.ExportCertificatePem());
         File.WriteAllText(options.KeyPath, key.ExportPkcs8PrivateKeyPem());

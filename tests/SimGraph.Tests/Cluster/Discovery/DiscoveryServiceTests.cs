@@ -15,7 +15,7 @@ namespace SimGraph.Tests.Cluster.Discovery;
 public sealed class DiscoveryServiceTests
 {
     private static readonly NetworkAddress Seed = new("n1", 9200);
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     [Fact]
     public void A_connection_beyond_the_limit_is_reset()
@@ -24,12 +24,12 @@ public sealed class DiscoveryServiceTests
         {
             await StartAsync(world, 1, configure: options => options with { ConnectionsMax = 2 });
             var request = new DiscoveryRequest(1, "test", 0, WantsList: false, null);
-            await using DiscoveryConnection first = await DiscoveryConnection.DialAsync(harness, Seed, Limit, CancellationToken.None);
-            await first.AskAsync(request, Limit, CancellationToken.None);
-            await using DiscoveryConnection second = await DiscoveryConnection.DialAsync(harness, Seed, Limit, CancellationToken.None);
-            await second.AskAsync(request, Limit, CancellationToken.None);
-            await using DiscoveryConnection third = await DiscoveryConnection.DialAsync(harness, Seed, Limit, CancellationToken.None);
-            await Assert.ThrowsAsync<NetworkException>(() => third.AskAsync(request, Limit, CancellationToken.None));
+            await using DiscoveryConnection first = await DiscoveryConnection.DialAsync(harness, Seed, Timeout, CancellationToken.None);
+            await first.AskAsync(request, Timeout, CancellationToken.None);
+            await using DiscoveryConnection second = await DiscoveryConnection.DialAsync(harness, Seed, Timeout, CancellationToken.None);
+            await second.AskAsync(request, Timeout, CancellationToken.None);
+            await using DiscoveryConnection third = await DiscoveryConnection.DialAsync(harness, Seed, Timeout, CancellationToken.None);
+            await Assert.ThrowsAsync<NetworkException>(() => third.AskAsync(request, Timeout, CancellationToken.None));
             await StopAllAsync(world);
         });
         Assert.True(result.Violation is null, result.Violation?.ToString());
@@ -44,13 +44,13 @@ public sealed class DiscoveryServiceTests
             foreach (DiscoveryService service in services)
             {
                 MemberSnapshot members = await service.WaitForAsync(
-                    seen => seen.Count(MemberState.Alive) == 3, Limit, CancellationToken.None);
+                    seen => seen.Count(MemberState.Alive) == 3, Timeout, CancellationToken.None);
                 Assert.Equal([1, 2, 3], members.All.Select(member => member.Node.Value));
                 Assert.True(members.HasQuorum);
             }
 
             services[1].UpdateSelf(MemberRole.Primary, 7, 2);
-            MemberSnapshot updated = await services[2].WaitForAsync(seen => seen.Primary is not null, Limit, CancellationToken.None);
+            MemberSnapshot updated = await services[2].WaitForAsync(seen => seen.Primary is not null, Timeout, CancellationToken.None);
             Assert.Equal((2, 7UL), (updated.Primary!.Node.Value, updated.Primary.Record.Term));
             IReadOnlyList<MemberRecord> found = await DiscoveryQuery.FindAsync(
                 harness, "test", new StaticSeedSource([new NetworkAddress("n1", 1), Seed]), CancellationToken.None);
@@ -67,7 +67,7 @@ public sealed class DiscoveryServiceTests
         {
             DiscoveryService first = await StartAsync(world, 1);
             await StartAsync(world, 2);
-            await first.WaitForAsync(seen => seen.Count(MemberState.Alive) == 2, Limit, CancellationToken.None);
+            await first.WaitForAsync(seen => seen.Count(MemberState.Alive) == 2, Timeout, CancellationToken.None);
             world.Machines[0].Clock.Jump(world.Machines[0], TimeSpan.FromDays(1));
             await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
             Assert.Equal(2, first.Members!.Count(MemberState.Alive));
@@ -90,9 +90,9 @@ public sealed class DiscoveryServiceTests
         {
             DiscoveryService first = await StartAsync(world, 1);
             await StartAsync(world, 2);
-            await first.WaitForAsync(seen => seen.Count(MemberState.Alive) == 2, Limit, CancellationToken.None);
+            await first.WaitForAsync(seen => seen.Count(MemberState.Alive) == 2, Timeout, CancellationToken.None);
             DiscoveryService clone = await StartAsync(world, 2, "clone");
-            await clone.WaitForAsync(_ => clone.FencedBecause is not null, Limit, CancellationToken.None);
+            await clone.WaitForAsync(_ => clone.FencedBecause is not null, Timeout, CancellationToken.None);
             Assert.Contains("two machines have one identity", clone.FencedBecause, StringComparison.Ordinal);
             Assert.Equal("n2", first.Members!.Find(new NodeId(2))!.Record.DiscoveryAddress.Host);
             await StopAllAsync(world);
@@ -132,11 +132,11 @@ public sealed class DiscoveryServiceTests
     {
         RunResult result = Worlds.Run(8, async (world, harness) =>
         {
-            world.Network.Names.Latency = Timeout.InfiniteTimeSpan;
+            world.Network.Names.Latency = System.Threading.Timeout.InfiniteTimeSpan;
             var service = new DiscoveryService(
-                harness, Options(1, harness.MachineName), new DnsSeedSource(harness, [new NetworkAddress("seeds", 9200)], Limit));
+                harness, Options(1, harness.MachineName), new DnsSeedSource(harness, [new NetworkAddress("seeds", 9200)], Timeout));
             await service.StartAsync(CancellationToken.None);
-            await harness.Clock.DelayAsync(Limit / 10, CancellationToken.None);
+            await harness.Clock.DelayAsync(Timeout / 10, CancellationToken.None);
             TimeSpan begun = world.Now;
             await service.StopAsync();
             Assert.Equal(begun, world.Now);
@@ -158,7 +158,7 @@ public sealed class DiscoveryServiceTests
 
             await harness.Clock.DelayAsync(TimeSpan.FromSeconds(5), CancellationToken.None);
             DiscoveryService second = await StartAsync(world, 2);
-            MemberSnapshot members = await second.WaitForAsync(seen => seen.Count(MemberState.Alive) == 2, Limit, CancellationToken.None);
+            MemberSnapshot members = await second.WaitForAsync(seen => seen.Count(MemberState.Alive) == 2, Timeout, CancellationToken.None);
             Assert.Equal(2, members.Count(MemberState.Alive));
             await StopAllAsync(world);
             foreach (IConnection stranger in strangers)
@@ -218,14 +218,14 @@ public sealed class DiscoveryServiceTests
     {
         foreach (Machine machine in world.Machines)
         {
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
         }
     }
 
     private static async Task<string> AskAsync(IPlatform harness, DiscoveryRequest request)
     {
-        await using DiscoveryConnection connection = await DiscoveryConnection.DialAsync(harness, Seed, Limit, CancellationToken.None);
-        return (await Assert.ThrowsAsync<DiscoveryRefusedException>(() => connection.AskAsync(request, Limit, CancellationToken.None)))
+        await using DiscoveryConnection connection = await DiscoveryConnection.DialAsync(harness, Seed, Timeout, CancellationToken.None);
+        return (await Assert.ThrowsAsync<DiscoveryRefusedException>(() => connection.AskAsync(request, Timeout, CancellationToken.None)))
             .Message;
     }
 

@@ -40,17 +40,17 @@ public sealed class MemberTableProperties
             {
                 case 0 or 1:
                     TimeSpan askedAt = _now - (At(drawn[2] % 5) / 2);
-                    if (_table.HearAnswer(record, askedAt, _now).IsWelcome)
+                    if (_table.ReceiveAnswer(record, askedAt, _now).IsWelcome)
                     {
                         _answers.Add((record, askedAt));
                     }
 
                     break;
                 case 2:
-                    CheckLivenessUnchanged(before, _table.HearAnnouncement(record, _now), record);
+                    CheckLivenessUnchanged(before, _table.ReceiveAnnouncement(record, _now), record);
                     break;
                 case 3 or 4:
-                    CheckLivenessUnchanged(before, _table.HearHearsay(record, _now), record);
+                    CheckLivenessUnchanged(before, _table.ReceiveGossip(record, _now), record);
                     break;
                 case 5:
                     _table.Forget(record.Node);

@@ -13,8 +13,8 @@ public sealed class MemberTableTests
     public void Both_the_first_and_the_last_answer_of_a_boot_are_remembered()
     {
         MemberTable table = Table();
-        table.HearAnswer(Record(2), askedAt: At(1), now: At(1));
-        table.HearAnswer(Record(2), askedAt: At(2), now: At(2));
+        table.ReceiveAnswer(Record(2), askedAt: At(1), now: At(1));
+        table.ReceiveAnswer(Record(2), askedAt: At(2), now: At(2));
         ObservedMember member = table.Snapshot(At(2)).Find(Two)!;
         Assert.Equal((At(1), At(2)), (member.FirstHeard, member.LastHeard));
     }
@@ -26,20 +26,20 @@ public sealed class MemberTableTests
         int fencesMax, AdmissionVerdict verdict)
     {
         MemberTable table = Table(new MemberTableOptions { FencesMax = fencesMax });
-        table.HearAnswer(Record(2, epoch: 5), At(0), At(0));
-        table.HearAnswer(Record(3, epoch: 1), At(0), At(0));
+        table.ReceiveAnswer(Record(2, epoch: 5), At(0), At(0));
+        table.ReceiveAnswer(Record(3, epoch: 1), At(0), At(0));
         Assert.True(table.Forget(new NodeId(2)));
         Assert.True(table.Forget(new NodeId(3)));
-        Assert.Equal(verdict, table.HearAnswer(Record(2, epoch: 4), At(1), At(1)).Verdict);
+        Assert.Equal(verdict, table.ReceiveAnswer(Record(2, epoch: 4), At(1), At(1)).Verdict);
     }
 
     [Fact]
     public void A_member_is_alive_after_an_answer_suspect_after_two_missed_heartbeats_and_dead_after_three()
     {
         MemberTable table = Table();
-        table.HearHearsay(Record(2), At(0));
+        table.ReceiveGossip(Record(2), At(0));
         Assert.Equal(MemberState.Unheard, StateAt(table, 0));
-        table.HearAnswer(Record(2), askedAt: At(1), now: At(1.5));
+        table.ReceiveAnswer(Record(2), askedAt: At(1), now: At(1.5));
         Assert.Equal(MemberState.Alive, StateAt(table, 1.5));
         Assert.Equal(MemberState.Alive, StateAt(table, 2.999));
         table.Tick(At(3));
@@ -47,7 +47,7 @@ public sealed class MemberTableTests
         Assert.Equal(MemberState.Suspect, StateAt(table, 3.999));
         table.Tick(At(4));
         Assert.Equal(MemberState.Dead, StateAt(table, 4));
-        table.HearAnswer(Record(2), askedAt: At(4.5), now: At(5));
+        table.ReceiveAnswer(Record(2), askedAt: At(4.5), now: At(5));
         Assert.Equal(MemberState.Alive, StateAt(table, 5));
         Assert.Equal(
             [MemberEventKind.Joined, MemberEventKind.Alive, MemberEventKind.Suspect, MemberEventKind.Dead, MemberEventKind.Alive],
@@ -58,10 +58,10 @@ public sealed class MemberTableTests
     public void An_answer_is_dated_by_the_time_of_its_request()
     {
         MemberTable table = Table();
-        table.HearAnswer(Record(2), askedAt: At(1), now: At(100));
+        table.ReceiveAnswer(Record(2), askedAt: At(1), now: At(100));
         Assert.Equal(MemberState.Dead, StateAt(table, 100));
-        table.HearAnswer(Record(2), askedAt: At(99), now: At(100));
-        table.HearAnswer(Record(2), askedAt: At(98), now: At(100));
+        table.ReceiveAnswer(Record(2), askedAt: At(99), now: At(100));
+        table.ReceiveAnswer(Record(2), askedAt: At(98), now: At(100));
         Assert.Equal(At(99), table.Snapshot(At(100)).Find(Two)!.LastHeard);
     }
 
@@ -69,12 +69,12 @@ public sealed class MemberTableTests
     public void Neither_hearsay_nor_an_announcement_marks_a_member_alive()
     {
         MemberTable table = Table();
-        table.HearAnswer(Record(2), At(0), At(0));
+        table.ReceiveAnswer(Record(2), At(0), At(0));
         table.Tick(At(10));
-        table.HearHearsay(Record(2, revision: 1), At(10));
-        table.HearAnnouncement(Record(2, revision: 2), At(10));
+        table.ReceiveGossip(Record(2, revision: 1), At(10));
+        table.ReceiveAnnouncement(Record(2, revision: 2), At(10));
         Assert.Equal(MemberState.Dead, StateAt(table, 10));
-        table.HearAnnouncement(Record(2, epoch: 2, place: 2), At(10));
+        table.ReceiveAnnouncement(Record(2, epoch: 2, place: 2), At(10));
         Assert.Equal(MemberState.Unheard, StateAt(table, 10));
         Assert.False(table.Snapshot(At(10)).HasQuorum);
     }
@@ -83,12 +83,12 @@ public sealed class MemberTableTests
     public void A_lower_epoch_is_refused_and_a_higher_one_replaces_the_record_but_is_not_yet_alive()
     {
         MemberTable table = Table();
-        table.HearAnswer(Record(2, epoch: 5), At(0), At(0));
-        Admission refused = table.HearAnswer(Record(2, epoch: 4, place: 2), At(0.1), At(0.1));
+        table.ReceiveAnswer(Record(2, epoch: 5), At(0), At(0));
+        Admission refused = table.ReceiveAnswer(Record(2, epoch: 4, place: 2), At(0.1), At(0.1));
         Assert.Equal((AdmissionVerdict.Fenced, 5UL), (refused.Verdict, refused.KnownEpoch));
         Assert.Contains("epoch 4 of node 2 at n2:7002 is stale, epoch 5 is known", refused.Reason, StringComparison.Ordinal);
         Assert.Equal(5UL, table.Find(Two)!.Epoch);
-        Assert.True(table.HearHearsay(Record(2, epoch: 6, place: 3), At(0.2)).IsWelcome);
+        Assert.True(table.ReceiveGossip(Record(2, epoch: 6, place: 3), At(0.2)).IsWelcome);
         Assert.Equal(MemberState.Unheard, StateAt(table, 0.2));
         Assert.Equal(
             [MemberEventKind.Joined, MemberEventKind.Alive, MemberEventKind.Fenced, MemberEventKind.AddressChanged],
@@ -99,11 +99,11 @@ public sealed class MemberTableTests
     public void Of_two_machines_with_one_identity_the_first_to_answer_keeps_it_and_the_other_is_reported_once()
     {
         MemberTable table = Table();
-        table.HearHearsay(Record(2, place: 1), At(0));
-        Assert.True(table.HearAnswer(Record(2, place: 2), At(0), At(0)).IsWelcome);
+        table.ReceiveGossip(Record(2, place: 1), At(0));
+        Assert.True(table.ReceiveAnswer(Record(2, place: 2), At(0), At(0)).IsWelcome);
         for (int i = 0; i < 3; i++)
         {
-            Assert.Equal(AdmissionVerdict.Conflict, table.HearAnswer(Record(2, place: 1), At(0.1), At(0.1)).Verdict);
+            Assert.Equal(AdmissionVerdict.Conflict, table.ReceiveAnswer(Record(2, place: 1), At(0.1), At(0.1)).Verdict);
         }
 
         Assert.Equal(9002, table.Find(Two)!.DiscoveryAddress.Port);
@@ -116,13 +116,13 @@ public sealed class MemberTableTests
     public void Silent_members_expire_and_their_older_boots_stay_refused()
     {
         MemberTable table = Table(new MemberTableOptions { ExpireAfter = At(20) });
-        table.HearAnswer(Record(2, epoch: 3), At(0), At(0));
-        table.HearHearsay(Record(3), At(5));
+        table.ReceiveAnswer(Record(2, epoch: 3), At(0), At(0));
+        table.ReceiveGossip(Record(3), At(5));
         for (int i = 6; i < 20; i++)
         {
             // Repeated hearsay does not postpone expiry.
-            table.HearHearsay(Record(2, epoch: 3), At(i));
-            table.HearHearsay(Record(3), At(i));
+            table.ReceiveGossip(Record(2, epoch: 3), At(i));
+            table.ReceiveGossip(Record(3), At(i));
             table.Tick(At(i));
         }
 
@@ -130,19 +130,19 @@ public sealed class MemberTableTests
         Assert.Null(table.Find(Two));
         table.Tick(At(25));
         Assert.Equal(1, table.Count);
-        Assert.Equal(AdmissionVerdict.Fenced, table.HearAnswer(Record(2, epoch: 2, place: 2), At(26), At(26)).Verdict);
-        Assert.True(table.HearAnswer(Record(2, epoch: 3), At(26), At(26)).IsWelcome);
+        Assert.Equal(AdmissionVerdict.Fenced, table.ReceiveAnswer(Record(2, epoch: 2, place: 2), At(26), At(26)).Verdict);
+        Assert.True(table.ReceiveAnswer(Record(2, epoch: 3), At(26), At(26)).IsWelcome);
     }
 
     [Fact]
     public void Members_that_are_dead_or_have_never_answered_are_not_gossiped()
     {
         MemberTable table = Table();
-        table.HearAnswer(Record(2), At(0), At(0));
-        table.HearAnswer(Record(3), At(8), At(8));
-        table.HearAnswer(Record(4), At(8), At(8));
-        table.HearHearsay(Record(5), At(8));
-        Assert.Equal([3], table.ToTell(new NodeId(4), At(9)).Select(record => record.Node.Value));
+        table.ReceiveAnswer(Record(2), At(0), At(0));
+        table.ReceiveAnswer(Record(3), At(8), At(8));
+        table.ReceiveAnswer(Record(4), At(8), At(8));
+        table.ReceiveGossip(Record(5), At(8));
+        Assert.Equal([3], table.ToGossip(new NodeId(4), At(9)).Select(record => record.Node.Value));
     }
 
     [Fact]
@@ -153,10 +153,10 @@ public sealed class MemberTableTests
         MemberSnapshot alone = table.Snapshot(At(1_000_000));
         Assert.True(alone.HasQuorum);
         Assert.Equal((MemberState.Alive, At(1_000_000)), (alone.Find(new NodeId(1))!.State, alone.Find(new NodeId(1))!.LastHeard!.Value));
-        table.HearHearsay(Record(2), At(1_000_000));
-        table.HearHearsay(Record(3), At(1_000_000));
+        table.ReceiveGossip(Record(2), At(1_000_000));
+        table.ReceiveGossip(Record(3), At(1_000_000));
         Assert.False(table.Snapshot(At(1_000_000)).HasQuorum);
-        table.HearAnswer(Record(3), At(1_000_000), At(1_000_000));
+        table.ReceiveAnswer(Record(3), At(1_000_000), At(1_000_000));
         MemberSnapshot two = table.Snapshot(At(1_000_000));
         Assert.True(two.HasQuorum);
         Assert.True(two.HasQuorumOf([new NodeId(1), new NodeId(2), new NodeId(3)]));
@@ -167,8 +167,8 @@ public sealed class MemberTableTests
     public void A_rival_for_this_nodes_own_identity_is_reported_once_and_changes_nothing()
     {
         MemberTable table = Table();
-        Assert.Equal(AdmissionVerdict.Fenced, table.HearHearsay(Record(1, epoch: 2, place: 2), At(0)).Verdict);
-        Assert.Equal(AdmissionVerdict.Conflict, table.HearAnswer(Record(1, place: 2), At(0), At(0)).Verdict);
+        Assert.Equal(AdmissionVerdict.Fenced, table.ReceiveGossip(Record(1, epoch: 2, place: 2), At(0)).Verdict);
+        Assert.Equal(AdmissionVerdict.Conflict, table.ReceiveAnswer(Record(1, place: 2), At(0), At(0)).Verdict);
         Assert.Equal([MemberEventKind.SelfFenced], table.TakeEvents().Select(change => change.Kind));
         Assert.Contains("epoch 2", table.FencedBecause, StringComparison.Ordinal);
         Assert.Equal(Record(1), table.Own);
@@ -179,14 +179,14 @@ public sealed class MemberTableTests
     public void Queries_follow_roles_terms_and_health()
     {
         MemberTable table = Table();
-        table.HearAnswer(Record(2, revision: 4) with { Role = MemberRole.Primary }, At(0), At(0));
-        table.HearAnswer(Record(3, revision: 5) with { Role = MemberRole.Primary }, At(0), At(0));
-        table.HearAnswer(Record(4, revision: 9) with { Role = MemberRole.Primary }, At(-9), At(0));
+        table.ReceiveAnswer(Record(2, revision: 4) with { Role = MemberRole.Primary }, At(0), At(0));
+        table.ReceiveAnswer(Record(3, revision: 5) with { Role = MemberRole.Primary }, At(0), At(0));
+        table.ReceiveAnswer(Record(4, revision: 9) with { Role = MemberRole.Primary }, At(-9), At(0));
         MemberSnapshot members = table.Snapshot(At(0));
         Assert.Equal(3, members.Primary!.Node.Value);
         Assert.Equal(["n3:7001", "n1:7001", "n2:7001"], members.Addresses.Select(address => address.ToString()));
         Assert.Equal([2, 3, 4], members.ByRole(MemberRole.Primary).Select(member => member.Node.Value));
-        Assert.Equal([1, 2, 3], members.HeardWithin(At(1)).Select(member => member.Node.Value));
+        Assert.Equal([1, 2, 3], members.SeenWithin(At(1)).Select(member => member.Node.Value));
         Assert.Equal((3, 1), (members.Count(MemberState.Alive), members.Count(MemberState.Dead)));
         Assert.True(table.UpdateSelf(MemberRole.Primary, 6, 1));
         Assert.Equal(1, table.Snapshot(At(0)).Primary!.Node.Value);
@@ -197,13 +197,13 @@ public sealed class MemberTableTests
     public void A_full_table_refuses_hearsay_but_evicts_a_silent_member_for_one_that_announces_itself()
     {
         MemberTable table = Table(new MemberTableOptions { MembersMax = 3 });
-        table.HearAnswer(Record(2), At(0), At(0));
-        table.HearHearsay(Record(3), At(0));
-        Assert.Equal(AdmissionVerdict.Full, table.HearHearsay(Record(4), At(0)).Verdict);
-        Assert.True(table.HearAnnouncement(Record(4), At(0)).IsWelcome);
+        table.ReceiveAnswer(Record(2), At(0), At(0));
+        table.ReceiveGossip(Record(3), At(0));
+        Assert.Equal(AdmissionVerdict.Full, table.ReceiveGossip(Record(4), At(0)).Verdict);
+        Assert.True(table.ReceiveAnnouncement(Record(4), At(0)).IsWelcome);
         Assert.Null(table.Find(new NodeId(3)));
-        Assert.True(table.HearAnswer(Record(4), At(0), At(0)).IsWelcome);
-        Assert.Equal(AdmissionVerdict.Full, table.HearAnswer(Record(5), At(0), At(0)).Verdict);
+        Assert.True(table.ReceiveAnswer(Record(4), At(0), At(0)).IsWelcome);
+        Assert.Equal(AdmissionVerdict.Full, table.ReceiveAnswer(Record(5), At(0), At(0)).Verdict);
     }
 
     private static MemberState StateAt(MemberTable table, double seconds) => table.Snapshot(At(seconds)).Find(Two)!.State;

@@ -14,7 +14,7 @@ namespace SimGraph.Tests.Cluster.Discovery;
 /// <summary>Runs the discovery service on real sockets, DNS, files and threads.</summary>
 public sealed class RealDiscoveryTests : IDisposable
 {
-    private static readonly TimeSpan Limit = RealTime.NoLimit;
+    private static readonly TimeSpan Timeout = RealTime.NoTimeout;
     private readonly string _root = Path.Combine(Path.GetTempPath(), $"simgraph-discovery-{Guid.NewGuid():N}");
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -30,7 +30,7 @@ public sealed class RealDiscoveryTests : IDisposable
         ISeedSource seeds = new DnsSeedSource(platform, [new NetworkAddress("localhost", first.Own!.DiscoveryAddress.Port)]);
         DiscoveryService second = new(platform, Options(2), seeds);
         await second.StartAsync(Cancellation);
-        MemberSnapshot seen = await first.WaitForAsync(members => members.Count(MemberState.Alive) == 2, Limit, Cancellation);
+        MemberSnapshot seen = await first.WaitForAsync(members => members.Count(MemberState.Alive) == 2, Timeout, Cancellation);
         Assert.Equal(1UL, seen.Find(new NodeId(2))!.Record.Epoch);
         NetworkAddress before = second.Own!.DiscoveryAddress;
         await second.StopAsync();
@@ -38,7 +38,7 @@ public sealed class RealDiscoveryTests : IDisposable
         DiscoveryService again = new(platform, Options(2), seeds);
         await again.StartAsync(Cancellation);
         seen = await first.WaitForAsync(
-            members => members.Find(new NodeId(2)) is { IsHealthy: true, Record.Epoch: 2 }, Limit, Cancellation);
+            members => members.Find(new NodeId(2)) is { IsHealthy: true, Record.Epoch: 2 }, Timeout, Cancellation);
         Assert.Equal(again.Own!.DiscoveryAddress, seen.Find(new NodeId(2))!.Record.DiscoveryAddress);
         Assert.NotEqual(0, before.Port);
         await Task.WhenAll(again.StopAsync(), first.StopAsync(), again.StopAsync());
@@ -62,8 +62,8 @@ public sealed class RealDiscoveryTests : IDisposable
         await log.WhenAsync("CN=4");
         DiscoveryService second = Create(2, seeds, await OpenAsync(authority.Issue("2")));
         await second.StartAsync(Cancellation);
-        MemberSnapshot seen = await first.WaitForAsync(members => members.Count(MemberState.Alive) == 2, Limit, Cancellation);
-        await second.WaitForAsync(members => members.Count(MemberState.Alive) == 2, Limit, Cancellation);
+        MemberSnapshot seen = await first.WaitForAsync(members => members.Count(MemberState.Alive) == 2, Timeout, Cancellation);
+        await second.WaitForAsync(members => members.Count(MemberState.Alive) == 2, Timeout, Cancellation);
 
         Assert.NotNull(seen.Find(new NodeId(2)));
         Assert.All(

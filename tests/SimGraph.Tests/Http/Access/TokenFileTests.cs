@@ -78,7 +78,7 @@ public sealed class TokenFileTests
             FormatException exception = await Assert.ThrowsAsync<FormatException>(
                 () => TokenFile.OpenAsync(platform, "tokens", static _ => Task.FromResult("ada"), CancellationToken.None));
             Assert.StartsWith("tokens:1: ", exception.Message, StringComparison.Ordinal);
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
         });
         Assert.Null(result.Violation);
     }
@@ -96,7 +96,7 @@ public sealed class TokenFileTests
                 TokenFile tokens = await TokenFile.OpenAsync(platform, "tokens", file.ReadAsync, CancellationToken.None);
                 await test(file, tokens, time => harness.Clock.DelayAsync(time, CancellationToken.None));
                 await tokens.StopAsync();
-                await machine.StopAsync(Worlds.StopLimit);
+                await machine.StopAsync(Worlds.StopTimeout);
             },
             options => options with { TraceListener = record => log.Add(record.Text ?? string.Empty) });
         Assert.Null(result.Violation);

@@ -16,7 +16,7 @@ namespace SimGraph.Tests.Replication.Backup;
 
 public sealed class BackupFormatTests
 {
-    private static readonly RestoreMark Mark = new(IsWhole: true, SampleBackup.Id, new LogPosition(14, 4), "new-ü");
+    private static readonly RestoreMark Mark = new(IsComplete: true, SampleBackup.Id, new LogPosition(14, 4), "new-ü");
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

@@ -12,7 +12,7 @@ public sealed class HealthMonitorTests
     {
         _monitor.Published(10, Seconds(0));
 
-        (ReplicaHealth before, ReplicaStanding after) = _monitor.Heard("r", 10, Seconds(5000));
+        (ReplicaHealth before, ReplicaStanding after) = _monitor.RecordReport("r", 10, Seconds(5000));
 
         Assert.Equal(ReplicaHealth.None, before);
         Assert.Equal(ReplicaHealth.Healthy, after.Health);
@@ -24,7 +24,7 @@ public sealed class HealthMonitorTests
     {
         _monitor.Published(10, Seconds(0));
 
-        ReplicaStanding standing = _monitor.Heard("r", 11, Seconds(60)).After;
+        ReplicaStanding standing = _monitor.RecordReport("r", 11, Seconds(60)).After;
 
         Assert.Equal(0ul, standing.IndexesBehind);
         Assert.Equal(TimeSpan.Zero, standing.Lag);
@@ -38,7 +38,7 @@ public sealed class HealthMonitorTests
     {
         _monitor.Published(5000, Seconds(0));
 
-        Assert.Equal(expected, _monitor.Heard("r", 5000 - (ulong)lag, Seconds(1)).After.Health);
+        Assert.Equal(expected, _monitor.RecordReport("r", 5000 - (ulong)lag, Seconds(1)).After.Health);
     }
 
     [Theory]
@@ -50,7 +50,7 @@ public sealed class HealthMonitorTests
         _monitor.Published(8, Seconds(100));
         _monitor.Published(9, Seconds(100 + seconds));
 
-        ReplicaStanding standing = _monitor.Heard("r", 7, Seconds(100 + seconds)).After;
+        ReplicaStanding standing = _monitor.RecordReport("r", 7, Seconds(100 + seconds)).After;
 
         Assert.Equal(Seconds(seconds), standing.Lag);
         Assert.Equal(expected, standing.Health);
@@ -64,10 +64,10 @@ public sealed class HealthMonitorTests
     [InlineData(100_000, ReplicaHealth.Unhealthy)]
     public void Silence_makes_a_replica_degraded_then_unhealthy_and_a_report_heals_it(int silence, ReplicaHealth expected)
     {
-        _monitor.Heard("r", 1, Seconds(1));
+        _monitor.RecordReport("r", 1, Seconds(1));
 
         Assert.Equal(expected, Assert.Single(_monitor.Assess(Seconds(1 + silence))).Health);
-        (ReplicaHealth before, ReplicaStanding after) = _monitor.Heard("r", 1, Seconds(1 + silence));
+        (ReplicaHealth before, ReplicaStanding after) = _monitor.RecordReport("r", 1, Seconds(1 + silence));
         Assert.Equal(expected, before);
         Assert.Equal(ReplicaHealth.Healthy, after.Health);
         Assert.Equal(ReplicaHealth.Healthy, Assert.Single(_monitor.Assess(Seconds(2 + silence))).Health);
@@ -77,9 +77,9 @@ public sealed class HealthMonitorTests
     public void The_replica_that_was_silent_longest_is_evicted_at_the_limit()
     {
         var monitor = new HealthMonitor(new HealthOptions { ReplicasMax = 2 });
-        monitor.Heard("a", 1, Seconds(2));
-        monitor.Heard("b", 1, Seconds(1));
-        monitor.Heard("c", 1, Seconds(3));
+        monitor.RecordReport("a", 1, Seconds(2));
+        monitor.RecordReport("b", 1, Seconds(1));
+        monitor.RecordReport("c", 1, Seconds(3));
 
         Assert.Equal(["a", "c"], monitor.Assess(Seconds(3)).Select(standing => standing.Name));
     }

@@ -44,7 +44,7 @@ public sealed class OtherClusterTests
             Assert.Equal(expectsRequest ? 9ul : 0, replica.Status.Known);
             Assert.Equal(!expectsRequest, replica.Status.Obstacle?.Contains($"'{cluster}'", StringComparison.Ordinal) ?? false);
             await replica.StopAsync();
-            await client.StopAsync(Worlds.StopLimit);
+            await client.StopAsync(Worlds.StopTimeout);
         });
         Assert.Null(result.Violation);
     }

@@ -100,7 +100,7 @@ public sealed class PublisherFaultTests
             await world.AddMachine("user", new MachineOptions()).Boot((platform, _) => test(world, members, platform)).Exited;
             foreach ((Machine machine, _) in members)
             {
-                await machine.StopAsync(Worlds.StopLimit);
+                await machine.StopAsync(Worlds.StopTimeout);
             }
         }, static options => options with { ChancePoints = false });
         Assert.True(result.Violation is null, result.Violation?.Message);

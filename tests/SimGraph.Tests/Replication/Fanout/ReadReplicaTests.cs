@@ -151,8 +151,8 @@ public sealed class ReadReplicaTests
                 await replica.StopAsync();
                 await publisher.DisposeAsync();
                 await router.DisposeAsync();
-                await client.StopAsync(Worlds.StopLimit);
-                await server.StopAsync(Worlds.StopLimit);
+                await client.StopAsync(Worlds.StopTimeout);
+                await server.StopAsync(Worlds.StopTimeout);
             });
             Assert.Null(result.Violation);
         }

@@ -43,7 +43,7 @@ public sealed class RealFanoutTests
                 PublishAddress = addresses[(3 * node) - 3],
                 ControlAddress = addresses[(3 * node) - 2],
                 ForwardAddress = addresses[(3 * node) - 1],
-                Cluster = new ClientOptions { Addresses = [.. cluster.Members.Values], OperationLimit = RealTime.NoLimit },
+                Cluster = new ClientOptions { Addresses = [.. cluster.Members.Values], OperationLimit = RealTime.NoTimeout },
                 BeatInterval = TimeSpan.FromMilliseconds(100),
                 ChunkBytes = 200,
             });

@@ -176,7 +176,7 @@ public sealed partial class DiskFaultTests
                 await platform.Disk.PutAsync("a", 1);
             });
             machine.Disk.StallFor(TimeSpan.FromMinutes(5));
-            await machine.StopAsync(Worlds.StopLimit);
+            await machine.StopAsync(Worlds.StopTimeout);
         });
         Assert.Equal(ViolationClass.Leak, result.Violation!.Class);
     }

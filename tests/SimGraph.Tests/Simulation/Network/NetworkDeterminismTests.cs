@@ -113,10 +113,10 @@ public sealed class NetworkDeterminismTests
                 await harness.Clock.DelayAsync(TimeSpan.FromSeconds(60), CancellationToken.None);
                 foreach (Machine client in clients)
                 {
-                    await client.StopAsync(Worlds.StopLimit);
+                    await client.StopAsync(Worlds.StopTimeout);
                 }
 
-                await server.StopAsync(Worlds.StopLimit);
+                await server.StopAsync(Worlds.StopTimeout);
             },
             options => options with { Network = new NetworkOptions { Faults = faults }, Choices = choices });
         Assert.True(result.Violation is null, $"seed {seed}: {result.Violation}");

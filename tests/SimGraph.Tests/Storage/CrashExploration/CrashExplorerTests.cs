@@ -32,7 +32,7 @@ public sealed class CrashExplorerTests
 
     [Fact]
     public void Failing_every_operation_finds_a_retried_flush() =>
-        Assert.StartsWith("toy.", ExploreFailures(ToyDefect.TriesFlushAgain).Violation?.Name, StringComparison.Ordinal);
+        Assert.StartsWith("toy.", ExploreFailures(ToyDefect.RetriesFlush).Violation?.Name, StringComparison.Ordinal);
 
     [Theory]
     [InlineData(nameof(ToyDefect.NoFlush))]
@@ -42,7 +42,7 @@ public sealed class CrashExplorerTests
 
     [Fact]
     public void Stopping_at_every_operation_while_the_disk_hangs_finds_ignored_cancellation() =>
-        Assert.Equal("toy.gives-up-late", ExploreStops(ToyDefect.DoesNotListen).Violation?.Name);
+        Assert.Equal("toy.gives-up-late", ExploreStops(ToyDefect.IgnoresCancellation).Violation?.Name);
 
     [Fact]
     public void Flipping_bits_finds_a_component_that_ignores_checksums() =>

@@ -16,13 +16,13 @@ internal enum ToyDefect
     AcknowledgesBeforeFlush,
 
     /// <summary>A failed flush is retried, and the result of the retry is trusted.</summary>
-    TriesFlushAgain,
+    RetriesFlush,
 
     /// <summary>Data found on opening is assumed to be durable.</summary>
     TrustsWhatItFinds,
 
     /// <summary>Opening the store ignores cancellation and keeps writing.</summary>
-    DoesNotListen,
+    IgnoresCancellation,
 
     /// <summary>The checksum is not verified.</summary>
     ReadsUnchecked,

@@ -17,7 +17,7 @@ internal sealed class ToyStore(IDisk disk, ToyDefect defect)
     /// <exception cref="ToyDamagedException">The file is damaged.</exception>
     public async Task<long> OpenAsync(CancellationToken cancellation)
     {
-        CancellationToken effectiveToken = defect == ToyDefect.DoesNotListen ? CancellationToken.None : cancellation;
+        CancellationToken effectiveToken = defect == ToyDefect.IgnoresCancellation ? CancellationToken.None : cancellation;
         await disk.CreateDirectoryAsync(Folder, effectiveToken);
         if (!await disk.ExistsAsync(Current, cancellation))
         {
@@ -84,7 +84,7 @@ internal sealed class ToyStore(IDisk disk, ToyDefect defect)
         {
             await file.FlushAsync(CancellationToken.None);
         }
-        catch (DiskException) when (defect == ToyDefect.TriesFlushAgain)
+        catch (DiskException) when (defect == ToyDefect.RetriesFlush)
         {
             await file.FlushAsync(CancellationToken.None);
         }

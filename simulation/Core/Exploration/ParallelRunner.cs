@@ -4,18 +4,18 @@ using System.Globalization;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>Runs work items concurrently on several threads, and returns the results in input order.</summary>
-internal static class SideBySide
+internal static class ParallelRunner
 {
     // A caller without a time limit passes a longer time than Thread.Join accepts.
     private static readonly TimeSpan LimitMax = TimeSpan.FromDays(1);
 
     /// <param name="work">The work items.</param>
     /// <param name="jobs">The number of threads.</param>
-    /// <param name="limit">
+    /// <param name="timeout">
     /// The total time allowed, capped at one day. Threads that are still running <see cref="EndlessStep.Grace"/> later are abandoned.
     /// </param>
     /// <param name="lost">Supplies the result of an unfinished item, given its index and whether it was started.</param>
-    public static T[] Run<T>(IReadOnlyList<Func<T>> work, int jobs, TimeSpan limit, Func<int, bool, T> lost)
+    public static T[] Run<T>(IReadOnlyList<Func<T>> work, int jobs, TimeSpan timeout, Func<int, bool, T> lost)
     {
         var results = new (bool IsDone, T Result)[work.Count];
         int next = -1;
@@ -48,7 +48,7 @@ internal static class SideBySide
         // An overloaded machine starts threads late, which must not count against the time limit.
         running.Wait();
         var clock = Stopwatch.StartNew();
-        TimeSpan wait = (limit < LimitMax ? limit : LimitMax) + EndlessStep.Grace;
+        TimeSpan wait = (timeout < LimitMax ? timeout : LimitMax) + EndlessStep.Grace;
         foreach (Thread thread in threads)
         {
             TimeSpan left = wait - clock.Elapsed;

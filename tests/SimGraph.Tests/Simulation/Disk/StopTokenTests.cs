@@ -10,7 +10,7 @@ using Xunit;
 namespace SimGraph.Tests.Simulation.Disk;
 
 /// <summary>Tests the check that disk reads and network calls honour a task's stop request.</summary>
-public sealed class StopsAreHeardTests
+public sealed class StopTokenTests
 {
     private static readonly CancellationToken NoToken = CancellationToken.None;
     private static readonly NetworkAddress Here = new("m", 1);
@@ -105,7 +105,7 @@ public sealed class StopsAreHeardTests
         Run(isChecked, (platform, stopping) => body(platform.Disk, stopping));
 
     private static RunResult Run(bool isChecked, Func<IPlatform, CancellationToken, Task> body) => Worlds.Run(1, async (world, _) =>
-        await world.AddMachine("m", new MachineOptions { StopsAreHeard = isChecked }).Boot(async (platform, _) =>
+        await world.AddMachine("m", new MachineOptions { RequiresStopTokens = isChecked }).Boot(async (platform, _) =>
         {
             var scope = new TaskScope(platform.Tasks, "work");
             scope.Run("reader", stopping => body(platform, stopping));
