@@ -61,7 +61,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
         }
     }
 
-    /// <summary>Explains, bisects and announces the failures for which nobody has done that. True if there were any.</summary>
+    /// <summary>Explains, bisects and announces the failures that are not yet diagnosed. True if there were any.</summary>
     public async Task<bool> DiagnoseAsync(CancellationToken cancellation)
     {
         using IDisposable? reserved = state.TryReserve("diagnosis");

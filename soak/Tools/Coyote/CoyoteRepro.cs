@@ -18,7 +18,8 @@ internal sealed class CoyoteRepro(Terminal terminal)
         try
         {
             ChildResult child = await ChildProcess.RunAsync(
-                new ChildCommand("dotnet", [program, "-noColor", "-method", trace.Test], Path.GetDirectoryName(program)!, Timeout)
+                new ChildCommand(
+                    ChildCommand.Dotnet, [program, "-noColor", "-method", trace.Test], Path.GetDirectoryName(program)!, Timeout)
                 {
                     Environment = new Dictionary<string, string?>
                     {

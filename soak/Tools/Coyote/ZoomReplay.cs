@@ -24,7 +24,8 @@ internal sealed class ZoomReplay(TestProgram program, Terminal terminal)
                 $"Replaying the calls under Coyote, on {schedules} schedules ({program.Configuration} build of {program.Name}).");
             terminal.Out.Flush();
             ChildResult child = await ChildProcess.RunAsync(
-                new ChildCommand("dotnet", [assembly, "-noColor", "-method", Test], Path.GetDirectoryName(assembly)!, Timeout)
+                new ChildCommand(
+                    ChildCommand.Dotnet, [assembly, "-noColor", "-method", Test], Path.GetDirectoryName(assembly)!, Timeout)
                 {
                     Environment = new Dictionary<string, string?>
                     {

@@ -30,10 +30,20 @@ internal sealed class LogCeiling(IReadOnlyList<IMeasuredLog> logs) : IMeasuredCl
 
         async Task AppendAsync(IMeasuredLog log)
         {
-            await log.AppendAsync(payload);
+            try
+            {
+                await log.AppendAsync(payload);
+            }
+            catch (Exception exception)
+            {
+                // Otherwise the write would wait forever for its majority.
+                done.TrySetException(exception);
+                return;
+            }
+
             if (Interlocked.Decrement(ref wanted) == 0)
             {
-                done.SetResult();
+                done.TrySetResult();
             }
         }
     };
