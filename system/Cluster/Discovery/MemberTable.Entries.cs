@@ -3,6 +3,19 @@ namespace SimGraph.Cluster.Discovery;
 /// <content>The per-member state and the admission results.</content>
 public sealed partial class MemberTable
 {
+    private MemberState StateOf(Entry entry, TimeSpan now)
+    {
+        if (entry.LastSeen is not { } lastSeen)
+        {
+            return MemberState.Unheard;
+        }
+
+        TimeSpan silence = now - lastSeen;
+        return silence >= _options.FailureAfter ? MemberState.Dead
+            : silence >= _options.HeartbeatInterval * _options.SuspectAfterMissed ? MemberState.Suspect
+            : MemberState.Alive;
+    }
+
     private static Admission Welcome(ulong epoch) => new(AdmissionVerdict.Welcome, epoch, string.Empty);
 
     private static Admission Stale(MemberRecord record, ulong known) => new(

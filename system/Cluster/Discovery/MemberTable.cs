@@ -388,18 +388,5 @@ public sealed partial class MemberTable
             entry.Record);
     }
 
-    private MemberState StateOf(Entry entry, TimeSpan now)
-    {
-        if (entry.LastSeen is not { } lastSeen)
-        {
-            return MemberState.Unheard;
-        }
-
-        TimeSpan silence = now - lastSeen;
-        return silence >= _options.FailureAfter ? MemberState.Dead
-            : silence >= _options.HeartbeatInterval * _options.SuspectAfterMissed ? MemberState.Suspect
-            : MemberState.Alive;
-    }
-
     private void Emit(MemberEventKind kind, MemberRecord record, string reason = "") => _events.Add(new MemberEvent(kind, record, reason));
 }

@@ -84,7 +84,7 @@ public sealed class CheckCommandTests
         CommandRun run = CommandRun.Of([], "check", "--model", "register", Good);
 
         Assert.Equal(1, run.ExitCode);
-        Assert.Contains("c01-ok.txt:1: ':append' is no operation", run.Error, StringComparison.Ordinal);
+        Assert.Contains("c01-ok.txt:1: there is no operation ':append'", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class QueryRequestTests
         ("""{"nodes":{"where":{"born":{"is":null}}}}""", "'born' in 'where': it has several of 'is'"),
         ("""{"nodes":{"where":{"born":{"from":1,"to":"a"}}}}""", "'born' in 'where': The bounds of a range are of different kinds"),
         ("""{"nodes":{"where":{"born":{"from":1,"until":2}}}}""", "'born' in 'where': a condition has no 'until'"),
-        ("""{"nodes":{"where":{"born":null}}}""", "'born' in 'where': there is no null"),
+        ("""{"nodes":{"where":{"born":null}}}""", "'born' in 'where': null is not a valid value"),
         ("""{"nodes":{"where":{"":1}}}""", "empty"),
         ($$$"""{"nodes":{"label":"{{{new string('l', 257)}}}"}}""", "the limit is 256"),
         ("""{"nodes":{},"follow":{"types":"a"}}""", "'follow' has no 'types'"),
