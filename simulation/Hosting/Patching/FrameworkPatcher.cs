@@ -5,9 +5,6 @@ namespace SimGraph.Hosting.Patching;
 /// <summary>Patches a copy of the shared framework, so that the simulator intercepts its system calls.</summary>
 internal static class FrameworkPatcher
 {
-    /// <summary>Part of a private runtime's cache key. Increment it whenever the patches change.</summary>
-    public const int Format = 4;
-
     private const string CoreFile = "System.Private.CoreLib.dll";
     private const string Marker = "Native_";
 

@@ -36,8 +36,8 @@ internal sealed class PrivateRuntime
     {
         InstalledRuntime installed = InstalledRuntime.Find();
         using HandlerList handlers = HandlerList.Read(typeof(SystemCalls), Path.Join(installed.Root, installed.Framework));
-        ReadyToRunCompiler? compiler = precompile ? ReadyToRunCompiler.Find(installed.Version) : null;
         cache = Path.GetFullPath(cache ?? RuntimeCache.OfUser());
+        ReadyToRunCompiler? compiler = precompile ? ReadyToRunCompiler.Find(installed.Version, cache) : null;
         string folder = Path.Join(cache, Name(installed, handlers, compiler));
         if (!Directory.Exists(folder))
         {
@@ -65,7 +65,7 @@ internal sealed class PrivateRuntime
     /// <summary>The folder name, which includes a hash of everything that distinguishes private runtimes.</summary>
     private static string Name(InstalledRuntime installed, HandlerList handlers, ReadyToRunCompiler? compiler)
     {
-        string build = $"{FrameworkPatcher.Format} {typeof(object).Module.ModuleVersionId} {installed.WebVersion} {compiler?.Version}";
+        string build = $"{PatcherVersion.Value} {typeof(object).Module.ModuleVersionId} {installed.WebVersion} {compiler?.Version}";
         string contents = string.Join('\n', handlers.Signatures.Prepend(build));
         const int Digits = 16;
         return $"{installed.Version}-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(contents)))[..Digits]}";

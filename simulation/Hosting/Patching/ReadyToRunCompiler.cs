@@ -14,10 +14,12 @@ internal sealed class ReadyToRunCompiler
     private const int Parallelism = 2;
     private static readonly string Architecture = RuntimeInformation.ProcessArchitecture.ToString().ToLowerInvariant();
     private readonly string _program;
+    private readonly ContentCache _compiled;
 
-    private ReadyToRunCompiler(string program, string version)
+    private ReadyToRunCompiler(string program, string version, string cache)
     {
         _program = program;
+        _compiled = new ContentCache(Path.Join(cache, "compiled"));
         Version = version;
     }
 
@@ -26,14 +28,16 @@ internal sealed class ReadyToRunCompiler
     public string Version { get; }
 
     /// <summary>Finds the newest compiler in the user's package folder that targets this runtime, or returns null.</summary>
-    public static ReadyToRunCompiler? Find(string runtimeVersion)
+    /// <param name="runtimeVersion">The version of the shared framework.</param>
+    /// <param name="cache">The cache folder, in which compiled assemblies are kept.</param>
+    public static ReadyToRunCompiler? Find(string runtimeVersion, string cache)
     {
         string packages = Environment.GetEnvironmentVariable("NUGET_PACKAGES")
             ?? Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
         string package = Path.Join(packages, Package);
         string major = runtimeVersion[..(runtimeVersion.IndexOf('.', StringComparison.Ordinal) + 1)];
         return !Directory.Exists(package) ? null : Directory.GetDirectories(package, major + "*")
-            .Select(folder => new ReadyToRunCompiler(Path.Join(folder, "tools", "crossgen2"), Path.GetFileName(folder)))
+            .Select(folder => new ReadyToRunCompiler(Path.Join(folder, "tools", "crossgen2"), Path.GetFileName(folder), cache))
             .Where(compiler => File.Exists(compiler._program))
             .MaxBy(compiler => System.Version.TryParse(compiler.Version, out Version? version) ? version : new Version());
     }
@@ -64,10 +68,20 @@ internal sealed class ReadyToRunCompiler
         string compiled = file + ".compiled";
         try
         {
-            if (Run(file, compiled, arguments, cancellation) is { } error)
+            // Outside a version bubble, compiled code does not depend on the builds of the assemblies that it calls.
+            string? key = arguments.Contains("--inputbubble") ? null : ContentCache.KeyOf(File.ReadAllBytes(file), Version, Architecture);
+            if (key is null || !_compiled.TryCopy(key, compiled))
             {
-                File.Delete(compiled);
-                return error;
+                if (Run(file, compiled, arguments, cancellation) is { } error)
+                {
+                    File.Delete(compiled);
+                    return error;
+                }
+
+                if (key is not null)
+                {
+                    _compiled.Add(key, compiled);
+                }
             }
 
             File.Move(compiled, file, overwrite: true);

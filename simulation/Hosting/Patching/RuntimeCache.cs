@@ -51,7 +51,7 @@ internal static partial class RuntimeCache
     }
 
     /// <summary>Ignores I/O errors: another process may make the same change, and another user's runtime is read-only.</summary>
-    private static void Try(Action change)
+    public static void Try(Action change)
     {
         try
         {
