@@ -41,14 +41,6 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
         "closed peer: Shutdown", "pipe is intact: True");
 
     [Fact]
-    public void A_watcher_sees_changes_of_simulated_files() => AssertPrints(
-        "watch", "Created a", "Renamed a to inner/b", "Changed inner/b", "Deleted inner/b", "Created c", "Deleted c", "Created new");
-
-    [Fact]
-    public void Views_reads_and_writes_of_a_file_agree() =>
-        AssertPrints("map", "other view 1, read 1", "written 2, private 9", "after close 010203");
-
-    [Fact]
     public void Files_and_folders_are_copied_moved_and_removed() => AssertPrints(
         "file-operations", "replaced: new old", "copied: True", "written: 2001, 0 s ago", "refused: True True True True",
         "moved: newer False", "left: 0");

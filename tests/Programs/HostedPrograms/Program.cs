@@ -3,6 +3,7 @@ using SimGraph.HostedPrograms;
 return args[0] switch
 {
     "exit" => Number(1),
+    "oracle" => await SimGraph.HostedPrograms.Oracle.CaseRunner.RunAsync(args[1], args[2..]),
     "throw" => throw new InvalidOperationException("thrown on purpose"),
     "unsupported" => Unsupported.AskForFreeSpace(),
     "native" => Unsupported.CallLibrary(),
@@ -15,8 +16,6 @@ return args[0] switch
     "loopback" => await Loopback.SendAsync(),
     "past-end" => Loopback.ReadPastEnd(),
     "list" => Files.List(args[1]),
-    "watch" => Watching.Run(args[1]),
-    "map" => Mapping.Run(args[1]),
     "map-starts" => Mapping.CountStarts(args[1]),
     "udp" => await Datagrams.UseLoopbackAsync(),
     "udp-print" => await Datagrams.PrintNumbersAsync(),

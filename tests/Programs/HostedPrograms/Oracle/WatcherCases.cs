@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 
-namespace SimGraph.HostedPrograms;
+namespace SimGraph.HostedPrograms.Oracle;
 
-internal static class Watching
+internal static class WatcherCases
 {
-    public static int Run(string folder)
+    public static void ChangesAreReported(string folder)
     {
         string watched = Directory.CreateDirectory(Path.Join(folder, "watched", "inner")).Parent!.FullName;
         using var events = new BlockingCollection<string>();
@@ -23,7 +23,6 @@ internal static class Watching
         Show(() => File.Move($"{folder}/outside", $"{watched}/c"));
         Show(() => File.Delete($"{watched}/c"));
         Show(() => Directory.CreateDirectory($"{watched}/new"));
-        return 0;
 
         void Add(object sender, FileSystemEventArgs change) => events.Add($"{change.ChangeType} {change.Name}");
 

@@ -1,0 +1,88 @@
+using SimGraph.Hosting.Running;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Processes;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>
+/// Runs the cases in tests/Programs/HostedPrograms/Oracle on the real runtime and hosted, and compares their output. To run only some,
+/// set <c>SIMGRAPH_ORACLE</c> to prefixes of their names, as in <c>SIMGRAPH_ORACLE="Tcp FileCases.Append"</c>.
+/// </summary>
+public sealed class OracleTests(PatchingFixture fixture) : IDisposable
+{
+    private const string Heading = "== ";
+    private const string Thrown = "!! ";
+
+    private static readonly string[] Prefixes =
+        Environment.GetEnvironmentVariable("SIMGRAPH_ORACLE")?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? [];
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-oracle-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public async Task Each_case_prints_the_same_hosted_as_on_the_real_runtime()
+    {
+        // Both runs use the same folder. The hosted one comes first, and must leave the real folder empty.
+        var hostedLines = new List<string>();
+        var plan = new HostedPlan
+        {
+            Machines = [string.Join(' ', [$"m={BuiltPrograms.Hosted}", "oracle", _folder, .. Prefixes])],
+            ChecksLeaks = true,
+            RunTimeout = RealTime.NoTimeout,
+        };
+        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => hostedLines.Add(line.Split("| ", 2)[^1]) };
+        var violation = scenario.Run(new ScenarioRequest { Seed = 1, Profile = Profiles.Performance }).Result.Violation;
+        Assert.Empty(Directory.GetFileSystemEntries(_folder));
+
+        ILookup<string, string> hosted = ByCase(hostedLines);
+        ILookup<string, string> real = ByCase(await RunOnRealRuntimeAsync());
+        Assert.NotEmpty(real);
+        List<string> problems =
+        [
+            .. real.Where(lines => violation is null || hosted.Contains(lines.Key))
+                .SelectMany(lines => Compare(lines.Key, [.. lines], [.. hosted[lines.Key]])),
+        ];
+        if (violation is not null)
+        {
+            problems.Add($"The hosted run ended in or after {hosted.LastOrDefault()?.Key} with {violation.Name}: {violation.Message}");
+        }
+
+        Assert.True(problems.Count == 0, string.Join('\n', problems));
+    }
+
+    private static IEnumerable<string> Compare(string name, string[] real, string[] hosted)
+    {
+        if (real.Length == 1 || real.Any(static line => line.StartsWith(Thrown, StringComparison.Ordinal)))
+        {
+            return [$"{name} throws or prints nothing on the real runtime:", .. real.Skip(1)];
+        }
+
+        return real.SequenceEqual(hosted) ? []
+            : [$"{name} differs:", .. Enumerable.Range(0, Math.Max(real.Length, hosted.Length))
+                .Select(i => (Real: real.ElementAtOrDefault(i), Hosted: hosted.ElementAtOrDefault(i)))
+                .Where(static line => line.Real != line.Hosted)
+                .Select(static line => $"    real    {line.Real}\n    hosted  {line.Hosted}")];
+    }
+
+    /// <summary>The lines of each case, starting with its heading.</summary>
+    private static ILookup<string, string> ByCase(IEnumerable<string> lines)
+    {
+        string name = string.Empty;
+        return lines.ToLookup(line => name = line.StartsWith(Heading, StringComparison.Ordinal) ? line[Heading.Length..] : name);
+    }
+
+    private async Task<string[]> RunOnRealRuntimeAsync()
+    {
+        // The output goes to a file, because ChildProcess keeps only the last lines.
+        string output = Path.Join(_folder, "output");
+        string[] command = [ChildCommand.Dotnet, BuiltPrograms.Hosted, "oracle", _folder, .. Prefixes];
+        ChildResult result = await ChildProcess.RunAsync(
+            new ChildCommand("/bin/sh", ["-c", "exec \"$@\" > \"$0\" 2>&1", output, .. command], _folder, RealTime.NoTimeout),
+            TestContext.Current.CancellationToken);
+        string[] lines = await File.ReadAllLinesAsync(output, TestContext.Current.CancellationToken);
+        Assert.True(result.Succeeded, $"The real run ended with exit code {result.ExitCode}:\n{string.Join('\n', lines.TakeLast(30))}");
+        return lines;
+    }
+}
