@@ -64,7 +64,7 @@ public sealed class HostedWorld
     {
         ArgumentNullException.ThrowIfNull(program);
         ArgumentException.ThrowIfNullOrEmpty(name);
-        string text = HostedCommandText.Format(new HostedCommand(name, Path.GetFullPath(program.Path), program.Arguments));
+        string text = HostedCommandText.Format(program.ToCommand(name));
         HostedCommandText.Parse(text);
         _machines.Add(text);
         if (isUnreliable)

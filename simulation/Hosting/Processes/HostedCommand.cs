@@ -4,4 +4,11 @@ namespace SimGraph.Hosting.Processes;
 /// <param name="Machine">The machine name, which is also its host name.</param>
 /// <param name="Program">The full path of the assembly.</param>
 /// <param name="Arguments">The arguments passed to <c>Main</c>.</param>
-internal sealed record HostedCommand(string Machine, string Program, IReadOnlyList<string> Arguments);
+internal sealed record HostedCommand(string Machine, string Program, IReadOnlyList<string> Arguments)
+{
+    /// <summary>Additional environment variables of this machine, as <c>NAME=VALUE</c>. The last value of a name applies.</summary>
+    public IReadOnlyList<string> Variables { get; init; } = [];
+
+    /// <summary>The full path of the folder in which the program starts; null for the simulator's working folder.</summary>
+    public string? WorkingFolder { get; init; }
+}

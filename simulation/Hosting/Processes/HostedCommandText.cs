@@ -2,9 +2,14 @@ using System.Text;
 
 namespace SimGraph.Hosting.Processes;
 
-/// <summary>The text form of a command: <c>NAME=PROGRAM ARGUMENT...</c>, with quotes around arguments that contain spaces.</summary>
+/// <summary>
+/// The text form of a command: <c>NAME=[VARIABLE=VALUE...] PROGRAM ARGUMENT...</c>, with quotes around words that contain spaces. The
+/// variable <c>PWD</c> sets the working folder.
+/// </summary>
 internal static class HostedCommandText
 {
+    private const string FolderPrefix = "PWD=";
+
     /// <exception cref="FormatException">The text is malformed, or the program does not exist.</exception>
     public static HostedCommand Parse(string text)
     {
@@ -15,6 +20,8 @@ internal static class HostedCommandText
         }
 
         List<string> words = Split(text[(equals + 1)..]);
+        List<string> variables = [.. words.TakeWhile(IsAssignment)];
+        words.RemoveRange(0, variables.Count);
         if (words.Count == 0)
         {
             throw new FormatException($"'{text}' names no program");
@@ -26,11 +33,30 @@ internal static class HostedCommandText
             throw new FormatException($"there is no program {program}");
         }
 
-        return new HostedCommand(text[..equals], program, words[1..]);
+        return new HostedCommand(text[..equals], program, words[1..])
+        {
+            Variables = [.. variables.Where(static variable => !IsFolder(variable))],
+            WorkingFolder = variables.FindLast(IsFolder) is { } folder ? FolderOf(folder[FolderPrefix.Length..]) : null,
+        };
     }
 
-    public static string Format(HostedCommand command) =>
-        $"{command.Machine}={string.Join(' ', command.Arguments.Prepend(command.Program).Select(Quote))}";
+    public static string Format(HostedCommand command)
+    {
+        string[] folder = command.WorkingFolder is null ? [] : [FolderPrefix + command.WorkingFolder];
+        string[] words = [.. command.Variables, .. folder, command.Program, .. command.Arguments];
+        return $"{command.Machine}={string.Join(' ', words.Select(Quote))}";
+    }
+
+    /// <summary>Names may contain more than a shell allows, such as the colons and dots of configuration keys.</summary>
+    public static bool IsVariableName(string name) => name.Length > 0 && name.AsSpan().IndexOfAny('=', '/', '\0') < 0;
+
+    // The relative path of a program may also contain '='.
+    private static bool IsAssignment(string word) => word.Split('=', 2) is [var name, _] && IsVariableName(name) && !File.Exists(word);
+
+    private static bool IsFolder(string variable) => variable.StartsWith(FolderPrefix, StringComparison.Ordinal);
+
+    private static string FolderOf(string path) => Directory.Exists(path) ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(path))
+        : throw new FormatException($"there is no working folder '{path}'");
 
     // An embedded single quote is wrapped in double quotes, as in a shell.
     private static string Quote(string word) =>

@@ -23,7 +23,26 @@ public sealed class HostedCommandTextTests
         Assert.Equal(arguments, HostedCommandText.Parse(HostedCommandText.Format(new HostedCommand("n1", Program, arguments))).Arguments);
     }
 
+    [Fact]
+    public void Assignments_before_the_program_are_variables_and_the_working_folder()
+    {
+        HostedCommand parsed = HostedCommandText.Parse($"n1=A=1 'Db:Text=a=b /c' PWD=. EMPTY= '{Program}' B=2");
+        foreach (HostedCommand command in (HostedCommand[])[parsed, HostedCommandText.Parse(HostedCommandText.Format(parsed))])
+        {
+            Assert.Equal(["A=1", "Db:Text=a=b /c", "EMPTY="], command.Variables);
+            Assert.Equal(Environment.CurrentDirectory, command.WorkingFolder);
+            Assert.Equal(Program, command.Program);
+            Assert.Equal(["B=2"], command.Arguments);
+        }
+    }
+
+    [Fact]
+    public void A_missing_working_folder_is_refused() => Assert.Equal(
+        "there is no working folder 'missing'",
+        Assert.Throws<FormatException>(() => HostedCommandText.Parse($"n1=PWD=missing '{Program}'")).Message);
+
     [Theory]
+    [InlineData("n1=A=1", "names no program")]
     [InlineData("program.dll", "NAME=PROGRAM")]
     [InlineData("=program.dll", "NAME=PROGRAM")]
     [InlineData("n1=", "names no program")]
