@@ -10,6 +10,7 @@ using SimGraph.Simulation.Kernel;
 // Ended programs leak native memory and pinned buffers, so a warm process is replaced once it reaches this size.
 const long MemoryBytesMax = 1L << 30;
 
+CoreStateCalls.Install();
 var parent = new ParentChannel();
 ProgramLoader? loader = null;
 while (parent.ReadRequest() is { } request)

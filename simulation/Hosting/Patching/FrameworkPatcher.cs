@@ -15,6 +15,7 @@ internal static class FrameworkPatcher
         ModuleDefinition core = framework.Read(CoreFile);
         var hook = new HookType(core, handlers.Names);
         IEnumerable<object> missing = [.. PrivateMembers.MissingIn(core), .. new ThreadingStubs(core, hook).Apply()];
+        missing = [.. missing, .. new CoreStateStubs(core, hook).Apply()];
         List<string> problems = [.. missing.Select(static member => $"{member} is missing in this version")];
         var stubs = new SystemCallStubs(hook);
         var unused = handlers.Names

@@ -25,7 +25,7 @@ internal sealed class HookType
         var type = new TypeDefinition(Namespace, Name, Static, core.TypeSystem.Object);
         type.Fields.Add(Field(IsActive, core.TypeSystem.Boolean));
         type.Fields.Add(Field(Processor, new ArrayType(core.TypeSystem.Int32)));
-        foreach (string pointer in handlers.Prepend(Refuse).Prepend(Threading))
+        foreach (string pointer in handlers.Prepend(Refuse).Prepend(Threading).Concat(CoreStateStubs.Pointers))
         {
             type.Fields.Add(Field(pointer, core.TypeSystem.IntPtr));
         }

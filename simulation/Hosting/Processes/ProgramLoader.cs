@@ -28,6 +28,7 @@ internal sealed class ProgramLoader
         {
             free.User = process;
             free.Assemblies.Statics!.Reset();
+            CoreState.RemoveResolvers(free.Assemblies);
             CoreLibrary.RemoveHandlers(free.Assemblies);
             _ = ProcessStatics.TakeExitHandlers(free.Assemblies);
             return free.Assemblies;

@@ -17,7 +17,8 @@ internal static unsafe class FinalizerQueue
         {
             Type type = target!.GetType();
             if (type.Assembly == typeof(object).Assembly
-                && (target is Thread || type.Namespace is "System.Reflection.Emit" or "System.Runtime.CompilerServices"))
+                && (target is Thread || type.Name == "ThreadLocal`1"
+                    || type.Namespace is "System.Reflection.Emit" or "System.Runtime.CompilerServices"))
             {
                 ((delegate*<object, void>)finalizer)(target);
             }

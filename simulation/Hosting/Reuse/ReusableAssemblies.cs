@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Reuse;
 /// <param name="frameworks">The framework folders of the private runtime. The first contains the core library.</param>
 internal sealed class ReusableAssemblies(ProgramPatcher patcher, string[] frameworks)
 {
-    private readonly string _cache = Path.GetFullPath(Path.Join(frameworks[0], "../../..", $"reusable-{StaticsRewriter.Format}"));
+    private readonly string _cache = Path.GetFullPath(Path.Join(frameworks[0], "../../..", "reusable"));
     private readonly Dictionary<string, PatchedAssembly> _programs = new(StringComparer.Ordinal);
 
     /// <summary>The path of a rewritten framework assembly, which is kept with the private runtime.</summary>

@@ -1,34 +1,49 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Reuse;
 
-/// <summary>Tracks which types have used their static fields, in one copy of a program's assemblies.</summary>
+/// <summary>Runs the type and module initializers in one reusable copy of a program's assemblies, and resets their static fields.</summary>
 internal sealed unsafe class UsedStatics
 {
-    private readonly HashSet<nint> _types = [];
-    private readonly List<nint> _resets = [];
+    private const BindingFlags Declared = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    // The value is null for a type or module that has nothing to initialize.
+    private static readonly ConditionalWeakTable<object, Statics?> Known = [];
+
+    private readonly List<Statics> _used = [];
     private readonly List<nint> _threadResets = [];
     private readonly List<HostedThread> _workers = [];
 
-    /// <summary>Called by the code that <see cref="StaticsRewriter"/> adds.</summary>
-    public static void Add(RuntimeTypeHandle handle)
+    /// <summary>Initializes a type, as the runtime would. Returns false while its initializer is running on this thread.</summary>
+    /// <param name="subject">The handle of the type, or one of its fields.</param>
+    public static bool UseType(object? subject)
     {
-        Type type = Type.GetTypeFromHandle(handle)!;
-        UsedStatics used = ((ProcessAssemblies)AssemblyLoadContext.GetLoadContext(type.Assembly)!).Statics!;
-        if (used._types.Add(handle.Value))
-        {
-            AddMethod(used._resets, type, StaticsRewriter.Reset);
-            AddMethod(used._threadResets, type, StaticsRewriter.ResetThread);
-        }
+        Type? type = subject is RuntimeTypeHandle handle ? Type.GetTypeFromHandle(handle)
+            : subject is FieldInfo { IsStatic: true } field ? field.DeclaringType : null;
+        UseModule(type?.Module);
+        return type is null || Use(type);
     }
+
+    /// <summary>Like <see cref="UseType"/>, for a module.</summary>
+    /// <param name="subject">The module, or the handle of one of its types.</param>
+    public static bool UseModule(object? subject) =>
+        (subject is RuntimeTypeHandle handle ? Type.GetTypeFromHandle(handle)!.Module : subject) is not Module module || Use(module);
 
     /// <summary>Clears the fields. Each type is initialized again on its next use.</summary>
     public void Reset()
     {
-        CallAll(_resets);
+        foreach (Statics statics in _used)
+        {
+            Call(statics.Reset);
+            (statics.IsUsed, statics.Initializer, statics.Failure) = (false, null, null);
+        }
+
+        _used.Clear();
         _workers.Clear();
     }
 
@@ -38,23 +53,92 @@ internal sealed unsafe class UsedStatics
         if (!_workers.Contains(worker))
         {
             _workers.Add(worker);
-            CallAll(_threadResets);
+            _threadResets.ForEach(Call);
         }
     }
 
-    private static void AddMethod(List<nint> methods, Type type, string name)
+    private static bool Use(object owner)
     {
-        if (type.GetMethod(name, BindingFlags.Static | BindingFlags.NonPublic | BindingFlags.DeclaredOnly) is { } method)
+        if (Known.GetValue(owner, Find) is not { } statics)
         {
-            methods.Add(method.MethodHandle.GetFunctionPointer());
+            return true;
         }
+
+        if (!statics.IsUsed)
+        {
+            Initialize(statics);
+        }
+        else if (statics.Initializer == Thread.CurrentThread || (statics.Initializer is not null && SystemCalls.Caller is null))
+        {
+            return false;
+        }
+        else if (statics.Initializer is not null)
+        {
+            WaitFor(statics);
+        }
+
+        return statics.Failure is null ? true : throw statics.Failure;
     }
 
-    private static void CallAll(List<nint> methods)
+    private static void WaitFor(Statics statics) =>
+        SystemCalls.Caller!.WaitUntil(() => statics.Initializer is null, $"the static constructor of {statics.Name}");
+
+    private static void Initialize(Statics statics)
     {
-        foreach (nint method in methods)
+        (statics.IsUsed, statics.Initializer) = (true, Thread.CurrentThread);
+        statics.Copy._used.Add(statics);
+        try
+        {
+            Call(statics.Initialize);
+        }
+#pragma warning disable CA1031 // The runtime wraps any exception, and throws it again on each later use.
+        catch (Exception exception)
+#pragma warning restore CA1031
+        {
+            statics.Failure = new TypeInitializationException(statics.Name, exception);
+        }
+
+        statics.Initializer = null;
+    }
+
+    private static Statics? Find(object owner)
+    {
+        Module module = owner as Module ?? ((Type)owner).Module;
+        if (module.Assembly.IsDynamic || owner is Type { ContainsGenericParameters: true }
+            || AssemblyLoadContext.GetLoadContext(module.Assembly) is not ProcessAssemblies { Statics: { } copy })
+        {
+            return null;
+        }
+
+        MethodInfo[] globals = owner is Module ? module.GetMethods(Declared) : [];
+        nint reset = PointerOf(StaticsRewriter.Reset);
+        if (reset != 0 && PointerOf(StaticsRewriter.ResetThread) is not 0 and var ofThread)
+        {
+            copy._threadResets.Add(ofThread);
+        }
+
+        string name = owner is Type named ? named.IsNested ? named.Name : $"{named.Namespace}.{named.Name}".TrimStart('.') : "<Module>";
+        return reset == 0 ? null : new Statics(copy, name, PointerOf(StaticsRewriter.Initialize), reset);
+
+        nint PointerOf(string method) => (owner is Type type ? type.GetMethod(method, Declared) : Array.Find(globals, one => one.Name == method))
+            ?.MethodHandle.GetFunctionPointer() ?? 0;
+    }
+
+    private static void Call(nint method)
+    {
+        if (method != 0)
         {
             ((delegate*<void>)method)();
         }
+    }
+
+    private sealed record Statics(UsedStatics Copy, string Name, nint Initialize, nint Reset)
+    {
+        public bool IsUsed { get; set; }
+
+        /// <summary>The thread that is running the initializer.</summary>
+        public Thread? Initializer { get; set; }
+
+        public TypeInitializationException? Failure { get; set; }
     }
 }

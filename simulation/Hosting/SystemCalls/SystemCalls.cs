@@ -23,7 +23,7 @@ internal static unsafe partial class SystemCalls
     private static ThreadControl? s_threads;
 
     /// <summary>The calling process; null for the simulator itself and for runtime threads.</summary>
-    private static HostedProcess? Caller => ThreadControl.Self is null || t_readsRealFiles ? null : s_threads?.Current;
+    internal static HostedProcess? Caller => ThreadControl.Self is null || t_readsRealFiles ? null : s_threads?.Current;
 
     internal static void Begin(ThreadControl threads) => s_threads = threads;
 

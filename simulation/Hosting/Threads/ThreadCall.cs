@@ -54,9 +54,6 @@ internal enum ThreadCall
     /// <summary>Last instruction of a class constructor.</summary>
     EndInitializer = 15,
 
-    /// <summary>A type of a reusable assembly is about to initialize its static fields: its handle.</summary>
-    UseStatics = 16,
-
     /// <summary><c>WaitHandle.WaitMultiple</c> and <c>WaitAnyMultiple</c>: an array of the handles, milliseconds.</summary>
     WaitAny = 17,
 

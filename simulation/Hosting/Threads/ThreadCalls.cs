@@ -3,7 +3,6 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Win32.SafeHandles;
 using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Reuse;
 
 namespace SimGraph.Hosting.Threads;
 
@@ -29,12 +28,6 @@ internal static class ThreadCalls
     /// <summary>The entry point that the private runtime's hook calls.</summary>
     public static int Answer(int call, object? subject, int milliseconds)
     {
-        if ((ThreadCall)call == ThreadCall.UseStatics)
-        {
-            UsedStatics.Add((RuntimeTypeHandle)subject!);
-            return Done;
-        }
-
         ThreadControl control = s_control!;
         if ((ThreadCall)call == ThreadCall.Spin)
         {

@@ -11,6 +11,7 @@ return args[0] switch
     "requests" => await Requests.SendAsync(args[1], Number(2)),
     "statics" => await Statics.CountAsync(),
     "interned" => Statics.Intern(),
+    "survivors" => await Survivors.PrintAsync(),
     "hash-codes" => Statics.PrintHashCodes(),
     "coin" => System.Security.Cryptography.RandomNumberGenerator.GetBytes(1)[0] % 2,
     "loopback" => await Loopback.SendAsync(),

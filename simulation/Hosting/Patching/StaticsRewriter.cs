@@ -2,26 +2,24 @@
 // an ordinary method, and each type with static state gets:
 //
 //     static void $Ensure() { if (!$ready) $Start(); }      called where the runtime would initialize the type
-//     static void $Start()  { $ready = true; UsedStatics.Add(typeof(T)); $Initialize(); }
+//     static void $Start()  { $ready = UsedStatics.UseType(typeof(T)); }      which calls the former class constructor
 //     static void $Reset()  { each static field = default; }
+//
+// A module initializer is the class constructor of the global type, which every method of the module checks.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
-using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Threads;
 
-namespace SimGraph.Hosting.Reuse;
+namespace SimGraph.Hosting.Patching;
 
 /// <summary>Makes the static fields of an assembly resettable.</summary>
 internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
 {
-    /// <summary>Part of the cache folder's name. Increment it whenever the generated code changes.</summary>
-    public const int Format = 1;
-
+    public const string Initialize = "$Initialize";
     public const string Reset = "$Reset";
     public const string ResetThread = "$ResetThread";
-    private const string Ensure = "$Ensure";
+    public const string Ensure = "$Ensure";
 
     // The statics of these assemblies are constants and caches that are expensive to refill. For the core library, see CoreState.
     private static readonly HashSet<string> Unchanged = new(StringComparer.Ordinal)
@@ -32,28 +30,40 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
     };
 
     private readonly Dictionary<TypeDefinition, bool> _hasState = [];
+    private readonly ModuleActivation _activation = new(module, hook);
+    private readonly bool _hasInitializer = ModuleActivation.HasInitializer(module);
 
     public static bool Applies(string assembly) => !Unchanged.Contains(assembly);
 
     /// <summary>Returns false if the module needed no change.</summary>
-    /// <exception cref="NotSupportedException">The assembly has a module initializer.</exception>
     public bool Rewrite()
     {
         TypeDefinition[] types = [.. module.GetTypes()];
-        if (types[0].GetStaticConstructor() is not null)
-        {
-            throw new NotSupportedException($"the module initializer of {module.Name} cannot be run again");
-        }
-
-        TypeDefinition[] stateful = [.. types.Where(HasState)];
-        bool hasChanged = stateful.Length > 0;
-        foreach (MethodDefinition method in types.SelectMany(static type => type.Methods).Where(static method => method.HasBody))
+        List<TypeDefinition> stateful = [.. types[1..].Where(HasState)];
+        bool hasChanged = false;
+        foreach (MethodDefinition method in types.SelectMany(static type => type.Methods).Where(static method => method.HasBody).ToArray())
         {
             hasChanged |= InsertChecks(method);
         }
 
-        Array.ForEach(stateful, AddMembers);
-        return hasChanged;
+        // Decided last, because ModuleActivation adds fields to the global type.
+        if (_hasInitializer || types[0].Fields.Any(IsState))
+        {
+            stateful.Add(types[0]);
+        }
+
+        stateful.ForEach(AddMembers);
+        return hasChanged || stateful.Count > 0;
+    }
+
+    /// <summary>Emits a call of the simulator with the handle of a type, which leaves a Boolean on the stack.</summary>
+    public static void EmitUse(ILProcessor il, HookType hook, string pointer, TypeReference type)
+    {
+        ModuleDefinition module = il.Body.Method.Module;
+        il.Emit(OpCodes.Ldtoken, type);
+        il.Emit(OpCodes.Box, new TypeReference("System", nameof(RuntimeTypeHandle), module, module.TypeSystem.CoreLibrary, valueType: true));
+        il.Emit(OpCodes.Ldsfld, hook.Pointer(pointer, module));
+        il.Emit(OpCodes.Calli, new CallSite(module.TypeSystem.Boolean) { Parameters = { new ParameterDefinition(module.TypeSystem.Object) } });
     }
 
     private static bool IsState(FieldDefinition field) =>
@@ -74,7 +84,8 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
         if (!_hasState.TryGetValue(type, out bool hasState))
         {
             bool isCompilerCache = type.Name.StartsWith("<>", StringComparison.Ordinal) || type.Name == "<PrivateImplementationDetails>";
-            bool initializesNativeLibrary = IsInitializedByCalls(type) && type.Methods.Any(static method => method.IsPInvokeImpl);
+            bool initializesNativeLibrary = IsInitializedByCalls(type) && type.FullName.StartsWith("Interop", StringComparison.Ordinal)
+                && type.Module.Name.StartsWith("System.", StringComparison.Ordinal) && type.Methods.Any(static one => one.IsPInvokeImpl);
             _hasState[type] = hasState = Applies(type.Module.Assembly.Name.Name) && !isCompilerCache && !initializesNativeLibrary
                 && (type.Fields.Any(IsState) || IsInitializedByCalls(type));
         }
@@ -100,11 +111,17 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
     {
         TypeDefinition type = method.DeclaringType;
         bool isInitializer = method is { IsStatic: true, IsConstructor: true };
-        bool checksOnEntry = !isInitializer && (method.IsStatic || method.IsConstructor || type.IsValueType)
-            && HasState(type) && IsInitializedByCalls(type);
+        bool needsNoInstance = method.IsStatic || method.IsConstructor || type.IsValueType;
+        bool checksOnEntry = !isInitializer && needsNoInstance && HasState(type) && IsInitializedByCalls(type);
         Instruction[] accesses = [.. method.Body.Instructions.Where(UsesState)
             .Where(access => !(isInitializer || checksOnEntry) || ((FieldReference)access.Operand).DeclaringType != type)];
-        if (accesses.Length == 0 && !checksOnEntry)
+        Instruction[] entry =
+        [
+            .. _hasInitializer && needsNoInstance ? [Call(module.Types[0], Ensure)] : Array.Empty<Instruction>(),
+            .. _activation.ChecksOf(method).Select(static check => Instruction.Create(OpCodes.Call, check)),
+            .. checksOnEntry ? [Call(SelfOf(type), Ensure)] : Array.Empty<Instruction>(),
+        ];
+        if (accesses.Length == 0 && entry.Length == 0)
         {
             return false;
         }
@@ -116,11 +133,8 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
             il.Precede(access, Call(((FieldReference)access.Operand).DeclaringType, Ensure));
         }
 
-        if (checksOnEntry)
-        {
-            il.InsertBefore(method.Body.Instructions[0], Call(SelfOf(type), Ensure));
-        }
-
+        Instruction first = method.Body.Instructions[0];
+        Array.ForEach(entry, check => il.InsertBefore(first, check));
         method.Body.OptimizeMacros();
         return true;
     }
@@ -149,16 +163,12 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
     {
         ILProcessor il = AddMethod(type, "$Start", MethodAttributes.Private);
         il.Body.Method.NoInlining = true;
-        il.Emit(OpCodes.Ldc_I4_1);
+        EmitUse(il, hook, type == module.Types[0] ? CoreStateStubs.UseModule : CoreStateStubs.UseType, SelfOf(type));
         il.Emit(OpCodes.Stsfld, ReferenceTo(ready));
-        var handle = new TypeReference("System", nameof(RuntimeTypeHandle), module, module.TypeSystem.CoreLibrary, valueType: true);
-        Instruction[] subject = [il.Create(OpCodes.Ldtoken, SelfOf(type)), il.Create(OpCodes.Box, handle)];
-        Array.ForEach(il.Notify(hook, ThreadCall.UseStatics, subject), il.Append);
         if (type.GetStaticConstructor() is { } initializer)
         {
-            initializer.Name = "$Initialize";
+            initializer.Name = Initialize;
             initializer.Attributes = MethodAttributes.Private | MethodAttributes.Static;
-            il.Append(Call(SelfOf(type), initializer.Name));
         }
 
         il.Emit(OpCodes.Ret);

@@ -1,0 +1,190 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
+
+namespace SimGraph.Hosting.Patching;
+
+/// <summary>
+/// Patches the methods of System.Private.CoreLib whose results depend on what the operating system process did earlier: ids, hash codes,
+/// pooled and uninitialized arrays, locks of shared objects, and type initialization. Each calls its own function pointer, once that is set.
+/// </summary>
+internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
+{
+    public const string ThreadId = "ThreadIdOf";
+    public const string TaskId = "NextTaskId";
+    public const string HashCode = "HashCodeOf";
+    public const string ArrayPool = "ArrayPoolOf";
+    public const string LockObject = "LockObjectOf";
+    public const string UseType = "UseType";
+    public const string UseModule = "UseModule";
+
+    private const string RuntimeHelpers = "System.Runtime.CompilerServices.RuntimeHelpers";
+    private const string Thread = "System.Threading.Thread";
+
+    // The hash codes of these types are derived from addresses.
+    private static readonly string[] Members =
+        ["RuntimeMethodInfo", "RuntimeConstructorInfo", "RuntimeEventInfo", "RuntimePropertyInfo", "RtFieldInfo", "MdFieldInfo"];
+
+    public static IEnumerable<string> Pointers => [ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule];
+
+    /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
+    public IReadOnlyList<string> Apply()
+    {
+        try
+        {
+            PatchIds();
+            PatchHashCodes();
+            PatchArrays();
+            PatchLocks();
+            PatchInitialization();
+            return [];
+        }
+        catch (MissingMethodException missing)
+        {
+            return [missing.Message];
+        }
+    }
+
+    private static Instruction[] This() => [Instruction.Create(OpCodes.Ldarg_0)];
+
+    private static Instruction[] Call(MethodReference method) => [Instruction.Create(OpCodes.Call, method)];
+
+    private static void InsertFirst(MethodDefinition method, Func<Instruction, IEnumerable<Instruction>> before)
+    {
+        method.Body.SimplifyMacros();
+        Instruction first = method.Body.Instructions[0];
+        foreach (Instruction next in before(first))
+        {
+            method.Body.GetILProcessor().InsertBefore(first, next);
+        }
+
+        method.Body.OptimizeMacros();
+    }
+
+    private void PatchIds()
+    {
+        // The JIT compiler replaces an intrinsic by a read of the real id.
+        MethodDefinition id = Find(Thread, "get_ManagedThreadId");
+        id.CustomAttributes.Clear();
+        Answer(id, ThreadId, This());
+
+        MethodDefinition current = Find("System.Environment", "get_CurrentManagedThreadId");
+        current.ImplAttributes = MethodImplAttributes.IL;
+        current.Body = new MethodBody(current);
+        ILProcessor il = current.Body.GetILProcessor();
+        il.Emit(OpCodes.Call, Find(Thread, "get_CurrentThread"));
+        il.Emit(OpCodes.Call, id);
+        il.Emit(OpCodes.Ret);
+
+        Answer(Find("System.Threading.Tasks.Task", "NewId"), TaskId, [Instruction.Create(OpCodes.Ldnull)]);
+    }
+
+    private void PatchHashCodes()
+    {
+        // ConditionalWeakTable keeps using the hash code in the object's header: its order does not depend on it.
+        MethodDefinition hash = Find(RuntimeHelpers, "GetHashCode", "Object");
+        MethodDefinition assign = Callees(hash).Select(static call => ((MethodReference)call.Operand).Resolve())
+            .FirstOrDefault(static method => method.HasBody) ?? throw new MissingMethodException($"the slow path of {hash.FullName}");
+        assign.IsAssembly = true;
+        MethodDefinition add = Find("System.Runtime.CompilerServices.ConditionalWeakTable`2/Container", "CreateEntryNoResize");
+        CallOf(add, "GetHashCode").Operand = assign;
+
+        Answer(hash, HashCode, This());
+        Array.ForEach(Members, type => Answer(Find($"System.Reflection.{type}", "GetHashCode"), HashCode, This()));
+
+        // The default hash code of a struct includes the address of its type.
+        MethodDefinition ofStruct = Find("System.ValueType", "GetHashCode");
+        ofStruct.Body.SimplifyMacros();
+        ofStruct.Body.GetILProcessor().Precede(
+            CallOf(ofStruct, "Add"),
+            [Instruction.Create(OpCodes.Pop), .. This(), .. Call(Find("System.Object", "GetType")), .. Call(hash),
+                Instruction.Create(OpCodes.Conv_I)]);
+        ofStruct.Body.OptimizeMacros();
+    }
+
+    private void PatchArrays()
+    {
+        MethodDefinition shared = Find("System.Buffers.ArrayPool`1", "get_Shared");
+        Answer(
+            shared,
+            ArrayPool,
+            [Instruction.Create(OpCodes.Ldtoken, shared.DeclaringType.GenericParameters[0]), .. Call(Find("System.Type", "GetTypeFromHandle"))]);
+
+        // An uninitialized array would contain the remains of earlier runs.
+        MethodDefinition uninitialized = Find("System.GC", "AllocateUninitializedArray");
+        var pinned = new GenericInstanceMethod(Find("System.GC", "AllocateArray")) { GenericArguments = { uninitialized.GenericParameters[0] } };
+        Instruction unpinned = Instruction.Create(OpCodes.Newarr, uninitialized.GenericParameters[0]);
+        uninitialized.Body = new MethodBody(uninitialized);
+        Instruction[] body =
+        [
+            .. This(), Instruction.Create(OpCodes.Ldarg_1), Instruction.Create(OpCodes.Brfalse, unpinned),
+            Instruction.Create(OpCodes.Ldarg_1), .. Call(pinned), Instruction.Create(OpCodes.Ret),
+            unpinned, Instruction.Create(OpCodes.Ret),
+        ];
+        Array.ForEach(body, uninitialized.Body.GetILProcessor().Append);
+    }
+
+    private void PatchLocks()
+    {
+        TypeDefinition monitor = Find("System.Threading.Monitor", "ExitIfLockTaken").DeclaringType;
+        foreach (MethodDefinition method in monitor.Methods.Where(static method => method.HasBody
+            && (method.IsPublic || method.Name == "ExitIfLockTaken") && method.Parameters is [{ ParameterType.Name: "Object" }, ..]))
+        {
+            InsertFirst(method, first =>
+            [
+                .. Ask(LockObject, core.TypeSystem.Object, This(), first), Instruction.Create(OpCodes.Starg, method.Parameters[0]),
+            ]);
+        }
+    }
+
+    // Reflection and generated code reach static fields without the checks that StaticsRewriter inserts.
+    private void PatchInitialization()
+    {
+        MethodDefinition ofType = Find(RuntimeHelpers, "RunClassConstructor", "RuntimeTypeHandle");
+        Notify(ofType, UseType, [.. This(), Instruction.Create(OpCodes.Box, ofType.Parameters[0].ParameterType)]);
+        MethodDefinition ofModule = Find(RuntimeHelpers, "RunModuleConstructor", "ModuleHandle");
+        Notify(
+            ofModule,
+            UseModule,
+            [Instruction.Create(OpCodes.Ldarga, ofModule.Parameters[0]), .. Call(Find("System.ModuleHandle", "GetRuntimeModule"))]);
+        Notify(Find("System.Reflection.RtFieldInfo", "GetValue"), UseType, This());
+        Notify(Find("System.Reflection.RtFieldInfo", "SetValue"), UseType, This());
+        foreach (string generator in (string[])["DynamicILGenerator", "RuntimeILGenerator"])
+        {
+            Notify(Find($"System.Reflection.Emit.{generator}", "Emit", "OpCode", "FieldInfo"), UseType, [Instruction.Create(OpCodes.Ldarg_2)]);
+        }
+    }
+
+    /// <summary>The method returns the simulator's result, unless that is zero or null.</summary>
+    private void Answer(MethodDefinition method, string pointer, Instruction[] subject) => InsertFirst(method, first =>
+    {
+        Instruction unanswered = Instruction.Create(OpCodes.Pop);
+        return
+        [
+            .. Ask(pointer, method.ReturnType, subject, first), Instruction.Create(OpCodes.Dup),
+            Instruction.Create(OpCodes.Brfalse, unanswered), Instruction.Create(OpCodes.Ret), unanswered,
+        ];
+    });
+
+    private void Notify(MethodDefinition method, string pointer, Instruction[] subject) =>
+        InsertFirst(method, first => [.. Ask(pointer, core.TypeSystem.Boolean, subject, first), Instruction.Create(OpCodes.Pop)]);
+
+    private Instruction[] Ask(string pointer, TypeReference result, Instruction[] subject, Instruction ifUnset) =>
+    [
+        Instruction.Create(OpCodes.Ldsfld, hook[pointer]), Instruction.Create(OpCodes.Brfalse, ifUnset), .. subject,
+        Instruction.Create(OpCodes.Ldsfld, hook[pointer]),
+        Instruction.Create(OpCodes.Calli, new CallSite(result) { Parameters = { new ParameterDefinition(core.TypeSystem.Object) } }),
+    ];
+
+    private static IEnumerable<Instruction> Callees(MethodDefinition method) =>
+        method.Body.Instructions.Where(static instruction => instruction.OpCode == OpCodes.Call);
+
+    private static Instruction CallOf(MethodDefinition caller, string name) =>
+        Callees(caller).FirstOrDefault(call => ((MethodReference)call.Operand).Name == name)
+        ?? throw new MissingMethodException($"the call of {name} in {caller.FullName}");
+
+    private MethodDefinition Find(string type, string name, params string[] parameters) =>
+        (core.GetType(type)?.Methods ?? []).FirstOrDefault(method => method.Name == name
+            && (parameters.Length == 0 || method.Parameters.Select(static one => one.ParameterType.Name).SequenceEqual(parameters)))
+        ?? throw new MissingMethodException($"{type}.{name}({string.Join(", ", parameters)})");
+}

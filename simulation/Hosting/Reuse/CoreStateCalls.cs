@@ -1,0 +1,39 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Patching;
+
+namespace SimGraph.Hosting.Reuse;
+
+/// <summary>Answers the calls that <see cref="CoreStateStubs"/> adds. Zero and null leave the answer to the runtime.</summary>
+internal static unsafe class CoreStateCalls
+{
+    /// <summary>Call before any object is hashed, because its hash code would change.</summary>
+    public static void Install()
+    {
+        RuntimeHelpers.RunClassConstructor(typeof(ObjectHashes).TypeHandle);
+        Set(CoreStateStubs.HashCode, (delegate*<object?, int>)&HashCodeOf);
+        Set(CoreStateStubs.ThreadId, (delegate*<object, int>)&ThreadIdOf);
+        Set(CoreStateStubs.TaskId, (delegate*<object?, int>)&NextTaskId);
+        Set(CoreStateStubs.ArrayPool, (delegate*<object, object?>)&ArrayPoolOf);
+        Set(CoreStateStubs.LockObject, (delegate*<object?, object?>)&LockObjectOf);
+        Set(CoreStateStubs.UseType, (delegate*<object?, bool>)&UsedStatics.UseType);
+        Set(CoreStateStubs.UseModule, (delegate*<object?, bool>)&UsedStatics.UseModule);
+    }
+
+    private static int HashCodeOf(object? subject) => subject is null ? 0 : ObjectHashes.Of(subject, SystemCalls.Caller?.Core);
+
+    private static int ThreadIdOf(object thread) => SystemCalls.Caller?.Core.IdOf((Thread)thread) ?? 0;
+
+    private static int NextTaskId(object? unused) => SystemCalls.Caller?.Core.NextTaskId() ?? 0;
+
+    private static object? ArrayPoolOf(object element) => SystemCalls.Caller?.Core.ArrayPoolOf((Type)element);
+
+    // Types and string literals outlive a process, and so would a lock that it holds when it crashes.
+    private static object? LockObjectOf(object? subject) =>
+        subject is string or Type && SystemCalls.Caller is { } process ? process.Core.LockObjectOf(subject) : subject;
+
+    // Without a private runtime there is no such field, which SimulatorHook reports.
+    private static void Set(string name, void* handler) =>
+        typeof(object).Assembly.GetType(HookType.FullName)?.GetField(name, BindingFlags.Public | BindingFlags.Static)!
+            .SetValue(null, (nint)handler);
+}

@@ -1,0 +1,116 @@
+using System.Buffers;
+using System.Linq.Expressions;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Text;
+using SimGraph.HostedLibrary;
+
+namespace SimGraph.HostedPrograms;
+
+/// <summary>Prints values that could depend on what the operating system process did before, and leaves such state behind.</summary>
+internal static class Survivors
+{
+    private const string Literal = "a literal that all processes share";
+
+    public static async Task<int> PrintAsync()
+    {
+        await PrintIdsAsync();
+        PrintHashCodes();
+        PrintInitializers();
+        Console.WriteLine("before the plugin");
+        UsePlugin();
+
+        byte[] rented = ArrayPool<byte>.Shared.Rent(100_000);
+        Console.WriteLine($"rented: {rented.Length} {rented[^1]} {GC.AllocateUninitializedArray<byte>(100_000).Max()}");
+        rented.AsSpan().Fill(1);
+        ArrayPool<byte>.Shared.Return(rented);
+
+        NativeLibrary.SetDllImportResolver(typeof(Survivors).Assembly, static (_, _, _) => 0);
+        Console.WriteLine($"encodings: {Encoding.GetEncodings().Any(static encoding => encoding.CodePage == 1252)}");
+        Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+
+        // The process ends while it holds these locks.
+        Console.WriteLine($"locks: {Monitor.TryEnter(typeof(Survivors))} {Monitor.TryEnter(Literal)} {Monitor.IsEntered(Literal)}");
+        return 0;
+    }
+
+    private static async Task PrintIdsAsync()
+    {
+        int main = Environment.CurrentManagedThreadId, inside = 0;
+        var thread = new Thread(() => inside = Thread.CurrentThread.ManagedThreadId);
+        thread.Start();
+        thread.Join();
+        Task<int> pooled = Task.Run(static () => Environment.CurrentManagedThreadId);
+        Console.WriteLine($"threads: {main} {thread.ManagedThreadId} {inside}");
+        Console.WriteLine($"task: {pooled.Id}");
+        Console.WriteLine($"worker: {await pooled}");
+    }
+
+    private static void PrintHashCodes()
+    {
+        Action lambda = static () => { };
+        object[] lasting =
+        [
+            typeof(Survivors), typeof(List<int>), typeof(Survivors).Assembly, typeof(Survivors).GetMethod(nameof(PrintAsync))!, lambda,
+            EqualityComparer<int>.Default, new Point(1, 2),
+        ];
+        Console.WriteLine($"lasting: {RuntimeHelpers.GetHashCode(Literal)} {string.Join(' ', lasting.Select(static one => one.GetHashCode()))}");
+        Console.WriteLine($"objects: {new object().GetHashCode()} {new Broken.Instance().GetHashCode()}");
+    }
+
+    private static void PrintInitializers()
+    {
+        RuntimeHelpers.RunClassConstructor(typeof(Announced).TypeHandle);
+        FieldInfo generated = typeof(Named<long>).GetField(nameof(Named<>.Name))!;
+        Console.WriteLine($"reflection: {typeof(Named<int>).GetField(nameof(Named<>.Name))!.GetValue(null)}");
+        Console.WriteLine($"generated: {Expression.Lambda<Func<string>>(Expression.Field(null, generated)).Compile()()}");
+        for (int i = 0; i < 2; i++)
+        {
+            try
+            {
+                Console.WriteLine(Broken.Value);
+            }
+            catch (TypeInitializationException exception)
+            {
+                Console.WriteLine($"broken: {exception.TypeName} {exception.InnerException!.Message}");
+            }
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static void UsePlugin()
+    {
+        Console.WriteLine("using the plugin");
+        Console.WriteLine($"registrations: {Plugin.Registrations}");
+    }
+
+    private struct Point(int x, int y)
+    {
+        public int X = x;
+        public int Y = y;
+    }
+
+    private static class Announced
+    {
+        static Announced() => Console.WriteLine("class constructor");
+    }
+
+    private static class Named<T>
+    {
+        public static readonly string Name = typeof(T).Name;
+    }
+
+    private static class Broken
+    {
+        public static readonly int Value = Fail();
+
+        private static int Fail()
+        {
+            Console.WriteLine("failing");
+            throw new InvalidOperationException("on purpose");
+        }
+
+        public sealed class Instance;
+    }
+}
