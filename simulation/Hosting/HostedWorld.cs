@@ -48,6 +48,15 @@ public sealed class HostedWorld
     /// <summary>The real time that a run may take. Defaults to 1 minute.</summary>
     public TimeSpan RunLimit { get; init; } = TimeSpan.FromMinutes(1);
 
+    /// <summary>
+    /// The date and time at which each run starts. By default, runs start on 2026-01-01 or when the programs' certificates are valid, and
+    /// some seeds start just before midnight, the end of a month or a change of daylight saving time.
+    /// </summary>
+    public DateTimeOffset? Start { get; init; }
+
+    /// <summary>The virtual time after which a run that has not ended is a violation. Defaults to ten years.</summary>
+    public TimeSpan? Duration { get; init; }
+
     /// <summary>The number of concurrent runs; 0 means one per core.</summary>
     public int Jobs { get; init; }
 
@@ -128,6 +137,7 @@ public sealed class HostedWorld
         var plan = new HostedPlan
         {
             Machines = [.. _machines],
+            Calendar = RunCalendar.Of(Start, Duration),
             Unreliable = [.. _unreliable],
             ChecksLeaks = ChecksLeaks,
             FindsRaces = FindsRaces,

@@ -11,8 +11,9 @@ internal sealed class HostedArguments
 {
     private readonly Option<string[]> _machines = new("--machine")
     {
-        Description = "A machine, its program and arguments. The name is also its host name. Repeat it for each machine.",
-        HelpName = "NAME=PROGRAM.dll ARGUMENT...",
+        Description = "A machine, its program and arguments. The name is also its host name. The program is a .dll, a project, a .cs "
+            + "file, an apphost or a folder. Repeat it for each machine.",
+        HelpName = "NAME=PROGRAM ARGUMENT...",
         DefaultValueFactory = static _ => [],
     };
 
@@ -57,9 +58,19 @@ internal sealed class HostedArguments
         CustomParser = static result => Parsing.Duration(result, "--run-limit"),
     };
 
+    private readonly Option<DateTimeOffset?> _start = new("--start")
+    {
+        Description = "The date and time at which each run starts, such as 2028-02-28T23:59, in UTC unless it has an offset; or 'now'.",
+        HelpName = "DATE",
+        CustomParser = static result => Parsing.Date(result, "--start"),
+    };
+
+    private readonly Option<TimeSpan?> _duration =
+        Parsing.DurationOption("--duration", "Virtual time after which a run that has not ended is a violation.");
+
     public void AddTo(Command command)
     {
-        foreach (Option option in (Option[])[_machines, _shipped, _unreliable, _leaks, _races, _allowed, _limit])
+        foreach (Option option in (Option[])[_machines, _shipped, _unreliable, _leaks, _races, _allowed, _limit, _start, _duration])
         {
             command.Options.Add(option);
         }
@@ -70,6 +81,7 @@ internal sealed class HostedArguments
         var plan = new HostedPlan
         {
             Machines = parsed.GetRequiredValue(_machines),
+            Calendar = RunCalendar.Of(parsed.GetValue(_start), parsed.GetValue(_duration)),
             Unreliable = parsed.GetRequiredValue(_unreliable),
             ChecksLeaks = parsed.GetValue(_leaks),
             FindsRaces = parsed.GetValue(_races),
@@ -79,8 +91,9 @@ internal sealed class HostedArguments
         if (parsed.GetValue(_shipped))
         {
             return plan is { Machines: [], Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false }
+                && plan.Calendar == new RunCalendar()
                 ? HostedPrograms.Shipped(parsed.GetValue(_limit) ?? ShippedScenario.DefaultRunTimeout, print, warm)
-                : throw new UsageException("--shipped cannot be combined with --machine, --unreliable, --allow, --leaks or --races");
+                : throw new UsageException("--shipped cannot be combined with options that describe machines or their runs");
         }
 
         Check(plan);

@@ -107,6 +107,22 @@ internal static class Parsing
         return default;
     }
 
+    /// <summary>Parses a date in the form of ISO 8601, or <c>now</c>.</summary>
+    public static DateTimeOffset Date(ArgumentResult result, string what)
+    {
+        string text = result.Tokens[^1].Value;
+        string[] formats = ["yyyy-MM-dd", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
+        DateTimeOffset date = DateTimeOffset.UtcNow;
+        if (text != "now"
+            && !(DateTimeOffset.TryParseExact(text, formats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out date)
+                && date.UtcDateTime.Year is >= 1971 and <= 8999))
+        {
+            result.AddError($"{what}: '{text}' is not a date from 1971 to 8999; write 2028-02-28, 2028-02-28T23:59 or now");
+        }
+
+        return date;
+    }
+
     /// <summary>Parses a duration such as 500ms, 30s, 5m, 2h, 1d; a bare number is seconds.</summary>
     public static TimeSpan Duration(ArgumentResult result, string what)
     {

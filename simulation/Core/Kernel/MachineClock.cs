@@ -37,7 +37,7 @@ public sealed class MachineClock
     }
 
     /// <summary>Wall time.</summary>
-    public DateTimeOffset WallTime => World.Epoch.AddTicks(MonotonicTicks + MissedTicks + _wallOffset);
+    public DateTimeOffset WallTime => _world.Options.Start.AddTicks(MonotonicTicks + MissedTicks + _wallOffset);
 
     /// <summary>The time of past suspensions that <see cref="MonotonicTicks"/> has not counted.</summary>
     internal long MissedTicks { get; private set; }

@@ -5,8 +5,8 @@ namespace SimGraph.Hosting.Patching;
 /// <summary>The .NET installation that runs this process. Private runtimes are copied from it.</summary>
 internal sealed class InstalledRuntime
 {
-    private const string Core = "Microsoft.NETCore.App";
-    private const string Web = "Microsoft.AspNetCore.App";
+    public const string Core = "Microsoft.NETCore.App";
+    public const string Web = "Microsoft.AspNetCore.App";
 
     private InstalledRuntime(string root, string version, string? webVersion)
     {

@@ -37,16 +37,11 @@ internal sealed class PrivateRuntime
         InstalledRuntime installed = InstalledRuntime.Find();
         using HandlerList handlers = HandlerList.Read(typeof(SystemCalls), Path.Join(installed.Root, installed.Framework));
         cache = Path.GetFullPath(cache ?? RuntimeCache.OfUser());
-        ReadyToRunCompiler? compiler = precompile ? ReadyToRunCompiler.Find(installed.Version, cache) : null;
+        ReadyToRunCompiler? compiler = precompile ? ReadyToRunCompiler.Ensure(installed.Version, cache, progress, cancellation) : null;
         string folder = Path.Join(cache, Name(installed, handlers, compiler));
         if (!Directory.Exists(folder))
         {
             progress($"Creating a private runtime {installed.Version} in {folder}; this happens once for each version.");
-            if (precompile && compiler is null)
-            {
-                progress($"It is not precompiled, and starts more slowly: that needs the NuGet package {ReadyToRunCompiler.Package}.");
-            }
-
             try
             {
                 new RuntimeBuilder(installed, handlers, compiler, progress).Build(folder, cancellation);

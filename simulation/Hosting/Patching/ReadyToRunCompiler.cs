@@ -1,14 +1,10 @@
 using System.Collections.Concurrent;
-using System.ComponentModel;
-using System.Diagnostics;
 using System.Runtime.InteropServices;
+using SimGraph.Hosting.Programs;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>
-/// Runs crossgen2 to restore the precompiled code of patched assemblies. NuGet downloads it for any project that is published with
-/// <c>PublishReadyToRun</c>.
-/// </summary>
+/// <summary>Runs crossgen2 to restore the precompiled code of patched assemblies.</summary>
 internal sealed class ReadyToRunCompiler
 {
     private const int Parallelism = 2;
@@ -27,14 +23,22 @@ internal sealed class ReadyToRunCompiler
 
     public string Version { get; }
 
+    private static string Packages => Path.GetFullPath(
+        Environment.GetEnvironmentVariable("NUGET_PACKAGES") is [_, ..] configured ? configured
+        : Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages"));
+
+    /// <summary>Like <see cref="Find"/>, but downloads a missing compiler. Returns null if that fails.</summary>
+    public static ReadyToRunCompiler? Ensure(
+        string runtimeVersion, string cache, Action<string> progress, CancellationToken cancellation) =>
+        Find(runtimeVersion, cache)
+        ?? (CompilerDownload.Try(runtimeVersion, Packages, cache, progress, cancellation) ? Find(runtimeVersion, cache) : null);
+
     /// <summary>Finds the newest compiler in the user's package folder that targets this runtime, or returns null.</summary>
     /// <param name="runtimeVersion">The version of the shared framework.</param>
     /// <param name="cache">The cache folder, in which compiled assemblies are kept.</param>
     public static ReadyToRunCompiler? Find(string runtimeVersion, string cache)
     {
-        string packages = Environment.GetEnvironmentVariable("NUGET_PACKAGES")
-            ?? Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
-        string package = Path.Join(packages, Package);
+        string package = Path.Join(Packages, Package);
         string major = runtimeVersion[..(runtimeVersion.IndexOf('.', StringComparison.Ordinal) + 1)];
         return !Directory.Exists(package) ? null : Directory.GetDirectories(package, major + "*")
             .Select(folder => new ReadyToRunCompiler(Path.Join(folder, "tools", "crossgen2"), Path.GetFileName(folder), cache))
@@ -87,7 +91,7 @@ internal sealed class ReadyToRunCompiler
             File.Move(compiled, file, overwrite: true);
             return null;
         }
-        catch (Exception e) when (e is IOException or Win32Exception)
+        catch (IOException e)
         {
             return e.Message;
         }
@@ -95,26 +99,13 @@ internal sealed class ReadyToRunCompiler
 
     private string? Run(string file, string compiled, string[] arguments, CancellationToken cancellation)
     {
-        var start = new ProcessStartInfo(_program)
-        {
-            ArgumentList =
-            {
-                file, "--out", compiled, "--reference", Path.Join(Path.GetDirectoryName(file), "*.dll"),
-                "--targetos", "linux", "--targetarch", Architecture, "--optimize",
-            },
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        Array.ForEach(arguments, start.ArgumentList.Add);
-        using Process process = Process.Start(start)!;
-        using CancellationTokenRegistration kill = cancellation.Register(process.Kill);
-        var outputLines = new ConcurrentQueue<string>();
-        process.OutputDataReceived += (_, line) => outputLines.Enqueue(line.Data ?? "");
-        process.ErrorDataReceived += (_, line) => outputLines.Enqueue(line.Data ?? "");
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        process.WaitForExit();
-        cancellation.ThrowIfCancellationRequested();
-        return process.ExitCode == 0 ? null : outputLines.FirstOrDefault(line => line.Length > 0) ?? $"exit code {process.ExitCode}";
+        string folder = Path.GetDirectoryName(file)!;
+        string[] all =
+        [
+            file, "--out", compiled, "--reference", Path.Join(folder, "*.dll"), "--targetos", "linux", "--targetarch", Architecture,
+            "--optimize", .. arguments,
+        ];
+        (int code, string output, string error) = ToolProcess.Run(_program, all, folder, cancellation);
+        return code == 0 ? null : ToolProcess.ErrorsIn($"{error}\n{output}").FirstOrDefault() ?? $"exit code {code}";
     }
 }

@@ -13,7 +13,7 @@ internal sealed class RuntimeBuilder(
         IReadOnlyList<string> patched = FrameworkPatcher.Patch(framework, handlers, cancellation);
         if (compiler is not null)
         {
-            progress($"Precompiling {patched.Count} assemblies.");
+            progress($"Precompiling {patched.Count} assemblies, which takes up to a minute.");
             compiler.Compile(patched, [], progress, cancellation);
         }
     });

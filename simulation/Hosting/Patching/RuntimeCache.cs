@@ -28,11 +28,11 @@ internal static partial class RuntimeCache
     public static void MarkAsUsed(string runtime) => Try(() => Directory.SetLastWriteTimeUtc(runtime, DateTime.UtcNow));
 
     /// <summary>Removes the least recently used runtimes, and temporary folders left by a crash.</summary>
-    public static void RemoveOld(string cache)
+    public static void RemoveOld(string cache, int kept = Kept)
     {
         DirectoryInfo[] folders = new DirectoryInfo(cache).GetDirectories();
         IEnumerable<DirectoryInfo> runtimes = folders.Where(folder => RuntimeName.IsMatch(folder.Name));
-        foreach (DirectoryInfo old in runtimes.OrderByDescending(folder => folder.LastWriteTimeUtc).Skip(Kept))
+        foreach (DirectoryInfo old in runtimes.OrderByDescending(folder => folder.LastWriteTimeUtc).Skip(kept))
         {
             Try(() =>
             {

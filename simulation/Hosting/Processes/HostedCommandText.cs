@@ -28,7 +28,7 @@ internal static class HostedCommandText
         }
 
         string program = Path.GetFullPath(words[0]);
-        if (!File.Exists(program))
+        if (!Path.Exists(program))
         {
             throw new FormatException($"there is no program {program}");
         }

@@ -19,6 +19,8 @@ internal sealed record HostedPlan
     [JsonPropertyName("RunLimit")] // The name in recordings.
     public TimeSpan RunTimeout { get; init; } = TimeSpan.FromMinutes(1);
 
+    public RunCalendar Calendar { get; init; } = new();
+
     /// <summary>Names of the machines that fail and recover.</summary>
     public IReadOnlyList<string> Unreliable { get; init; } = [];
 

@@ -4,6 +4,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Programs;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
@@ -23,6 +24,8 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     private const int PrintedMax = 20;
 
     private readonly Lock _gate = new();
+    private readonly ProgramFiles _programs = new(Console.Error.WriteLine);
+    private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
 
     /// <summary>An existing private runtime; null to find or create one.</summary>
@@ -48,7 +51,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
 
     bool IPlannedScenario.IsPlanRecorded => true;
 
-    BuildIdentity IScenario.Build => ProgramIdentity.Of(plan.Machines);
+    BuildIdentity IScenario.Build => ProgramIdentity.Of(_programs.Resolve(plan.Machines, CancellationToken.None));
 
     /// <summary>The machine whose output is passed to <see cref="Judge"/>, or null.</summary>
     protected virtual string? HistoryMachine => null;
@@ -73,15 +76,16 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
             .. plan.Machines.Select(static machine => $"--machine {Quote(machine)}"),
             .. plan.Unreliable.Select(static name => $"--unreliable {name}"),
             .. plan.AllowedCalls.Select(static name => $"--allow '{name}'"),
+            .. plan.Calendar.Options(),
             .. plan.ChecksLeaks ? ["--leaks"] : Array.Empty<string>(),
             .. plan.FindsRaces ? ["--races"] : Array.Empty<string>(),
             .. plan.RunTimeout == new HostedPlan().RunTimeout ? Array.Empty<string>()
                 : [string.Create(CultureInfo.InvariantCulture, $"--run-limit {plan.RunTimeout.TotalSeconds:0}s")],
         ]);
 
-    /// <summary>Creates the private runtime, if there is none yet.</summary>
+    /// <summary>Builds the programs' projects, and creates the private runtime if there is none yet.</summary>
     /// <exception cref="PrivateRuntimeException">No private runtime can be created on this machine.</exception>
-    /// <exception cref="FormatException">The programs need conflicting runtime settings.</exception>
+    /// <exception cref="FormatException">A program cannot be hosted, or the programs need conflicting runtime settings.</exception>
     public void Prepare(CancellationToken cancellation) => GetLauncher(cancellation);
 
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
@@ -89,7 +93,12 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         var printed = new Queue<string>();
         var history = new List<string>();
         var answers = new List<uint>();
-        var wanted = new HostedRequest(request.Seed, plan)
+        HostedPlan built = plan with
+        {
+            Machines = _programs.Resolve(plan.Machines, request.Abort),
+            Variables = [.. plan.Calendar.Variables(), .. plan.Variables],
+        };
+        var wanted = new HostedRequest(request.Seed, built)
         {
             StopAtStep = request.StopAtStep,
             BreakAtStep = request.BreakAtStep,
@@ -97,7 +106,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
             AsksForChoices = ForwardsChoices && request.Choices is not null,
         };
         RunLauncher launcher = GetLauncher(request.Abort);
-        bool isOfCampaign = Print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, plan);
+        bool isOfCampaign = Print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);
 
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
         bool isVariant = wanted is { AsksForChoices: true, SendsEvents: false, StopAtStep: < long.MaxValue };
@@ -141,7 +150,10 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     /// <summary>Checks the output of <see cref="HistoryMachine"/> in a run that has passed so far.</summary>
     public virtual RunResult Judge(RunResult result, string[] history) => result;
 
-    protected override HostedPlan Draw(PlanChoices choices, string profile) => WithProfile(plan, profile);
+    protected override HostedPlan Draw(PlanChoices choices, string profile) => WithProfile(plan, profile) with
+    {
+        Calendar = DrawCalendar(choices, profile),
+    };
 
     protected static HostedPlan WithProfile(HostedPlan plan, string profile) => plan with
     {
@@ -158,12 +170,20 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     private static string Quote(string text) =>
         $"\"{string.Concat(text.Select(static letter => letter is '"' or '\\' or '$' or '`' ? $"\\{letter}" : $"{letter}"))}\"";
 
+    private RunCalendar DrawCalendar(PlanChoices choices, string profile)
+    {
+        _certificates ??= CertificateValidity.Of(
+            _programs.Resolve(plan.Machines, CancellationToken.None).Select(HostedCommandText.Parse), plan.Variables, DateTimeOffset.UtcNow);
+        return plan.Calendar.Draw(choices, profile, HostedRun.BetweenStarts * (plan.Machines.Count - 1), _certificates);
+    }
+
     private RunLauncher GetLauncher(CancellationToken cancellation)
     {
         lock (_gate)
         {
+            IReadOnlyList<string> machines = _programs.Resolve(plan.Machines, cancellation);
             return _launcher ??= new RunLauncher(
-                Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation), plan.Machines, cancellation);
+                Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation), machines, cancellation);
         }
     }
 }

@@ -239,8 +239,8 @@ internal static unsafe partial class SystemCalls
         const int FileMode = 0x81B6;
 
         // The disk model records only the write time. The other times are the start of the run.
-        DateTimeOffset written = file?.WrittenAt ?? World.Epoch;
-        long time = World.Epoch.ToUnixTimeSeconds();
+        DateTimeOffset written = file?.WrittenAt ?? machine.World.Options.Start;
+        long time = machine.World.Options.Start.ToUnixTimeSeconds();
         *status = new FileStatus
         {
             Flags = HasBirthTime,

@@ -1,0 +1,157 @@
+using System.Reflection.PortableExecutable;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Processes;
+
+namespace SimGraph.Hosting.Programs;
+
+/// <summary>
+/// Finds the assembly with <c>Main</c> in whatever <c>dotnet</c> runs: a project, a C# file, a folder, an apphost or a single-file program.
+/// Each project is built once.
+/// </summary>
+/// <param name="progress">Receives a message before each build.</param>
+internal sealed class ProgramFiles(Action<string> progress)
+{
+    public const string Configuration = ".runtimeconfig.json";
+
+    private const string Forms = "pass a .dll, a project, a .cs file, an apphost, or a folder with one of them";
+    private const long ExecutableBytesMax = 1L << 30;
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, string> _assemblies = new(StringComparer.Ordinal);
+
+    /// <summary>Replaces the program in the text form of each command by its assembly.</summary>
+    /// <exception cref="FormatException">A program cannot be hosted. The message says what to pass instead.</exception>
+    public IReadOnlyList<string> Resolve(IEnumerable<string> commands, CancellationToken cancellation)
+    {
+        lock (_gate)
+        {
+            return [.. commands.Select(HostedCommandText.Parse)
+                .Select(command => HostedCommandText.Format(command with { Program = AssemblyOf(command.Program, cancellation) }))];
+        }
+    }
+
+    private string AssemblyOf(string path, CancellationToken cancellation)
+    {
+        if (!_assemblies.TryGetValue(path, out string? assembly))
+        {
+            try
+            {
+                _assemblies[path] = assembly = Find(path, cancellation);
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException)
+            {
+                throw new FormatException($"{path} cannot be read: {e.Message}", e);
+            }
+        }
+
+        return assembly;
+    }
+
+    private string Find(string path, CancellationToken cancellation)
+    {
+        if (Directory.Exists(path))
+        {
+            return AssemblyOf(OnlyProgramIn(path), cancellation);
+        }
+
+        string extension = Path.GetExtension(path);
+        if (ProjectBuild.IsProject(path) || extension == ".cs")
+        {
+            progress($"Building {path}");
+            return Checked(ProjectBuild.Run(path, cancellation));
+        }
+
+        return extension is ".sln" or ".slnx" ? throw new FormatException($"{path} is a solution; pass one of its projects")
+            : HeaderOf(path) is not null ? Checked(path) : AssemblyOf(ProgramOfExecutable(path), cancellation);
+    }
+
+    // The order is that of `dotnet run` in a source folder, and then that of a built or published folder.
+    private static string OnlyProgramIn(string folder)
+    {
+        string[] files = [.. Directory.GetFiles(folder).Order(StringComparer.Ordinal)];
+        IEnumerable<string>[] kinds =
+        [
+            files.Where(ProjectBuild.IsProject),
+            AssembliesWithConfiguration(folder),
+            files.Where(static file => Path.GetExtension(file) == ".cs"),
+            files.Where(static file => SingleFileBundle.FindManifest(ReadExecutable(file)) > 0),
+        ];
+        return kinds.Select(static kind => kind.ToArray()).FirstOrDefault(static kind => kind.Length > 0) switch
+        {
+            [var only] => only,
+            null => throw new FormatException($"there is no program in the folder {folder}; {Forms}"),
+            var several => throw new FormatException(
+                $"there are several programs in {folder}; pass one of them: {string.Join(", ", several.Select(Path.GetFileName))}"),
+        };
+    }
+
+    private static IEnumerable<string> AssembliesWithConfiguration(string folder) => Directory.GetFiles(folder, $"*{Configuration}")
+        .Order(StringComparer.Ordinal).Select(static file => $"{file[..^Configuration.Length]}.dll").Where(File.Exists);
+
+    private static string ProgramOfExecutable(string path)
+    {
+        byte[] executable = ReadExecutable(path);
+        return SingleFileBundle.FindManifest(executable) switch
+        {
+            > 0 => SingleFileBundle.Extract(path, executable, RuntimeCache.OfUser()),
+
+            // An apphost contains the file name of its assembly, also after it has been renamed.
+            0 => AssembliesWithConfiguration(Path.GetDirectoryName(path)!)
+                .Where(assembly => executable.AsSpan().IndexOf(Encoding.UTF8.GetBytes($"{Path.GetFileName(assembly)}\0")) >= 0)
+                .MaxBy(static assembly => assembly.Length)
+                ?? throw new FormatException($"the assembly of the apphost {path} is not in its folder; pass the .dll or its project"),
+            _ when executable is [0x7F, ..] => throw new FormatException(
+                $"{path} is native code, not a .NET assembly; if it was published with Native AOT, pass its project instead"),
+            _ => throw new FormatException($"{path} is not a .NET program; {Forms}"),
+        };
+    }
+
+    /// <summary>Returns no bytes unless the file is an executable for Linux or Windows.</summary>
+    private static byte[] ReadExecutable(string path)
+    {
+        using FileStream file = File.OpenRead(path);
+        return file is { CanSeek: true, Length: < ExecutableBytesMax } && (file.ReadByte(), file.ReadByte()) is (0x7F, 'E') or ('M', 'Z')
+            ? File.ReadAllBytes(path) : [];
+    }
+
+    /// <summary>Returns null if the file is not a .NET assembly.</summary>
+    private static CorHeader? HeaderOf(string path)
+    {
+        try
+        {
+            using var image = new PEReader(new MemoryStream(ReadExecutable(path)));
+            return image.PEHeaders.CorHeader;
+        }
+        catch (BadImageFormatException)
+        {
+            return null;
+        }
+    }
+
+    private static string Checked(string assembly)
+    {
+        if (HeaderOf(assembly) is not { EntryPointTokenOrRelativeVirtualAddress: not 0 })
+        {
+            throw new FormatException($"{assembly} is a library without Main; pass a program that uses it");
+        }
+
+        string configuration = Path.ChangeExtension(assembly, Configuration);
+        JsonNode? options = File.Exists(configuration) ? JsonNode.Parse(File.ReadAllText(configuration))?["runtimeOptions"] : null;
+        JsonNode?[] frameworks = [options?["framework"], .. (options?["frameworks"] ?? options?["includedFrameworks"]) as JsonArray ?? []];
+        foreach (JsonNode framework in frameworks.OfType<JsonNode>())
+        {
+            (string? name, string? version) = ((string?)framework["name"], (string?)framework["version"]);
+            if (name is not (InstalledRuntime.Core or InstalledRuntime.Web)
+                || (int.TryParse(version?.Split('.')[0], out int major) && major > Environment.Version.Major))
+            {
+                throw new FormatException(
+                    $"{assembly} needs {name} {version}; pass a console or web program for .NET {Environment.Version.Major} or earlier");
+            }
+        }
+
+        return assembly;
+    }
+}

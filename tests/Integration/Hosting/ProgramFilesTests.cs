@@ -1,0 +1,90 @@
+using SimGraph.Hosting;
+using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Programs;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>The forms in which a program can be passed, made by the installed SDK.</summary>
+public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
+{
+    private const string Project =
+        """
+        <Project Sdk="Microsoft.NET.Sdk">
+          <PropertyGroup><OutputType>Exe</OutputType><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+        </Project>
+        """;
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("simgraph programs ").FullName;
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public async Task A_source_folder_is_built_and_its_output_is_found_in_each_form()
+    {
+        Write("Greeter.csproj", Project);
+        Write("Program.cs", """System.Console.WriteLine($"hello {args[0]} in {System.DateTime.UtcNow.Year}");""");
+        var start = new DateTimeOffset(2030, 6, 1, 0, 0, 0, TimeSpan.Zero);
+        var world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout, Start = start };
+        world.Add("a", new HostedProgram(_folder, "you"));
+        Assert.Contains("a | hello you in 2030", await world.RunAsync(1, Cancellation), StringComparison.Ordinal);
+
+        string output = Path.Join(_folder, "bin", "Release", "net10.0");
+        File.Copy(Path.Join(output, "Greeter"), Path.Join(output, "renamed"));
+        string[] forms = [output, Path.Join(output, "Greeter"), Path.Join(output, "renamed"), Path.Join(output, "Greeter.dll")];
+        Assert.All(forms, form => Assert.Equal(Path.Join(output, "Greeter.dll"), AssemblyOf(form)));
+
+        string[] publish = ["publish", "--disable-build-servers", "-p:PublishSingleFile=true", "-p:SelfContained=false"];
+        Assert.Equal(0, ToolProcess.Run(ToolProcess.Dotnet, [.. publish, "-o", "single"], _folder, Cancellation).ExitCode);
+        Assert.False(File.Exists(Path.Join(_folder, "single", "Greeter.dll")));
+        string executable = Path.Join(_folder, "single", "Greeter");
+        string extracted = SingleFileBundle.Extract(executable, await File.ReadAllBytesAsync(executable, Cancellation), _folder);
+        world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }
+            .Add("b", new HostedProgram(extracted, "again"));
+        Assert.Contains("b | hello again in 2026", await world.RunAsync(1, Cancellation), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_project_that_does_not_build_is_refused_with_its_errors()
+    {
+        string project = Write("Broken.csproj", """<Project><Target Name="Build"><Error Text="on purpose" /></Target></Project>""");
+        string message = Assert.Throws<FormatException>(() => AssemblyOf(project)).Message;
+        Assert.StartsWith($"{project} does not build:", message, StringComparison.Ordinal);
+        Assert.Contains("on purpose", message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void What_cannot_be_hosted_is_refused_with_what_to_pass_instead()
+    {
+        Refused(_folder, "there is no program in the folder");
+        Refused(Write("run.sh", "#!/bin/sh"), "is not a .NET program; pass a .dll, a project");
+        Refused(Write("empty.dll", string.Empty), "is not a .NET program");
+        Refused(Write("All.sln", string.Empty), "pass one of its projects");
+        Refused("/bin/sh", "is native code");
+        Refused(typeof(Assert).Assembly.Location, "is a library without Main");
+
+        string copy = Path.Join(_folder, "New.dll");
+        File.Copy(BuiltPrograms.Hosted, copy);
+        Write(
+            "New.runtimeconfig.json", """{ "runtimeOptions": { "framework": { "name": "Microsoft.NETCore.App", "version": "99.0.0" } } }""");
+        Refused(copy, "needs Microsoft.NETCore.App 99.0.0");
+
+        Write("A.csproj", Project);
+        Write("B.fsproj", Project);
+        Refused(_folder, "pass one of them: A.csproj, B.fsproj");
+    }
+
+    private static void Refused(string path, string reason) =>
+        Assert.Contains(reason, Assert.Throws<FormatException>(() => AssemblyOf(path)).Message, StringComparison.Ordinal);
+
+    private static string AssemblyOf(string path) =>
+        HostedCommandText.Parse(new ProgramFiles(static _ => { }).Resolve([$"m='{path}'"], Cancellation)[0]).Program;
+
+    private string Write(string name, string text)
+    {
+        File.WriteAllText(Path.Join(_folder, name), text);
+        return Path.Join(_folder, name);
+    }
+}
