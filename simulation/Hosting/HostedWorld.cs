@@ -28,8 +28,8 @@ public sealed class HostedWorld
     public bool ChecksLeaks { get; init; }
 
     /// <summary>
-    /// Whether threads are also switched at locks, interlocked operations and field accesses. Applies to assemblies whose symbols
-    /// (<c>.pdb</c>) are in the same folder.
+    /// Whether threads are also switched at locks, interlocked operations, fields, array elements and calls on collections, in the programs
+    /// and their packages. In assemblies with a <c>.pdb</c> file, unsynchronized use of a collection is a violation.
     /// </summary>
     public bool FindsRaces { get; init; }
 

@@ -39,8 +39,8 @@ internal sealed class HostedArguments
 
     private readonly Option<bool> _races = new("--races")
     {
-        Description = "Switch threads also at locks, interlocked operations and accesses to fields, in assemblies that have their .pdb "
-            + "file in the same folder.",
+        Description = "Switch threads also at locks, interlocked operations, fields, array elements and calls on collections, in the "
+            + "programs and their packages. In assemblies with a .pdb file, also report unsynchronized use of a collection.",
     };
 
     private readonly Option<string[]> _allowed = new("--allow")

@@ -23,7 +23,7 @@ internal sealed class ProgramPatcher
     private readonly string[] _frameworks;
     private readonly bool _findsRaces;
 
-    /// <param name="findsRaces">Whether to insert <see cref="SwitchPoints"/> into assemblies that have a symbol file.</param>
+    /// <param name="findsRaces">Whether to insert <see cref="SwitchPoints"/> into the program and its packages.</param>
     /// <param name="frameworks">The framework folders of the private runtime. The first contains the core library.</param>
     public ProgramPatcher(bool findsRaces, params string[] frameworks)
     {
@@ -42,7 +42,7 @@ internal sealed class ProgramPatcher
         {
             if (!_patched.TryGetValue(path, out PatchedAssembly? assembly))
             {
-                _patched[path] = assembly = CallsNativeCode(path) || GetsSwitchPoints(path) ? Patch(path) : null;
+                _patched[path] = assembly = NeedsPatch(path) ? Patch(path) : null;
             }
 
             if (assembly is not null)
@@ -54,15 +54,14 @@ internal sealed class ProgramPatcher
         return patched;
     }
 
-    // Packages rarely ship symbols, so an assembly that has them is taken to be the program's own code.
-    private bool GetsSwitchPoints(string path) => _findsRaces && File.Exists(Path.ChangeExtension(path, ".pdb"));
+    private bool GetsSwitchPoints(string path) => _findsRaces && !SwitchPoints.IsFramework(path, _frameworks);
 
-    private static bool CallsNativeCode(string path)
+    private bool NeedsPatch(string path)
     {
         try
         {
             using var image = new PEReader(File.OpenRead(path));
-            return image.HasMetadata && image.GetMetadataReader().GetTableRowCount(TableIndex.ModuleRef) > 0;
+            return image.HasMetadata && (GetsSwitchPoints(path) || image.GetMetadataReader().GetTableRowCount(TableIndex.ModuleRef) > 0);
         }
         catch (BadImageFormatException)
         {
@@ -76,16 +75,17 @@ internal sealed class ProgramPatcher
         // Writing a parameter's default value requires its type, which may be an enum in another assembly.
         using IAssemblyResolver resolver = FrameworkFolder.Resolve([Path.GetDirectoryName(path)!, .. _frameworks]);
         bool getsSwitchPoints = GetsSwitchPoints(path);
+        bool hasSymbols = getsSwitchPoints && !SwitchPoints.IsPackage(path);
         var reading = new ReaderParameters
         {
             AssemblyResolver = resolver,
-            ReadSymbols = getsSwitchPoints,
+            ReadSymbols = hasSymbols,
             ThrowIfSymbolsAreNotMatching = false,
         };
         using ModuleDefinition module = ModuleDefinition.ReadModule(path, reading);
         if (getsSwitchPoints)
         {
-            new SwitchPoints(module, Hook).Insert();
+            new SwitchPoints(module, Hook, SwitchPoints.IsPackage(path)).Insert();
         }
 
         var stubs = new SystemCallStubs(Hook);
@@ -105,7 +105,7 @@ internal sealed class ProgramPatcher
         }
 
         using var code = new MemoryStream();
-        if (!getsSwitchPoints)
+        if (!hasSymbols)
         {
             module.Write(code);
             return new PatchedAssembly(code.ToArray(), null);

@@ -9,13 +9,28 @@ using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Inserts calls at which the simulator may switch threads: before locks, interlocked operations and field accesses.</summary>
-internal sealed class SwitchPoints(ModuleDefinition module, HookType hook)
+/// <summary>
+/// Inserts calls at which the simulator may switch threads: before locks, interlocked operations, calls on collections, and accesses to
+/// fields and array elements.
+/// </summary>
+/// <param name="module">The module to change.</param>
+/// <param name="hook">The hook type of the runtime.</param>
+/// <param name="isPackage">Whether the module is not the program's own code. Its collections are then not checked for races.</param>
+internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool isPackage)
 {
     private static readonly HashSet<string> Synchronization = new(StringComparer.Ordinal)
     {
         "System.Threading.Interlocked", "System.Threading.Lock", "System.Threading.Monitor", "System.Threading.Volatile",
     };
+
+    private readonly HashSet<IMetadataScope> _missing = [];
+
+    /// <summary>Whether the assembly is a copy or another version of a framework assembly. These get no switch points.</summary>
+    public static bool IsFramework(string path, string[] frameworks) =>
+        Array.Exists(frameworks, folder => File.Exists(Path.Join(folder, Path.GetFileName(path))));
+
+    /// <summary>Packages rarely ship a symbol file, so an assembly that has one is taken to be the program's own code.</summary>
+    public static bool IsPackage(string path) => !File.Exists(Path.ChangeExtension(path, ".pdb"));
 
     public void Insert()
     {
@@ -23,9 +38,10 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook)
         {
             method.Body.SimplifyMacros();
             ILProcessor il = method.Body.GetILProcessor();
-            foreach (Instruction access in method.Body.Instructions.Where(IsShared).ToArray())
+            foreach (Instruction access in FindAccesses(method.Body))
             {
-                il.Precede(access, Call(il, ThreadCall.Switch));
+                Instruction[]? checkedPoint = isPackage ? null : CollectionCall.Show(il, hook, access);
+                il.Precede(access, checkedPoint ?? Call(il, isPackage ? ThreadCall.SwitchInPackage : ThreadCall.Switch));
             }
 
             if (method is { IsConstructor: true, IsStatic: true })
@@ -45,15 +61,52 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook)
 
             method.Body.OptimizeMacros();
         }
+
+        FrameworkFolder.DropPrecompiledCode(module);
     }
 
-    private bool IsShared(Instruction instruction) => instruction.Operand switch
+    // For "array[i]++" and for a field of a struct in a field, the compiler takes an address once, and then reads and writes through it.
+    private Instruction[] FindAccesses(MethodBody body)
     {
-        MethodReference called => Synchronization.Contains(called.DeclaringType.FullName),
-        FieldReference field when field.DeclaringType.Scope == module => field.Resolve() is { IsInitOnly: false, HasConstant: false } own
-            && (own.IsStatic || !own.DeclaringType.IsValueType) && !IsStateOfMethod(own.DeclaringType),
+        bool hasSharedAddress =
+            body.Instructions.Any(one => one.OpCode.Code is Code.Ldelema or Code.Ldflda or Code.Ldsflda && IsShared(one));
+        return [.. body.Instructions.Where(one => IsShared(one) || (hasSharedAddress && StoresIndirectly(one)))];
+    }
+
+    private static bool StoresIndirectly(Instruction instruction) =>
+        instruction.OpCode.Code is (>= Code.Stind_Ref and <= Code.Stind_R8) or Code.Stind_I or Code.Stobj;
+
+    private bool IsShared(Instruction instruction) => instruction.OpCode.Code switch
+    {
+        Code.Call or Code.Callvirt => instruction.Operand is MethodReference called
+            && (Synchronization.Contains(called.DeclaringType.FullName) || CollectionCall.Is(called)),
+        >= Code.Ldelema and <= Code.Stelem_Any => true,
+        >= Code.Ldfld and <= Code.Stsfld => IsShared((FieldReference)instruction.Operand),
         _ => false,
     };
+
+    // A readonly field cannot change, but the object that it refers to can, in framework code that has no switch points.
+    private bool IsShared(FieldReference reference) => Resolve(reference) is { DeclaringType: var owner } field
+        && (field.IsStatic ? !IsCompilerCache(owner) : !owner.IsValueType && !IsStateOfMethod(owner))
+        && (!field.IsInitOnly || field.FieldType is { IsValueType: false, MetadataType: not MetadataType.String });
+
+    private FieldDefinition? Resolve(FieldReference field)
+    {
+        IMetadataScope scope = field.DeclaringType.Scope;
+        try
+        {
+            return _missing.Contains(scope) ? null : field.Resolve();
+        }
+        catch (AssemblyResolutionException)
+        {
+            // An optional dependency that is missing: the instruction cannot run.
+            _missing.Add(scope);
+            return null;
+        }
+    }
+
+    // Cached delegates survive in a warm process, so the code that fills them must have no switch points.
+    private static bool IsCompilerCache(TypeDefinition type) => type.Name.StartsWith('<');
 
     // The local variables of an asynchronous method or iterator: no other thread sees them.
     private static bool IsStateOfMethod(TypeDefinition type) => type.Name.Contains(">d__", StringComparison.Ordinal);

@@ -30,6 +30,17 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         foreach (ThreadingMethod patch in ThreadingMethod.All)
         {
             MethodDefinition method = patch.Find(core)!;
+            if (patch.Call == ThreadCall.ProcessorCount)
+            {
+                KeepForCoreLibrary(method);
+            }
+
+            if (patch.Call is ThreadCall.GetMinThreads or ThreadCall.GetMaxThreads or ThreadCall.GetAvailableThreads)
+            {
+                AskForResults(method, patch);
+                continue;
+            }
+
             AskFirst(method, patch);
             if (patch.Call == ThreadCall.Begin)
             {
@@ -66,10 +77,50 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
         ]);
     }
 
+    /// <summary>
+    /// Makes callers in the core library use an unpatched copy of a static getter. Their arrays with one element per processor are shared
+    /// by all hosted processes, so the count must not change.
+    /// </summary>
+    private void KeepForCoreLibrary(MethodDefinition getter)
+    {
+        var copy = new MethodDefinition($"{getter.Name}OfHost", MethodAttributes.Assembly | MethodAttributes.Static, getter.ReturnType);
+        foreach (Instruction instruction in getter.Body.Instructions)
+        {
+            Instruction copied = Instruction.Create(OpCodes.Nop);
+            (copied.OpCode, copied.Operand) = (instruction.OpCode, instruction.Operand);
+            copy.Body.Instructions.Add(copied);
+        }
+
+        getter.DeclaringType.Methods.Add(copy);
+        foreach (MethodDefinition caller in core.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.HasBody))
+        {
+            foreach (Instruction call in caller.Body.Instructions.Where(instruction => instruction.Operand == getter))
+            {
+                call.Operand = copy;
+            }
+        }
+    }
+
+    /// <summary>Calls the simulator once for each <c>out int</c> parameter, with its index. A negative result runs the method.</summary>
+    private void AskForResults(MethodDefinition method, ThreadingMethod patch)
+    {
+        Instruction first = method.Body.Instructions[0];
+        InsertFirst(method, il =>
+        [
+            .. method.Parameters.SelectMany(result => (Instruction[])
+            [
+                il.Create(OpCodes.Ldarg, result), .. Ask(il, method, patch, il.Create(OpCodes.Ldc_I4, result.Index)),
+                il.Create(OpCodes.Stind_I4), il.Create(OpCodes.Ldarg, result), il.Create(OpCodes.Ldind_I4),
+                il.Create(OpCodes.Ldc_I4_0), il.Create(OpCodes.Blt, first),
+            ]),
+            il.Create(OpCodes.Ret),
+        ]);
+    }
+
     /// <summary>Calls the simulator on entry. A non-negative result is returned instead of running the method.</summary>
     private void AskFirst(MethodDefinition method, ThreadingMethod patch)
     {
-        if (method.ReturnType.MetadataType is not (MetadataType.Void or MetadataType.Boolean or MetadataType.Int32))
+        if (method.ReturnType.MetadataType is not (MetadataType.Void or MetadataType.Boolean or MetadataType.Int32 or MetadataType.Int64))
         {
             // An integer result cannot be converted to the return type, so the method only notifies the simulator.
             InsertFirst(method, il => [.. Ask(il, method, patch), il.Create(OpCodes.Pop)]);
@@ -89,6 +140,7 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
             il.Create(OpCodes.Ldc_I4_0),
             il.Create(OpCodes.Blt, first),
             returns ? il.Create(OpCodes.Ldloc, answer) : il.Create(OpCodes.Nop),
+            il.Create(method.ReturnType.MetadataType == MetadataType.Int64 ? OpCodes.Conv_I8 : OpCodes.Nop),
             il.Create(OpCodes.Ret),
         ]);
     }
@@ -147,20 +199,23 @@ internal sealed class ThreadingStubs(ModuleDefinition core, HookType hook)
     }
 
     /// <summary>Emits the call to the simulator, which leaves its result on the stack.</summary>
-    private IEnumerable<Instruction> Ask(ILProcessor il, MethodDefinition method, ThreadingMethod patch)
+    private IEnumerable<Instruction> Ask(ILProcessor il, MethodDefinition method, ThreadingMethod patch, Instruction? loadNumber = null)
     {
         var site = new CallSite(core.TypeSystem.Int32);
         site.Parameters.Add(new ParameterDefinition(core.TypeSystem.Int32));
         site.Parameters.Add(new ParameterDefinition(core.TypeSystem.Object));
         site.Parameters.Add(new ParameterDefinition(core.TypeSystem.Int32));
         ParameterDefinition? number = method.Parameters.FirstOrDefault(
-            parameter => parameter.ParameterType.MetadataType is MetadataType.Int32 or MetadataType.UInt32);
+            parameter => parameter.ParameterType.MetadataType is MetadataType.Int32 or MetadataType.UInt32)
+            ?? (patch.Call == ThreadCall.QueueWork ? method.Parameters.ElementAtOrDefault(1) : null);
+        bool boxes = patch.Call is ThreadCall.SetMinThreads or ThreadCall.SetMaxThreads;
         OpCode load = patch.Argument switch { null => OpCodes.Ldnull, 0 => OpCodes.Ldarg_0, _ => OpCodes.Ldarg_1 };
         return
         [
             il.Create(OpCodes.Ldc_I4, (int)patch.Call),
             .. patch.Call == ThreadCall.WaitAny ? LoadHandles(il, method) : [il.Create(load)],
-            number is null ? il.Create(OpCodes.Ldc_I4_M1) : il.Create(OpCodes.Ldarg, number),
+            .. boxes ? [il.Create(OpCodes.Box, core.TypeSystem.Int32)] : Array.Empty<Instruction>(),
+            loadNumber ?? (number is null ? il.Create(OpCodes.Ldc_I4_M1) : il.Create(OpCodes.Ldarg, number)),
             il.Create(OpCodes.Ldsfld, hook[HookType.Threading]),
             il.Create(OpCodes.Calli, site),
         ];

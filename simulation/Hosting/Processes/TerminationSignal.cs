@@ -25,7 +25,7 @@ internal static class TerminationSignal
         int running = handlers.Count;
         foreach (Action<PosixSignalContext> handler in handlers)
         {
-            process.Queue(new Call(() =>
+            process.Pool.QueueBeyondLimit(new Call(() =>
             {
                 handler(context);
                 if (--running == 0 && !context.Cancel)

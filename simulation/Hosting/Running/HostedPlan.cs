@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Services;
+using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Network;
 
@@ -43,6 +44,8 @@ internal sealed record HostedPlan
     /// <summary>Whether threads are also switched between accesses to shared state.</summary>
     [KeptInShrinking]
     public bool FindsRaces { get; init; }
+
+    public Scheduling Scheduling { get; init; } = new();
 
     /// <summary>Whether the clocks of all machines drift, and their wall clocks jump.</summary>
     public bool HasClockFaults { get; init; }

@@ -6,6 +6,7 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Programs;
 using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -153,6 +154,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     protected override HostedPlan Draw(PlanChoices choices, string profile) => WithProfile(plan, profile) with
     {
         Calendar = DrawCalendar(choices, profile),
+        Scheduling = Scheduling.Draw(choices, profile),
     };
 
     protected static HostedPlan WithProfile(HostedPlan plan, string profile) => plan with

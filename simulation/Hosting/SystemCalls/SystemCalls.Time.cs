@@ -17,7 +17,13 @@ internal static unsafe partial class SystemCalls
     public static long GetLowResolutionTimestamp(ref bool real)
     {
         real = Caller is null;
-        return real ? 0 : (ReadClock().GetTimestamp() + UptimeTicks) / TimeSpan.TicksPerMillisecond;
+        if (real)
+        {
+            return 0;
+        }
+
+        s_threads!.CountBusyTime(ClockReadNanoseconds);
+        return (Caller!.Timing.CoarseTicks + UptimeTicks) / TimeSpan.TicksPerMillisecond;
     }
 
     public static long GetSystemTimeAsTicks(ref bool real)

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Threads;
 
-/// <summary>A thread that runs hosted code: either a thread that a program started, or a pool worker, which serves all processes.</summary>
+/// <summary>A thread that runs hosted code: either a thread that a program started, or a pool worker.</summary>
 internal sealed class HostedThread(string name)
 {
     private int _waits;
@@ -21,8 +21,6 @@ internal sealed class HostedThread(string name)
 
     /// <summary>The work item assigned to a pool worker.</summary>
     public object? Work { get; set; }
-
-    public bool IsBackground { get; set; }
 
     public bool HasEnded { get; set; }
 

@@ -67,7 +67,8 @@ internal static class MonitorWaits
 
     private static bool IsFree(object subject)
     {
-        if (!Monitor.TryEnter(subject))
+        // This may run on an idle worker whose last work item has kept the lock.
+        if (Monitor.IsEntered(subject) || !Monitor.TryEnter(subject))
         {
             return false;
         }

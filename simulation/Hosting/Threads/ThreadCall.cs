@@ -36,7 +36,10 @@ internal enum ThreadCall
     /// <summary><c>Monitor.PulseAll</c>: the lock object.</summary>
     PulseAll = 9,
 
-    /// <summary><c>ThreadPoolWorkQueue.Enqueue</c> and <c>EnqueueAtHighPriority</c>: the work item.</summary>
+    /// <summary>
+    /// <c>ThreadPoolWorkQueue.Enqueue</c> and <c>EnqueueAtHighPriority</c>: the work item, and 1 for the global queue, 0 for the local
+    /// queue or -1 for high priority.
+    /// </summary>
     QueueWork = 10,
 
     /// <summary><c>TimerQueue.SetTimer</c>: the timer queue, milliseconds.</summary>
@@ -77,4 +80,52 @@ internal enum ThreadCall
 
     /// <summary>Before a mutex is created or opened: its name, if any.</summary>
     OpenMutex = 24,
+
+    /// <summary>Like <see cref="Switch"/>, in a package.</summary>
+    SwitchInPackage = 60,
+
+    /// <summary>Before a program reads a collection that may not be thread-safe: the collection.</summary>
+    ReadCollection = 61,
+
+    /// <summary>Before a program changes such a collection: the collection.</summary>
+    WriteCollection = 62,
+
+    /// <summary><c>Environment.ProcessorCount</c>, except for callers in the core library.</summary>
+    ProcessorCount = 63,
+
+    /// <summary><c>ThreadPool.ThreadCount</c>.</summary>
+    ThreadCount = 64,
+
+    /// <summary><c>ThreadPool.PendingWorkItemCount</c>.</summary>
+    PendingWork = 65,
+
+    /// <summary><c>ThreadPool.CompletedWorkItemCount</c>.</summary>
+    CompletedWork = 66,
+
+    /// <summary><c>ThreadPool.GetMinThreads</c>: the index of the wanted result.</summary>
+    GetMinThreads = 67,
+
+    /// <summary><c>ThreadPool.GetMaxThreads</c>: the index of the wanted result.</summary>
+    GetMaxThreads = 68,
+
+    /// <summary><c>ThreadPool.GetAvailableThreads</c>: the index of the wanted result.</summary>
+    GetAvailableThreads = 69,
+
+    /// <summary><c>ThreadPool.SetMinThreads</c>: the number of completion port threads, the number of workers.</summary>
+    SetMinThreads = 70,
+
+    /// <summary><c>ThreadPool.SetMaxThreads</c>: the number of completion port threads, the number of workers.</summary>
+    SetMaxThreads = 71,
+
+    /// <summary><c>ThreadPool.NotifyThreadBlocked</c>, which <c>Task.Wait</c> calls.</summary>
+    BeginBlocking = 72,
+
+    /// <summary><c>ThreadPool.NotifyThreadUnblocked</c>.</summary>
+    EndBlocking = 73,
+
+    /// <summary><c>ThreadPool.TryPopCustomWorkItem</c>: the task that a thread wants to run inline.</summary>
+    TakeBackWork = 74,
+
+    /// <summary><c>ThreadPool.NotifyWorkItemProgress</c>, which could make the real pool start a thread.</summary>
+    ReportProgress = 75,
 }

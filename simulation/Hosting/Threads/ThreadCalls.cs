@@ -43,8 +43,7 @@ internal static class ThreadCalls
 
         switch ((ThreadCall)call)
         {
-            case ThreadCall.Start:
-                var thread = (Thread)subject!;
+            case ThreadCall.Start when subject is Thread thread && thread.ThreadState.HasFlag(ThreadState.Unstarted):
                 HostedThread adopted = process.Adopt(thread);
                 Started.AddOrUpdate(thread, adopted);
                 control.Add(adopted, thread);
@@ -52,14 +51,16 @@ internal static class ThreadCalls
             case ThreadCall.Begin:
                 return BeginThread(subject!);
             case ThreadCall.QueueWork:
-                process.Queue(subject!);
+                HostedThread? worker = milliseconds == 0 && ThreadControl.Self is { Work: not null } ? ThreadControl.Self : null;
+                process.Pool.Queue(subject!, isUrgent: milliseconds < 0, worker);
                 return Done;
             case ThreadCall.SetTimer:
                 process.SetTimer(subject!, (uint)milliseconds);
                 return Done;
             default:
                 return ThreadControl.Self is { } self
-                    ? Answer(control, process, self, (ThreadCall)call, subject, milliseconds)
+                    ? PoolCalls.Answer(process.Pool, self, (ThreadCall)call, subject, milliseconds)
+                        ?? Answer(control, process, self, (ThreadCall)call, subject, milliseconds)
                     : Unanswered;
         }
     }
@@ -81,12 +82,8 @@ internal static class ThreadCalls
             case ThreadCall.Pulse or ThreadCall.PulseAll when Monitor.IsEntered(subject!):
                 MonitorWaits.Pulse(subject!, all: call == ThreadCall.PulseAll);
                 return Done;
-            case ThreadCall.Switch:
-                if (self.Initializers == 0 && process.IsSwitchDue())
-                {
-                    control.Wait(static () => true, Timeout.Infinite, "its turn");
-                }
-
+            case ThreadCall.Switch or ThreadCall.SwitchInPackage or ThreadCall.ReadCollection or ThreadCall.WriteCollection:
+                process.Races.Reach(self, call, subject);
                 return Done;
             case ThreadCall.BeginInitializer:
                 self.Initializers++;
@@ -139,7 +136,7 @@ internal static class ThreadCalls
     {
         if (Started.TryGetValue(Thread.CurrentThread, out HostedThread? self))
         {
-            ThreadControl.Begin(self);
+            s_control!.Begin(self);
             CoreLibrary.CatchExceptions(startHelper, exception =>
             {
                 self.Process!.Fail(exception);

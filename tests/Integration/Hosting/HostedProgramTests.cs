@@ -190,7 +190,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Contains(again, violation.Message, StringComparison.Ordinal);
         world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }
             .Add("m", new HostedProgram(Programs, "threads"));
-        Assert.Contains("counted 1 of 4", await world.RunAsync(Seed, TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.Matches("m \\| counted [1-4] of 4", await world.RunAsync(Seed, TestContext.Current.CancellationToken));
     }
 
     [Fact]

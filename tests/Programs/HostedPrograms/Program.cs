@@ -35,6 +35,8 @@ return args[0] switch
     "end" => ProcessLife.End(args[1]),
     "signal" => ProcessLife.WatchSignal(),
     "race" => Threads.Race(isLocked: args is [_, "locked"]),
+    "scheduling" => await Scheduling.RunAsync(args[1]),
+    "shared" => SharedState.Run(args[1..]),
     "deadlock" => Threads.Deadlock(),
     "disposed-event" => Threads.DisposeDuringWait(),
     "clock" => await Clocks.WaitAsync(),

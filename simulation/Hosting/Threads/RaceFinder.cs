@@ -1,0 +1,107 @@
+// A thread that is switched out just before a call on a collection can make that call at any moment. If another thread reaches a call on
+// the same collection meanwhile, nothing orders the two calls. That is a data race, whether or not this run corrupts anything.
+
+using SimGraph.Hosting.Processes;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Threads;
+
+/// <summary>Switches the threads of a process at its switch points, and reports collections that two threads use at once.</summary>
+internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
+{
+    public const string CollectionRace = "hosted.collection-race";
+
+    // Computing takes virtual time, so that a loop that polls a field lets timers fire.
+    private const int PointsPerMillisecond = 100_000;
+
+    // Packages have many more points than the program. They are counted separately, so that they do not use up its switches.
+    private readonly SwitchRate _inProgram = new(process.Machine, "hosted.switch", rates: 6);
+    private readonly SwitchRate _inPackages = new(process.Machine, "hosted.package-switch", rates: 8);
+    private readonly List<Access> _accesses = [];
+    private int _points;
+
+    /// <summary>Called before an access that another thread could observe.</summary>
+    /// <param name="self">The calling thread.</param>
+    /// <param name="call">The kind of the switch point.</param>
+    /// <param name="collection">The collection that the thread is about to call, or null.</param>
+    public void Reach(HostedThread self, ThreadCall call, object? collection)
+    {
+        if (self.Initializers > 0)
+        {
+            return;
+        }
+
+        bool writes = call == ThreadCall.WriteCollection;
+        if (collection is not null && FindConflict(collection, writes) is { } other)
+        {
+            // Waits for the report, because the call could throw first.
+            other.Conflict = Describe(self, writes);
+            threads.Wait(() => !_accesses.Contains(other), Timeout.Infinite, "its turn");
+            return;
+        }
+
+        if (++_points == PointsPerMillisecond)
+        {
+            _points = 0;
+            threads.Wait(static () => false, milliseconds: 1, "its turn in a busy loop");
+        }
+        else if ((call == ThreadCall.SwitchInPackage ? _inPackages : _inProgram).IsDue())
+        {
+            Switch(collection is null ? null : new Access(self, collection, writes));
+        }
+    }
+
+    // A call through an interface may reach a type that synchronizes itself.
+    private static bool IsUnsynchronized(object collection) => collection.GetType().Namespace == "System.Collections.Generic";
+
+    private static string Describe(HostedThread self, bool writes) =>
+        $"{self.Name} {(writes ? "changes" : "reads")} it{Environment.NewLine}{StackText.OfCaller()}";
+
+    private void Switch(Access? access)
+    {
+        if (access is null)
+        {
+            threads.Wait(static () => true, Timeout.Infinite, "its turn");
+            return;
+        }
+
+        _accesses.Add(access);
+        threads.Wait(static () => true, Timeout.Infinite, "its turn");
+        _accesses.Remove(access);
+
+        // Reported by the thread that was switched out, because only a thread itself can capture its stack.
+        if (access.Conflict is { } conflict)
+        {
+            process.Machine.World.Fail(
+                ViolationClass.Safety,
+                CollectionRace,
+                $"two threads of {process.Machine.Name} use a {access.Collection.GetType().Name.Split('`')[0]} without synchronization:"
+                    + $"{Environment.NewLine}{Describe(access.Thread, access.Writes)}{Environment.NewLine}{conflict}");
+        }
+    }
+
+    private Access? FindConflict(object collection, bool writes)
+    {
+        foreach (Access other in _accesses)
+        {
+            if (other.Collection == collection && (writes || other.Writes) && other.Conflict is null && IsUnsynchronized(collection))
+            {
+                return other;
+            }
+        }
+
+        return null;
+    }
+
+    private sealed class Access(HostedThread thread, object collection, bool writes)
+    {
+        public HostedThread Thread => thread;
+
+        public object Collection => collection;
+
+        public bool Writes => writes;
+
+        /// <summary>Describes the other thread's access, if there was one.</summary>
+        public string? Conflict { get; set; }
+    }
+}

@@ -1,0 +1,132 @@
+using System.Collections.Concurrent;
+using System.Text;
+
+namespace SimGraph.HostedPrograms;
+
+/// <summary>Threads that share state without blocking. Prints the name of each pattern that has gone wrong.</summary>
+internal static class SharedState
+{
+    private const int Rounds = 50;
+
+    public static int Run(string[] patterns)
+    {
+        foreach (string pattern in patterns.Where(static pattern => Enumerable.Range(0, Rounds).Any(_ => !Holds(pattern))))
+        {
+            Console.WriteLine($"broken {pattern}");
+        }
+
+        return 0;
+    }
+
+    private static bool Holds(string pattern) => pattern switch
+    {
+        "array" => IncrementElement(),
+        "concurrent" => CheckThenAdd(new ConcurrentDictionary<int, int>(), isLocked: false),
+        "dictionary" => CheckThenAdd(new Dictionary<int, int>(), isLocked: false),
+        "locked" => CheckThenAdd(new Dictionary<int, int>(), isLocked: true),
+        "readonly" => new Journal().WriteTwice(),
+        "elements" => ReplaceElements(),
+        "initializer" => ReadTable(),
+        _ => Stress(),
+    };
+
+    private static void Together(Action<int> action)
+    {
+        var other = new Thread(() => action(1));
+        other.Start();
+        action(0);
+        other.Join();
+    }
+
+    private static bool IncrementElement()
+    {
+        int[] counts = [0];
+        Together(_ => counts[0]++);
+        return counts[0] == 2;
+    }
+
+    private static bool CheckThenAdd(IDictionary<int, int> values, bool isLocked)
+    {
+        object shared = new();
+        int duplicates = 0;
+        Together(thread =>
+        {
+            lock (isLocked ? shared : new object())
+            {
+                try
+                {
+                    AddOnce(values, thread);
+                }
+                catch (ArgumentException)
+                {
+                    Interlocked.Increment(ref duplicates);
+                }
+            }
+        });
+        return duplicates == 0;
+    }
+
+    // Touches no field, so its only switch points are the two calls.
+    private static void AddOnce(IDictionary<int, int> values, int value)
+    {
+        bool isKnown = values.ContainsKey(0);
+        if (!isKnown)
+        {
+            values.Add(0, value);
+        }
+    }
+
+    private static bool ReplaceElements()
+    {
+        List<int> values = [0, 0];
+        Together(thread => values[thread] = values[thread] + 1);
+        return values is [1, 1];
+    }
+
+    private static bool ReadTable()
+    {
+        int[] sums = [0, 0];
+        Together(thread => sums[thread] = Table.Squares.Values.Sum());
+        return sums[0] == sums[1];
+    }
+
+    private static bool Stress()
+    {
+        const int Increments = 20_000;
+        int count = 0;
+        Together(_ =>
+        {
+            for (int i = 0; i < Increments; i++)
+            {
+                Interlocked.Increment(ref count);
+            }
+        });
+        return count == 2 * Increments;
+    }
+
+    private sealed class Journal
+    {
+        private readonly StringBuilder _text = new();
+
+        public bool WriteTwice()
+        {
+            Together(_ =>
+            {
+                _text.Append('(');
+                _text.Append(')');
+            });
+            return _text.ToString() == "()()";
+        }
+    }
+
+    private static class Table
+    {
+        public static readonly Dictionary<int, int> Squares = Enumerable.Range(0, 2_000).Aggregate(new Dictionary<int, int>(), Add);
+
+        private static Dictionary<int, int> Add(Dictionary<int, int> squares, int number)
+        {
+            squares[number] = number * number % 100;
+            return squares;
+        }
+    }
+}
