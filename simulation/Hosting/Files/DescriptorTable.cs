@@ -27,6 +27,9 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
     /// <summary>Null means the simulator's working folder.</summary>
     public string? WorkingFolder { get; set; }
 
+    /// <summary>Whether a thread is writing to a file that was opened with O_APPEND.</summary>
+    public bool IsAppending { get; set; }
+
     public EventPort Events { get; } = new();
 
     public BoundPorts Ports { get; } = new();
@@ -62,6 +65,9 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
         }
         where what is not null
         select (what, _origins.GetValueOrDefault(open.Key));
+
+    public T? Get<T>(nint number)
+        where T : class => _open.GetValueOrDefault(number) as T;
 
     public HostedSocket? Socket(nint number) => _open.GetValueOrDefault(number) as HostedSocket;
 

@@ -21,6 +21,9 @@ internal sealed class HostedFile(string path, IFile? file, DiskInode? inode)
     /// <summary>O_SYNC: each write is flushed.</summary>
     public bool WritesThrough { get; init; }
 
+    /// <summary>The flags of <c>open</c>; null unless the program has called the C library itself.</summary>
+    public int? LibcFlags { get; set; }
+
     public long Position { get; set; }
 
     /// <summary>

@@ -18,8 +18,7 @@ internal static class FrameworkPatcher
         missing = [.. missing, .. new CoreStateStubs(core, hook).Apply()];
         List<string> problems = [.. missing.Select(static member => $"{member} is missing in this version")];
         var stubs = new SystemCallStubs(hook);
-        var unused = handlers.Names
-            .Where(static name => !name.StartsWith(ProgramPatcher.HandlerPrefix, StringComparison.Ordinal)).ToHashSet();
+        var unused = handlers.Names.ToHashSet();
         var changed = new Dictionary<string, ModuleDefinition>();
         foreach (string file in framework.Assemblies)
         {

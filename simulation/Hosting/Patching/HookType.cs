@@ -13,6 +13,7 @@ internal sealed class HookType
     public const string Processor = "Processor";
     public const string Threading = "Threading";
     public const string Refuse = "Refuse";
+    public const string ResolveNative = "ResolveNative";
     private const string Namespace = "System";
     private const string Name = "SimulatorHook";
     private readonly ModuleDefinition _core;
@@ -25,7 +26,7 @@ internal sealed class HookType
         var type = new TypeDefinition(Namespace, Name, Static, core.TypeSystem.Object);
         type.Fields.Add(Field(IsActive, core.TypeSystem.Boolean));
         type.Fields.Add(Field(Processor, new ArrayType(core.TypeSystem.Int32)));
-        foreach (string pointer in handlers.Prepend(Refuse).Prepend(Threading).Concat(CoreStateStubs.Pointers))
+        foreach (string pointer in handlers.Prepend(ResolveNative).Prepend(Refuse).Prepend(Threading).Concat(CoreStateStubs.Pointers))
         {
             type.Fields.Add(Field(pointer, core.TypeSystem.IntPtr));
         }
@@ -42,8 +43,6 @@ internal sealed class HookType
 
     /// <summary>Reads the hook type of an already patched core library.</summary>
     public static HookType Of(ModuleDefinition core) => new(core);
-
-    public bool Has(string name) => _fields.ContainsKey(name);
 
     public FieldDefinition this[string name] => _fields[name];
 

@@ -1,14 +1,11 @@
-// P/Invokes in a program's own assemblies bypass the framework. Calls into the C library that have a handler are intercepted like those of
-// the framework. All others are refused when called, because the effects of a native library are unknown. The program's files are not
-// modified.
+// P/Invokes in a program's own assemblies bypass the framework. Those that NativeLibraries does not list are refused when called, because
+// the effects of a native library are unknown. The program's files are not modified.
 
-using System.Globalization;
 using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using MethodDefinition = Mono.Cecil.MethodDefinition;
 using ModuleDefinition = Mono.Cecil.ModuleDefinition;
 
 namespace SimGraph.Hosting.Patching;
@@ -16,9 +13,6 @@ namespace SimGraph.Hosting.Patching;
 /// <summary>Patches assemblies of hosted programs in memory.</summary>
 internal sealed class ProgramPatcher
 {
-    /// <summary>The handler of <c>clock_gettime</c>, for instance, is <c>LibcClockGettime</c>.</summary>
-    public const string HandlerPrefix = "Libc";
-
     private readonly Dictionary<string, PatchedAssembly?> _patched = new(StringComparer.Ordinal);
     private readonly string[] _frameworks;
     private readonly bool _findsRaces;
@@ -88,22 +82,7 @@ internal sealed class ProgramPatcher
             new SwitchPoints(module, Hook, SwitchPoints.IsPackage(path)).Insert();
         }
 
-        var stubs = new SystemCallStubs(Hook);
-        IEnumerable<MethodDefinition> methods = module.GetTypes().SelectMany(static type => type.Methods);
-        foreach (MethodDefinition call in methods.Where(static method => method.IsPInvokeImpl).ToList())
-        {
-            string library = call.PInvokeInfo.Module.Name;
-            string handler = HandlerOf(call.PInvokeInfo.EntryPoint);
-            if (library is "libc" && Hook.Has(handler))
-            {
-                stubs.AskHandler(call, handler);
-            }
-            else
-            {
-                stubs.AskRefuse(call, $"{library}!{call.PInvokeInfo.EntryPoint}");
-            }
-        }
-
+        new NativeCallStubs(module, Hook).Insert();
         using var code = new MemoryStream();
         if (!hasSymbols)
         {
@@ -115,8 +94,4 @@ internal sealed class ProgramPatcher
         module.Write(code, new WriterParameters { SymbolStream = symbols, SymbolWriterProvider = new PortablePdbWriterProvider() });
         return new PatchedAssembly(code.ToArray(), symbols.ToArray());
     }
-
-    private static string HandlerOf(string entryPoint) => HandlerPrefix + string.Concat(
-        entryPoint.Split('_', StringSplitOptions.RemoveEmptyEntries)
-            .Select(static word => char.ToUpper(word[0], CultureInfo.InvariantCulture) + word[1..]));
 }

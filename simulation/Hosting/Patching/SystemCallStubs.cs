@@ -38,12 +38,9 @@ internal sealed class SystemCallStubs(HookType hook)
     }
 
     /// <summary>For calls without a handler: the stub lets the simulator end the run instead of allowing the call.</summary>
-    public void AskRefuse(MethodDefinition call) => AskRefuse(call, call.PInvokeInfo.EntryPoint);
-
-    /// <param name="call">The P/Invoke.</param>
-    /// <param name="entryPoint">The name reported to the simulator.</param>
-    public void AskRefuse(MethodDefinition call, string entryPoint)
+    public void AskRefuse(MethodDefinition call)
     {
+        string entryPoint = call.PInvokeInfo.EntryPoint;
         MethodDefinition real = MoveAway(call);
         FieldReference pointer = hook.Pointer(HookType.Refuse, call.Module);
         var site = new CallSite(call.Module.TypeSystem.Void);
@@ -64,7 +61,7 @@ internal sealed class SystemCallStubs(HookType hook)
     private static bool IsSeed(string handler) => handler.EndsWith("SecureRandomBytes", StringComparison.Ordinal);
 
     /// <summary>Moves the P/Invoke to a new method, and gives the original method an empty IL body.</summary>
-    private static MethodDefinition MoveAway(MethodDefinition call)
+    public static MethodDefinition MoveAway(MethodDefinition call)
     {
         var real = new MethodDefinition(call.Name + RealSuffix, call.Attributes, call.ReturnType)
         {
@@ -107,7 +104,7 @@ internal sealed class SystemCallStubs(HookType hook)
         return site;
     }
 
-    private static void PassArguments(MethodDefinition call, ILProcessor il)
+    public static void PassArguments(MethodDefinition call, ILProcessor il)
     {
         foreach (ParameterDefinition parameter in call.Parameters)
         {
@@ -151,7 +148,7 @@ internal sealed class SystemCallStubs(HookType hook)
         il.Emit(OpCodes.Ret);
     }
 
-    private static void CallReal(MethodDefinition call, MethodDefinition real, ILProcessor il)
+    public static void CallReal(MethodDefinition call, MethodDefinition real, ILProcessor il)
     {
         PassArguments(call, il);
         il.Emit(OpCodes.Call, real);

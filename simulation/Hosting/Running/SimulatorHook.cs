@@ -39,6 +39,7 @@ internal static class SimulatorHook
 
         hook.GetField("Threading")!.SetValue(null, ((Delegate)ThreadCalls.Answer).Method.MethodHandle.GetFunctionPointer());
         hook.GetField("Refuse")!.SetValue(null, ((Delegate)SystemCalls.Refuse).Method.MethodHandle.GetFunctionPointer());
+        hook.GetField("ResolveNative")!.SetValue(null, ((Delegate)SystemCalls.ResolveNative).Method.MethodHandle.GetFunctionPointer());
         hook.GetField("IsActive")!.SetValue(null, true);
         return threads;
     }

@@ -6,6 +6,13 @@ namespace SimGraph.Hosting;
 /// <summary>A simulated file has only a last-write time, and a folder has no times.</summary>
 internal static unsafe partial class SystemCalls
 {
+    /// <summary>A <c>timespec</c>.</summary>
+    public struct TimeSpecification
+    {
+        public long Seconds;
+        public long Nanoseconds;
+    }
+
     public static int UTimensat(byte* path, TimeSpecification* times, ref bool real) => Changed(path, ref real) is not { } place ? 0
         : MachineFiles.Exists(Caller!.Machine, place) ? SetWriteTime(MachineFiles.Find(Caller.Machine, place), times[1])
         : Fail(MissingPathError(path));

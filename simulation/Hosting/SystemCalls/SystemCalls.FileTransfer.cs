@@ -142,6 +142,11 @@ internal static unsafe partial class SystemCalls
             return Fail(ErrorNumber.IsDirectory);
         }
 
+        if (LibcFiles.CheckTransfer(open, writes: false, buffer, count, offset) is var invalid and not 0)
+        {
+            return Fail(invalid);
+        }
+
         byte[] bytes = new byte[count];
         int error = Caller!.Disk.Read(file, offset, bytes, out int read);
         bytes.AsSpan(0, read).CopyTo(new Span<byte>(buffer, count));
@@ -160,9 +165,14 @@ internal static unsafe partial class SystemCalls
             return Fail(ErrorNumber.BadDescriptor);
         }
 
+        if (LibcFiles.CheckTransfer(open, writes: true, buffer, count, offset) is var invalid and not 0)
+        {
+            return Fail(invalid);
+        }
+
         Caller!.Writers.CheckWrite(Caller.Machine, open.Path);
         byte[] bytes = new ReadOnlySpan<byte>(buffer, count).ToArray();
-        int error = Caller!.Disk.Wait((_, token) => file.WriteAsync(offset, bytes, token));
+        int error = LibcFiles.Place(open, offset, start => Caller!.Disk.Wait((_, token) => file.WriteAsync(start, bytes, token)));
         if (error != 0)
         {
             return Fail(error);

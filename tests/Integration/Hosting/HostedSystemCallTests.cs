@@ -168,8 +168,8 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
 
     [Theory]
     [InlineData("native", "libc", null)]
-    [InlineData("native", "libc!abs", null)]
-    [InlineData("native", "libc!labs", "hosted.unsupported-call")]
+    [InlineData("native", "libc!getpgrp", null)]
+    [InlineData("native", "libc!getsid", "hosted.unsupported-call")]
     [InlineData("unsupported", "SystemNative_GetSpaceInfoForMountPoint", null)]
     public void Only_an_allowed_call_reaches_the_real_system(string program, string allowed, string? violation)
     {

@@ -7,6 +7,7 @@ return args[0] switch
     "throw" => throw new InvalidOperationException("thrown on purpose"),
     "unsupported" => Unsupported.AskForFreeSpace(),
     "native" => Unsupported.CallLibrary(),
+    "misdeclared" => Unsupported.CallIncorrectly(args[1]),
     "print" => Printing.WriteInParts(),
     "requests" => await Requests.SendAsync(args[1], Number(2)),
     "statics" => await Statics.CountAsync(),
