@@ -18,7 +18,7 @@ public sealed class HostedWorld
     private readonly List<string> _machines = [];
     private readonly List<string> _unreliable = [];
 
-    /// <summary>The network and clock faults to inject: one of <see cref="Profiles"/>.</summary>
+    /// <summary>The faults to inject: one of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
     /// <summary>

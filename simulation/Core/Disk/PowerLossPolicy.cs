@@ -11,4 +11,10 @@ public enum PowerLossPolicy
 
     /// <summary>Nothing is lost.</summary>
     LosesNothing,
+
+    /// <summary>
+    /// Like <see cref="Chosen"/>, but a write that is not lost keeps at least its first sector. So an append within one sector never
+    /// leaves zeros at the end of a file.
+    /// </summary>
+    KeepsFirstSector,
 }

@@ -328,7 +328,7 @@ public sealed class SimulatedDisk : MachineDevice
         _ => 0,
     };
 
-    private static uint LoseNothing(string what, uint bound) => 0;
+    internal static uint LoseNothing(string what, uint bound) => 0;
 
     private void CheckChangesAreAwaited(DiskOperation operation)
     {
@@ -342,12 +342,7 @@ public sealed class SimulatedDisk : MachineDevice
     private bool Chance(ChoiceSite site, int partsPerMillion) =>
         partsPerMillion > 0 && _world.Choose(site, _machine, Million) >= Million - (uint)partsPerMillion;
 
-    private DiskChooser ChooserOfLoss() => Faults.PowerLoss switch
-    {
-        PowerLossPolicy.LosesAll => LoseAll,
-        PowerLossPolicy.LosesNothing => LoseNothing,
-        _ => Choose,
-    };
+    private DiskChooser ChooserOfLoss() => PowerLossChoosers.Of(Faults.PowerLoss, Choose);
 
     private void LosePower(DiskChooser choose)
     {

@@ -108,4 +108,10 @@ public enum MachineFaultKind
 
     /// <summary>Each name resolves to a dead address, followed by the right one. Only for hosted services.</summary>
     DeadAddress,
+
+    /// <summary>
+    /// The bytes in transit from the machine to others are lost, and both ends of their connections are reset. Useful for faults at
+    /// events: at <c>send</c>, it loses the answer to a request that has been handled.
+    /// </summary>
+    LoseInFlight,
 }

@@ -122,6 +122,7 @@ internal class MachineFaultPlayer(
             Clog => () => LinksOutOf([machine]).ForEach(link => world.Network.Clog(
                 machine, link.To, TimeSpan.FromMilliseconds(1 + Math.Abs(amount % ClogMillisecondsMax)), duration)),
             ResetConnections => () => world.Network.ResetConnections(machine),
+            LoseInFlight => () => world.Network.LoseInFlight(machine),
             ClockJump => () => machine.Clock.Jump(machine, TimeSpan.FromMilliseconds(amount)),
             ClockDrift => () => machine.Clock.SetDrift(machine, amount),
             FailedDiskCall => disk.FailLatestCall,

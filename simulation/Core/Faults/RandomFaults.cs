@@ -25,7 +25,7 @@ public static class RandomFaults
         {
             foreach (Machine machine in machines)
             {
-                faults.Run(machine.Name, new RandomMachineFaults(machine, harness.Clock, "machine").RunAsync);
+                faults.Run(machine.Name, new RandomMachineFaults(machine, harness.Clock).RunAsync);
             }
 
             await harness.Clock.DelayAsync(duration, CancellationToken.None);

@@ -13,11 +13,6 @@ internal sealed class RandomMachineFaults
     private const uint DowntimeMillisecondsMax = 3_000;
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
 
-    private static readonly MachineFaultKind[] Kinds =
-    [
-        MachineFaultKind.Crash, MachineFaultKind.PowerLoss, MachineFaultKind.Stop, MachineFaultKind.Pause, MachineFaultKind.CutOff,
-    ];
-
     private readonly Machine _machine;
     private readonly TimeProvider _clock;
     private readonly MachineFaultPlayer _player;
@@ -26,15 +21,20 @@ internal sealed class RandomMachineFaults
 
     /// <param name="machine">The machine, which must already be booted.</param>
     /// <param name="clock">A clock that faults do not affect.</param>
-    /// <param name="prefix">The prefix of the choice site names.</param>
-    public RandomMachineFaults(Machine machine, TimeProvider clock, string prefix)
+    public RandomMachineFaults(Machine machine, TimeProvider clock)
     {
         _machine = machine;
         _clock = clock;
         _player = new MachineFaultPlayer(machine.World, clock, [machine], StopTimeout, static ended => ended.Restart());
-        _kind = machine.World.Site($"{prefix}.fault");
-        _time = machine.World.Site($"{prefix}.fault.time");
+        _kind = machine.World.Site("machine.fault");
+        _time = machine.World.Site("machine.fault.time");
     }
+
+    /// <summary>The ways in which a machine fails. Seeds depend on their order.</summary>
+    public static IReadOnlyList<MachineFaultKind> Kinds { get; } =
+    [
+        MachineFaultKind.Crash, MachineFaultKind.PowerLoss, MachineFaultKind.Stop, MachineFaultKind.Pause, MachineFaultKind.CutOff,
+    ];
 
     /// <summary>Runs until cancelled. A machine that is off at that moment stays off.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -42,7 +42,7 @@ internal sealed class RandomMachineFaults
         while (true)
         {
             await _clock.DelayAsync(DrawTime(UptimeMillisecondsMax), cancellationToken);
-            MachineFaultKind kind = Kinds[_machine.World.Choose(_kind, _machine, (uint)Kinds.Length)];
+            MachineFaultKind kind = Kinds[(int)_machine.World.Choose(_kind, _machine, (uint)Kinds.Count)];
             await _player.PlayAsync(new(kind, _machine, _machine, DrawTime(DowntimeMillisecondsMax)), cancellationToken);
         }
     }

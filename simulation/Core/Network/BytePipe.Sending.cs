@@ -83,6 +83,17 @@ internal sealed partial class BytePipe
         _scheduler.Schedule(this, _flights.First.Arrival - _scheduler.NowTicks);
     }
 
+    /// <summary>Drops the bytes in transit to another machine, if there are any, and then resets both ends.</summary>
+    public void LoseInFlight()
+    {
+        if (_link.From != _link.To && _bytes.Count > Readable && !_isBroken && !IsSenderGone)
+        {
+            _network.Faults.Count(NetworkFault.LostInFlight, _sender.Host.Machine, _sender.Id, _receiver.Host.Machine);
+            DropFlights();
+            Break(resetReceiver: true, resetSender: true);
+        }
+    }
+
     private void SendChunk(ReadOnlySpan<byte> chunk, long delayTicks)
     {
         _bytes.Write(chunk);

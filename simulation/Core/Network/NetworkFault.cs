@@ -19,4 +19,5 @@ internal enum NetworkFault
     Isolation = 13,
     GiveUp = 14,
     Mute = 15,
+    LostInFlight = 16,
 }

@@ -124,6 +124,7 @@ internal sealed class NetworkFaults
         NetworkFault.Isolation => "network.partition.isolation",
         NetworkFault.GiveUp => "network.give-up",
         NetworkFault.Mute => "network.mute",
+        NetworkFault.LostInFlight => "network.lost-in-flight",
         _ => throw new ArgumentOutOfRangeException(nameof(fault), fault, null),
     };
 

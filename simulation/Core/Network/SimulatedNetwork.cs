@@ -136,6 +136,15 @@ public sealed class SimulatedNetwork : MachineDevice
         }
     }
 
+    /// <summary>Loses the bytes in transit from a machine to others, and resets both ends of their connections.</summary>
+    internal void LoseInFlight(Machine machine)
+    {
+        foreach (SimulatedConnection end in HostOf(machine).SnapshotEnds())
+        {
+            end.Outgoing.LoseInFlight();
+        }
+    }
+
     internal INetwork Open(Incarnation process) => new ProcessNetwork(this, process);
 
     internal NetworkLink AddLink(NetworkHost from, NetworkHost to)

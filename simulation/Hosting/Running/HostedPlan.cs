@@ -1,6 +1,8 @@
 using System.Text.Json.Serialization;
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Services;
 using SimGraph.Hosting.Threads;
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Network;
 
@@ -22,8 +24,15 @@ internal sealed record HostedPlan
 
     public RunCalendar Calendar { get; init; } = new();
 
-    /// <summary>Names of the machines that fail and recover.</summary>
+    /// <summary>Names of the machines that may fail and recover.</summary>
     public IReadOnlyList<string> Unreliable { get; init; } = [];
+
+    /// <summary>The faults that times and events trigger. If null, each <see cref="Unreliable"/> machine fails every few seconds.</summary>
+    public IReadOnlyList<HostedFault>? Faults { get; init; }
+
+    /// <summary>What a power loss does to unflushed writes.</summary>
+    [KeptInShrinking]
+    public PowerLossPolicy PowerLoss { get; init; }
 
     /// <summary>Whether all programs are signaled to stop at the end of the run, and checked for leaks.</summary>
     [KeptInShrinking]

@@ -2,6 +2,7 @@
 // only difference is that the world runs in a child process.
 
 using System.Globalization;
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Programs;
@@ -16,7 +17,7 @@ using SimGraph.Simulation.Network;
 namespace SimGraph.Hosting.Running;
 
 /// <summary>The scenario that runs unmodified .NET programs.</summary>
-/// <param name="plan">The base configuration. The profile of each request sets the network and clock faults.</param>
+/// <param name="plan">The base configuration. The profile of each request sets the faults.</param>
 internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IPlannedScenario
 {
     public const string ScenarioName = "host";
@@ -151,7 +152,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     /// <summary>Checks the output of <see cref="HistoryMachine"/> in a run that has passed so far.</summary>
     public virtual RunResult Judge(RunResult result, string[] history) => result;
 
-    protected override HostedPlan Draw(PlanChoices choices, string profile) => WithProfile(plan, profile) with
+    protected override HostedPlan Draw(PlanChoices choices, string profile) => DrawFaults(choices, profile) with
     {
         Calendar = DrawCalendar(choices, profile),
         Scheduling = Scheduling.Draw(choices, profile),
@@ -171,6 +172,9 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     // Quotes an argument for a POSIX shell.
     private static string Quote(string text) =>
         $"\"{string.Concat(text.Select(static letter => letter is '"' or '\\' or '$' or '`' ? $"\\{letter}" : $"{letter}"))}\"";
+
+    private HostedPlan DrawFaults(PlanChoices choices, string profile) =>
+        profile == Profiles.Swarm ? new FaultSwarm(choices).AddTo(plan) : WithProfile(plan, profile);
 
     private RunCalendar DrawCalendar(PlanChoices choices, string profile)
     {

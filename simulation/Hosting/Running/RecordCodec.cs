@@ -68,6 +68,7 @@ internal static class RecordCodec
             return null;
         }
 
+        type = Nullable.GetUnderlyingType(type) ?? type;
         if (type.IsAssignableTo(typeof(IConvertible)))
         {
             string text = reader.ReadString();

@@ -42,6 +42,8 @@ return args[0] switch
     "disposed-event" => Threads.DisposeDuringWait(),
     "clock" => await Clocks.WaitAsync(),
     "package" => Packages.Locate(),
+    "orders" => Orders.Serve(args[1]),
+    "order" => Orders.Place(args[1], Number(2)),
     "echo" => await Echo.ServeAsync(),
     "leak" => await Leaks.ServeAsync(args[1]),
     "caller" => await Echo.CallAsync(args[1]),

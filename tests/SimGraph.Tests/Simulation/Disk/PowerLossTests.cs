@@ -127,6 +127,29 @@ public sealed class PowerLossTests
     }
 
     [Theory]
+    [InlineData(PowerLossPolicy.Chosen, "", "0000", "0102")]
+    [InlineData(PowerLossPolicy.KeepsFirstSector, "", "0102")]
+    public void The_policy_decides_whether_a_short_append_can_leave_zeros(PowerLossPolicy policy, params string[] outcomes)
+    {
+        var left = new SortedSet<string>(StringComparer.Ordinal);
+        for (ulong seed = 1; seed <= Seeds; seed++)
+        {
+            DiskLab.Run(seed, DiskFaultOptions.None with { PowerLoss = policy }, async machine =>
+            {
+                await machine.LosePowerAfterAsync(async disk =>
+                {
+                    await using IFile file = await disk.OpenAsync("a", FileOpenMode.CreateNew);
+                    await disk.FlushDirectoryAsync("", CancellationToken.None);
+                    await file.WriteAsync(0, new byte[] { 1, 2 });
+                });
+                left.Add(Convert.ToHexString(machine.Disk.Peek("a")!));
+            });
+        }
+
+        Assert.Equal(outcomes, left);
+    }
+
+    [Theory]
     [InlineData(PowerLossPolicy.LosesAll, 0)]
     [InlineData(PowerLossPolicy.LosesNothing, 2)]
     public void A_scenario_can_choose_the_power_loss_policy(PowerLossPolicy policy, int filesLeft) =>

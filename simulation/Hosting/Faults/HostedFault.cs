@@ -1,0 +1,53 @@
+using System.Globalization;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Faults;
+
+/// <summary>One fault of a plan. It begins at a time, or at an event of its machine after that time.</summary>
+/// <param name="Kind">The kind of fault; null for one of <see cref="RandomMachineFaults.Kinds"/>, chosen when the fault begins.</param>
+/// <param name="Machine">The name of the affected machine.</param>
+/// <param name="Duration">How long the fault lasts.</param>
+internal sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeSpan Duration)
+{
+    /// <summary>The longest duration of a drawn fault. A client that retries for a few seconds outlasts it.</summary>
+    public static readonly TimeSpan DurationMax = TimeSpan.FromSeconds(3);
+
+    /// <summary>The time before which the fault does not begin and events do not count, from the start of the last machine.</summary>
+    public TimeSpan From { get; init; }
+
+    /// <summary>The triggering event as the event log prints it, such as <c>flush</c>; null if only time triggers the fault.</summary>
+    public string? Event { get; init; }
+
+    /// <summary>The number of occurrences of <see cref="Event"/> to ignore first.</summary>
+    public int Skip { get; init; }
+
+    /// <summary>The name of the machine at the other end of a link.</summary>
+    public string? Other { get; init; }
+
+    /// <summary>The amount of a kind that has one.</summary>
+    public int Amount { get; init; }
+
+    /// <summary>
+    /// If positive, the fault recurs until the run ends, after random pauses up to this time and with random durations up to <see
+    /// cref="Duration"/>. Shrinking keeps it, because shorter pauses mean more faults.
+    /// </summary>
+    [KeptInShrinking]
+    public TimeSpan PauseMax { get; init; }
+
+    /// <summary>Returns a fault that makes a machine fail in any way, again and again.</summary>
+    public static HostedFault Recurring(string machine, TimeSpan pauseMax) => new(Kind: null, machine, DurationMax) { PauseMax = pauseMax };
+
+    public override string ToString() => string.Concat(
+        Kind is { } kind ? $"{kind}" : "any fault",
+        Amount == 0 ? null : string.Create(CultureInfo.InvariantCulture, $"({Amount})"),
+        $" of {Machine}",
+        Other is null ? null : $" and {Other}",
+        Clause(PauseMax > TimeSpan.Zero ? "for up to" : "for", Duration),
+        Event is null ? null : string.Create(CultureInfo.InvariantCulture, $" at '{Event}' number {Skip + 1}"),
+        Clause("after", From),
+        Clause("again and again, with pauses of up to", PauseMax));
+
+    private static string? Clause(string words, TimeSpan time) =>
+        time > TimeSpan.Zero ? string.Create(CultureInfo.InvariantCulture, $" {words} {time.TotalSeconds:0.###} s") : null;
+}
