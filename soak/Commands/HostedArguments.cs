@@ -12,7 +12,8 @@ internal sealed class HostedArguments
     private readonly Option<string[]> _machines = new("--machine")
     {
         Description = "A machine, its program and arguments. The name is also its host name. The program is a .dll, a project, a .cs "
-            + "file, an apphost or a folder. Repeat it for each machine.",
+            + "file, an apphost or a folder. Repeat it for each machine. "
+            + "VARIABLE=VALUE before the program sets an environment variable, and PWD=FOLDER the working folder.",
         HelpName = "NAME=PROGRAM ARGUMENT...",
         DefaultValueFactory = static _ => [],
     };

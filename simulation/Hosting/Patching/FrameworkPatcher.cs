@@ -14,8 +14,9 @@ internal static class FrameworkPatcher
         using var framework = new FrameworkFolder(folder);
         ModuleDefinition core = framework.Read(CoreFile);
         var hook = new HookType(core, handlers.Names);
+        var process = new ProcessStubs(core, hook);
         IEnumerable<object> missing = [.. PrivateMembers.MissingIn(core), .. new ThreadingStubs(core, hook).Apply()];
-        missing = [.. missing, .. new CoreStateStubs(core, hook).Apply()];
+        missing = [.. missing, .. new CoreStateStubs(core, hook).Apply(), .. process.Apply()];
         List<string> problems = [.. missing.Select(static member => $"{member} is missing in this version")];
         var stubs = new SystemCallStubs(hook);
         var unused = handlers.Names.ToHashSet();
@@ -24,7 +25,7 @@ internal static class FrameworkPatcher
         {
             cancellation.ThrowIfCancellationRequested();
             ModuleDefinition? module = file == CoreFile ? core : ReadCaller(framework, file);
-            if (module is not null && (PatchCalls(module, handlers, stubs, unused, problems) || module == core))
+            if (module is not null && (PatchCalls(module, handlers, stubs, process, unused, problems) || module == core))
             {
                 changed.Add(file, module);
             }
@@ -60,7 +61,8 @@ internal static class FrameworkPatcher
             && method.PInvokeInfo.EntryPoint.Contains(Marker, StringComparison.Ordinal);
 
     private static bool PatchCalls(
-        ModuleDefinition module, HandlerList handlers, SystemCallStubs stubs, HashSet<string> unused, List<string> problems)
+        ModuleDefinition module, HandlerList handlers, SystemCallStubs stubs, ProcessStubs process, HashSet<string> unused,
+        List<string> problems)
     {
         MethodDefinition[] calls = [.. module.GetTypes().SelectMany(type => type.Methods).Where(IsNativeCall)];
         bool patched = false;
@@ -78,6 +80,7 @@ internal static class FrameworkPatcher
                 }
 
                 stubs.AskHandler(call, name);
+                process.MapPaths(call, name);
                 patched = true;
             }
             else if (entryPoint.StartsWith($"System{Marker}", StringComparison.Ordinal) && !HarmlessCalls.Contains(name))

@@ -14,6 +14,8 @@ internal sealed class HookType
     public const string Threading = "Threading";
     public const string Refuse = "Refuse";
     public const string ResolveNative = "ResolveNative";
+    public const string Process = "Process";
+    public const string MapPath = "MapPath";
     private const string Namespace = "System";
     private const string Name = "SimulatorHook";
     private readonly ModuleDefinition _core;
@@ -26,7 +28,7 @@ internal sealed class HookType
         var type = new TypeDefinition(Namespace, Name, Static, core.TypeSystem.Object);
         type.Fields.Add(Field(IsActive, core.TypeSystem.Boolean));
         type.Fields.Add(Field(Processor, new ArrayType(core.TypeSystem.Int32)));
-        foreach (string pointer in handlers.Prepend(ResolveNative).Prepend(Refuse).Prepend(Threading).Concat(CoreStateStubs.Pointers))
+        foreach (string pointer in (string[])[Threading, Refuse, ResolveNative, .. handlers, .. CoreStateStubs.Pointers, Process, MapPath])
         {
             type.Fields.Add(Field(pointer, core.TypeSystem.IntPtr));
         }

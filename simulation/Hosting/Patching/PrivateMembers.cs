@@ -10,17 +10,11 @@ internal static class PrivateMembers
 {
     private static readonly (string Type, string[] Members)[] Needed =
     [
-        ("System.AppContext", ["s_dataStore", "s_switches", "UnhandledException", "FirstChanceException"]),
-        ("System.AppDomain", ["ProcessExit"]),
-        ("System.Environment", ["s_commandLineArgs", "s_processId"]),
+        ("System.AppContext", ["OnProcessExit", "OnUnhandledException"]),
         ("System.GC", ["GetNextFinalizeableObject"]),
-        ("System.Globalization.CultureInfo", ["s_DefaultThreadCurrentCulture", "s_DefaultThreadCurrentUICulture"]),
         ("System.Marvin", [".cctor"]),
-        ("System.Diagnostics.Debug", ["s_provider"]),
-        ("System.Runtime.ExceptionServices.ExceptionHandling", ["s_handler"]),
-        ("System.Runtime.InteropServices.NativeLibrary", ["s_nativeDllResolveMap"]),
-        ("System.Runtime.Loader.AssemblyLoadContext", ["AssemblyLoad", "TypeResolve", "ResourceResolve", "AssemblyResolve"]),
-        ("System.Text.EncodingProvider", ["s_providers"]),
+        ("System.Reflection.Emit.RuntimeAssemblyBuilder", ["InternalAssembly"]),
+        ("System.Runtime.Loader.AssemblyLoadContext", ["_id", "_resolving", "_resolvingUnmanagedDll", "_unloading", "ResolveUsingEvent"]),
         ("System.Runtime.InteropServices.PosixSignalRegistration", ["s_registrations"]),
         ("System.Runtime.InteropServices.PosixSignalRegistration/Token", ["Signal", "Handler"]),
         ("System.Threading.ExecutionContext", ["ResetThreadPoolThread"]),
@@ -28,7 +22,6 @@ internal static class PrivateMembers
         ("System.Threading.Tasks.AwaitTaskContinuation", ["m_action"]),
         ("System.Threading.Tasks.ContinueWithTaskContinuation", ["m_task"]),
         ("System.Threading.Tasks.Task", ["m_continuationObject"]),
-        ("System.Threading.Tasks.TaskScheduler", ["UnobservedTaskException", "s_taskSchedulerIdCounter"]),
         ("System.Threading.Thread", ["ResetThreadPoolThread", "set_IsThreadPoolThread"]),
         ("System.Threading.Thread/StartHelper", ["_start"]),
         ("System.Threading.ThreadPoolWorkQueue", ["DispatchWorkItem"]),

@@ -21,7 +21,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
     public const string ResetThread = "$ResetThread";
     public const string Ensure = "$Ensure";
 
-    // The statics of these assemblies are constants and caches that are expensive to refill. For the core library, see CoreState.
+    // The statics of these assemblies are constants and caches that are expensive to refill. The core library has ProcessFields.
     private static readonly HashSet<string> Unchanged = new(StringComparer.Ordinal)
     {
         "System.Private.CoreLib", "System.Collections", "System.Collections.Concurrent", "System.Collections.Immutable", "System.Linq",

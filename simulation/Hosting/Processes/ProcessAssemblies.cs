@@ -10,28 +10,28 @@ using SimGraph.Hosting.Reuse;
 namespace SimGraph.Hosting.Processes;
 
 /// <summary>Loads private copies of all assemblies except System.Private.CoreLib.</summary>
-internal sealed class ProcessAssemblies : AssemblyLoadContext
+internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 {
+    private const string CoreName = "System.Private.CoreLib";
     private static readonly string Framework = Path.GetDirectoryName(typeof(object).Assembly.Location)!;
     private static readonly string SharedFrameworks = Path.GetFullPath(Path.Combine(Framework, "../.."));
     private readonly AssemblyDependencyResolver _resolver;
     private readonly string _program;
     private readonly string _link;
-    private readonly IReadOnlyDictionary<string, PatchedAssembly> _patched;
+    private readonly ProgramPatcher _patcher;
     private readonly string[] _frameworks;
     private readonly HashSet<string> _newer;
     private readonly ReusableAssemblies? _reusable;
 
     /// <param name="program">The path of the assembly that contains <c>Main</c>.</param>
     /// <param name="number">Unique within the operating system process.</param>
-    /// <param name="patched">Patched assemblies to load instead of their files, keyed by path.</param>
+    /// <param name="patcher">Patches the assemblies of the program.</param>
     /// <param name="reusable">Null if the assemblies serve one process only.</param>
-    public ProcessAssemblies(
-        string program, int number, IReadOnlyDictionary<string, PatchedAssembly> patched, ReusableAssemblies? reusable)
-        : base(Path.GetFileNameWithoutExtension(program))
+    public ProcessAssemblies(string program, int number, ProgramPatcher patcher, ReusableAssemblies? reusable)
+        : base("Default")
     {
         _program = program;
-        _patched = patched;
+        _patcher = patcher;
         _resolver = new AssemblyDependencyResolver(program);
         _link = LinkOf(number);
         _reusable = reusable;
@@ -39,6 +39,10 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
         _frameworks = UsesWeb(program) ? Frameworks : Frameworks[..1];
         string[] own = Directory.GetFiles(Path.GetDirectoryName(program)!, "*.dll");
         _newer = [.. own.Where(IsNewerThanFramework).Select(static path => Path.GetFileName(path))];
+        IEnumerable<string> names = own.Concat(_frameworks.SelectMany(static folder => Directory.GetFiles(folder, "*.dll")))
+            .Select(static path => Path.GetFileNameWithoutExtension(path)).Distinct().Order(StringComparer.Ordinal);
+        Properties = RuntimeProperties.Of(
+            program, _frameworks, names.Select(name => PathOf(new AssemblyName { Name = name })).OfType<string>().Select(WithoutLink));
     }
 
     /// <summary>The framework folders of the private runtime. The first contains the core library.</summary>
@@ -49,10 +53,15 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
 
     public Assembly? Entry { get; private set; }
 
+    /// <summary>See <see cref="RuntimeProperties.Of"/>.</summary>
+    public IReadOnlyDictionary<string, string> Properties { get; }
+
     /// <summary>Returns the exit code, or null if <c>Main</c> returns void.</summary>
-    public int? RunEntryPoint(string[] arguments)
+    public int? RunEntryPoint(string[] arguments, VisibleAssemblies visible)
     {
         Assembly program = Entry ??= SystemCalls.Unsimulated(() => LoadProgram(_program));
+        Assembly.SetEntryAssembly(program);
+        visible.Add(program);
         MethodInfo entry = program.EntryPoint ?? throw new InvalidOperationException($"{_program} has no Main");
         object?[]? given = entry.GetParameters().Length == 0 ? null : [arguments];
         return entry.Invoke(null, BindingFlags.DoNotWrapExceptions, null, given, null) as int?;
@@ -60,7 +69,7 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
 
     protected override Assembly? Load(AssemblyName assemblyName)
     {
-        if (assemblyName.Name == "System.Private.CoreLib")
+        if (assemblyName.Name == CoreName)
         {
             return null;
         }
@@ -72,22 +81,29 @@ internal sealed class ProcessAssemblies : AssemblyLoadContext
     protected override nint LoadUnmanagedDll(string unmanagedDllName) =>
         _resolver.ResolveUnmanagedDllToPath(unmanagedDllName) is { } path ? LoadUnmanagedDllFromPath(path) : 0;
 
-    private Assembly LoadProgram(string path)
+    private Assembly LoadProgram(string path) => LoadInto(this, path, WithoutLink(path));
+
+    private Assembly LoadPatched(AssemblyLoadContext context, string path)
     {
-        PatchedAssembly? patched = _patched.GetValueOrDefault(path);
+        string folder = Path.GetDirectoryName(path)!;
+        bool isFramework = WithoutLink(path).StartsWith(SharedFrameworks, StringComparison.Ordinal);
+        PatchedAssembly? patched = isFramework ? null : _patcher.PatchFolder(folder).GetValueOrDefault(path);
         if (_reusable is not null && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path)))
         {
-            if (path.StartsWith(_link, StringComparison.Ordinal))
+            if (isFramework)
             {
-                return LoadFromAssemblyPath(_reusable.OfFramework(path));
+                return context.LoadFromAssemblyPath(_reusable.OfFramework(path));
             }
 
-            patched = _reusable.OfProgram(path, patched, Path.GetDirectoryName(_program)!);
+            patched = _reusable.OfProgram(path, patched, folder, Path.GetDirectoryName(_program)!);
         }
 
-        return patched is null ? LoadFromAssemblyPath(path)
-            : LoadFromStream(new MemoryStream(patched.Code), patched.Symbols is { } symbols ? new MemoryStream(symbols) : null);
+        return patched is null ? context.LoadFromAssemblyPath(path)
+            : context.LoadFromStream(new MemoryStream(patched.Code), patched.Symbols is { } symbols ? new MemoryStream(symbols) : null);
     }
+
+    private string WithoutLink(string path) =>
+        path.StartsWith(_link, StringComparison.Ordinal) ? SharedFrameworks + path[_link.Length..] : path;
 
     private string? PathOf(AssemblyName name)
     {

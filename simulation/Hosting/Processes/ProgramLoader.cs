@@ -12,29 +12,25 @@ internal sealed class ProgramLoader
 {
     private readonly ProgramPatcher _patcher;
     private readonly ReusableAssemblies? _reusable;
-    private readonly CoreState? _core;
     private readonly List<Copy> _copies = [];
 
     public ProgramLoader(bool findsRaces, bool isWarm)
     {
         _patcher = new ProgramPatcher(findsRaces, ProcessAssemblies.Frameworks);
         _reusable = isWarm ? new ReusableAssemblies(_patcher, ProcessAssemblies.Frameworks) : null;
-        _core = isWarm ? new CoreState() : null;
     }
 
     public ProcessAssemblies Load(string program, Incarnation process)
     {
-        if (_reusable is not null && _copies.Find(copy => copy.Program == program && copy.User is not { IsAlive: true }) is { } free)
+        if (_reusable is not null && _copies.Find(copy => copy.Program == program && copy.IsFree) is { } free)
         {
             free.User = process;
             free.Assemblies.Statics!.Reset();
-            CoreState.RemoveResolvers(free.Assemblies);
             CoreLibrary.RemoveHandlers(free.Assemblies);
-            _ = ProcessStatics.TakeExitHandlers(free.Assemblies);
             return free.Assemblies;
         }
 
-        var assemblies = new ProcessAssemblies(program, _copies.Count, _patcher.PatchFolder(Path.GetDirectoryName(program)!), _reusable);
+        var assemblies = new ProcessAssemblies(program, _copies.Count, _patcher, _reusable);
         _copies.Add(new Copy(program, assemblies) { User = process });
         return assemblies;
     }
@@ -43,12 +39,13 @@ internal sealed class ProgramLoader
     public void EndRun()
     {
         _copies.ForEach(static copy => copy.User = null);
-        _core?.Restore();
         CoreLibrary.ClearWaitThreads();
     }
 
     private sealed record Copy(string Program, ProcessAssemblies Assemblies)
     {
         public Incarnation? User { get; set; }
+
+        public bool IsFree => User is not { IsAlive: true } && !Assemblies.HasPlugIns;
     }
 }

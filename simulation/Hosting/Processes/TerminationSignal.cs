@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using System.Runtime.Loader;
 using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Processes;
@@ -14,7 +13,7 @@ internal static class TerminationSignal
     public static void Send(HostedProcess process)
     {
         List<Action<PosixSignalContext>> handlers = [.. CoreLibrary.HandlersOf(PosixSignal.SIGTERM).Where(handler =>
-            AssemblyLoadContext.GetLoadContext(handler.Method.Module.Assembly) == process.Assemblies)];
+            ProcessAssemblies.Of(handler.Method.Module.Assembly) == process.Assemblies)];
         if (handlers.Count == 0)
         {
             process.Exit(ExitCode);

@@ -29,14 +29,14 @@ internal sealed class ReusableAssemblies(ProgramPatcher patcher, string[] framew
 
     /// <param name="path">The path of one of the program's assemblies.</param>
     /// <param name="patched">The patched replacement for that file, or null.</param>
-    /// <param name="folder">The folder of the program.</param>
-    public PatchedAssembly OfProgram(string path, PatchedAssembly? patched, string folder)
+    /// <param name="folders">The folders of the assemblies that it may reference.</param>
+    public PatchedAssembly OfProgram(string path, PatchedAssembly? patched, params string[] folders)
     {
         if (!_programs.TryGetValue(path, out PatchedAssembly? rewritten))
         {
             string symbols = Path.ChangeExtension(path, ".pdb");
             patched ??= new PatchedAssembly(File.ReadAllBytes(path), File.Exists(symbols) ? File.ReadAllBytes(symbols) : null);
-            _programs[path] = rewritten = Rewrite(patched, [folder, .. frameworks]);
+            _programs[path] = rewritten = Rewrite(patched, [.. folders, .. frameworks]);
         }
 
         return rewritten;

@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Runtime.Loader;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Threads;
@@ -105,7 +104,7 @@ internal sealed unsafe class UsedStatics
     {
         Module module = owner as Module ?? ((Type)owner).Module;
         if (module.Assembly.IsDynamic || owner is Type { ContainsGenericParameters: true }
-            || AssemblyLoadContext.GetLoadContext(module.Assembly) is not ProcessAssemblies { Statics: { } copy })
+            || ProcessAssemblies.Of(module.Assembly)?.Statics is not { } copy)
         {
             return null;
         }

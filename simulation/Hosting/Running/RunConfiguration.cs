@@ -1,7 +1,6 @@
-// Runtime settings apply to an entire operating system process, so all machines of a run share them. They are merged from the programs' own
-// settings, except for the few that would make a run depend on more than its seed.
+// The runtime's own settings apply to an entire operating system process, so all machines of a run share them. They are merged from the
+// programs' settings, except for the few that would make a run depend on more than its seed.
 
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Processes;
 
@@ -23,7 +22,7 @@ internal static class RunConfiguration
         var properties = new SortedDictionary<string, JsonNode?>(StringComparer.Ordinal);
         foreach (HostedCommand command in commands)
         {
-            foreach ((string name, JsonNode? value) in PropertiesOf(command.Program))
+            foreach ((string name, JsonNode? value) in RuntimeProperties.Read(command.Program).Where(IsShared))
             {
                 if (properties.TryGetValue(name, out JsonNode? other)
                     && !JsonNode.DeepEquals(other, value)
@@ -57,21 +56,5 @@ internal static class RunConfiguration
         return path;
     }
 
-    private static JsonObject PropertiesOf(string program)
-    {
-        string path = Path.ChangeExtension(program, ".runtimeconfig.json");
-        if (!File.Exists(path))
-        {
-            return [];
-        }
-
-        try
-        {
-            return JsonNode.Parse(File.ReadAllText(path))?["runtimeOptions"]?["configProperties"] as JsonObject ?? [];
-        }
-        catch (JsonException exception)
-        {
-            throw new FormatException($"{path}: {exception.Message}");
-        }
-    }
+    private static bool IsShared(KeyValuePair<string, JsonNode?> property) => RuntimeProperties.IsShared(property.Key);
 }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
@@ -40,6 +41,8 @@ internal static class SimulatorHook
         hook.GetField("Threading")!.SetValue(null, ((Delegate)ThreadCalls.Answer).Method.MethodHandle.GetFunctionPointer());
         hook.GetField("Refuse")!.SetValue(null, ((Delegate)SystemCalls.Refuse).Method.MethodHandle.GetFunctionPointer());
         hook.GetField("ResolveNative")!.SetValue(null, ((Delegate)SystemCalls.ResolveNative).Method.MethodHandle.GetFunctionPointer());
+        hook.GetField("Process")!.SetValue(null, ((Delegate)ProcessCalls.Answer).Method.MethodHandle.GetFunctionPointer());
+        hook.GetField("MapPath")!.SetValue(null, ((Delegate)ProcessCalls.MapPath).Method.MethodHandle.GetFunctionPointer());
         hook.GetField("IsActive")!.SetValue(null, true);
         return threads;
     }

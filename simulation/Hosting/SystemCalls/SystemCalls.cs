@@ -30,6 +30,8 @@ internal static unsafe partial class SystemCalls
     /// <summary>Lets the simulator use the real system on the thread of a program.</summary>
     internal static T Unsimulated<T>(Func<T> action)
     {
+        ProcessStatics? statics = Caller?.Statics;
+        statics?.Exchange();
         (bool before, int error) = (t_readsRealFiles, t_error);
         (t_readsRealFiles, t_error) = (true, 0);
         try
@@ -39,6 +41,7 @@ internal static unsafe partial class SystemCalls
         finally
         {
             (t_readsRealFiles, t_error) = (before, error);
+            statics?.Exchange();
         }
     }
 

@@ -72,9 +72,6 @@ internal enum ThreadCall
     /// <summary><c>PortableThreadPool.WaitThread.RegisterWaitHandle</c>: the wait thread.</summary>
     RegisterWait = 21,
 
-    /// <summary>Before the command line, the base directory or the entry assembly is read.</summary>
-    Identify = 22,
-
     /// <summary><c>Environment.FailFast</c>: the message.</summary>
     FailFast = 23,
 

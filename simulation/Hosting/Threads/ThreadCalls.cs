@@ -93,15 +93,12 @@ internal static class ThreadCalls
                 return Done;
             case ThreadCall.Exit:
                 Environment.ExitCode = milliseconds;
-                ProcessStatics.RaiseExit(process);
+                process.Statics.RaiseExit();
                 process.Exit(Environment.ExitCode);
                 return WaitForEnd();
             case ThreadCall.FailFast:
                 process.FailFast((string?)subject);
                 return WaitForEnd();
-            case ThreadCall.Identify:
-                ProcessStatics.Identify(process);
-                return Unanswered;
             case ThreadCall.OpenMutex when subject is string { Length: > 0 }:
                 // A named mutex would be shared with all machines, and with real processes.
                 SystemCalls.Refuse("NamedMutex");

@@ -32,6 +32,7 @@ return args[0] switch
     "file-operations" => FileOperations.Run(args[1]),
     "write-through" => FileOperations.CountStarts(args[1]),
     "describe" => ProcessLife.Describe(args[1]),
+    "isolation" => Isolation.Run(args[1]),
     "network" => ProcessLife.DescribeNetwork(),
     "end" => ProcessLife.End(args[1]),
     "signal" => ProcessLife.WatchSignal(),

@@ -1,0 +1,79 @@
+using System.Text.Json.Nodes;
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Services;
+using SimGraph.Simulation.Exploration;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>A hosted process sees neither other machines, nor an earlier process of its own machine, nor the simulator.</summary>
+public sealed class IsolationTests(PatchingFixture fixture) : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-isolation-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public void Each_process_has_its_own_state_settings_and_files()
+    {
+        string a = Install("a"), b = Install("b"), start = Directory.CreateDirectory(Path.Join(_folder, "start")).FullName;
+        File.WriteAllText(Path.Join(start, "start.txt"), "start-file");
+
+        // The process "second" reuses the assemblies of "first", and overlaps with "other".
+        var plan = new HostedPlan
+        {
+            Machines =
+            [
+                $"a=GIVEN=2 TZ=UTC {a} isolation second", $"b=GIVEN=3 TZ=Asia/Tokyo PWD={start} {b} isolation other",
+                $"c={BuiltPrograms.Hosted} signal",
+            ],
+            Services = new ServicePlan
+            {
+                Setup = [new ScriptStep(ScriptStepKind.Run, $"a=GIVEN=1 TZ=Europe/Paris {a} isolation first")],
+                FaultTime = TimeSpan.FromSeconds(1),
+            },
+            RunTimeout = RealTime.NoTimeout,
+        };
+        var lines = new List<string>();
+        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
+        Assert.Null(scenario.Run(new ScenarioRequest { Seed = 1, Profile = Profiles.Performance }).Result.Violation);
+
+        Assert.Equal(Expect("first", "1 a-property Europe/Paris a-settings a-page - a"), LinesOf("first"));
+        Assert.Equal(Expect("second", "2 a-property UTC a-settings a-page - a"), LinesOf("second"));
+        Assert.Equal(Expect("other", "3 b-property Asia/Tokyo - - start-file b"), LinesOf("other"));
+
+        // The supervisor restarts the programs, which must then print the same lines.
+        IEnumerable<string> LinesOf(string name) => lines.Where(line => line.StartsWith($"{name} ", StringComparison.Ordinal)).Distinct();
+    }
+
+    private static string[] Expect(string name, string settings) =>
+    [
+        $"{name} starts with variable= data= switches= currency=¤ assemblies=SimGraph.HostedPrograms contexts=Default",
+        $"{name} is given {settings}",
+        $"{name} ends with variable={name} data={name} switches={name} currency={name} "
+            + $"assemblies=SimGraph.HostedPrograms,{name},System.Web.HttpUtility contexts=Default,{name}",
+        $"{name} receives resolving event-{name}",
+        $"{name} receives resolve event-{name}",
+        $"{name} receives event-{name}",
+        $"{name} unloads",
+    ];
+
+    /// <summary>Copies the program, with its own runtime property and content. Returns the path of the copy.</summary>
+    private string Install(string name)
+    {
+        string folder = Path.Join(_folder, name), program = Path.Join(folder, Path.GetFileName(BuiltPrograms.Hosted));
+        Directory.CreateDirectory(Path.Join(folder, "wwwroot"));
+        foreach (string file in Directory.GetFiles(Path.GetDirectoryName(BuiltPrograms.Hosted)!))
+        {
+            File.Copy(file, Path.Join(folder, Path.GetFileName(file)));
+        }
+
+        string settings = Path.ChangeExtension(program, ".runtimeconfig.json");
+        JsonNode configuration = JsonNode.Parse(File.ReadAllText(settings))!;
+        configuration["runtimeOptions"]!["configProperties"]!["Given"] = $"{name}-property";
+        File.WriteAllText(settings, configuration.ToJsonString());
+        File.WriteAllText(Path.Join(folder, "appsettings.json"), $"{name}-settings");
+        File.WriteAllText(Path.Join(folder, "wwwroot", "index.html"), $"{name}-page");
+        return program;
+    }
+}
