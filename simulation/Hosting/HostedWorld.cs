@@ -34,10 +34,10 @@ public sealed class HostedWorld
     public bool FindsRaces { get; init; }
 
     /// <summary>
-    /// Whether <see cref="ExploreAsync"/> executes many runs in one process, and resets static fields between them. Faster for hundreds of
-    /// seeds. Failures are confirmed in a new process.
+    /// Whether <see cref="ExploreAsync"/> executes many runs in one process, and resets static fields between them. On by default. Failures
+    /// are confirmed in a new process, and a few seeds always get new processes.
     /// </summary>
-    public bool ReusesProcesses { get; init; }
+    public bool ReusesProcesses { get; init; } = true;
 
     /// <summary>
     /// Native libraries (<c>e_sqlite3</c>) and unsupported calls (<c>libc!fork</c>) that reach the real system instead of ending the run.
@@ -90,14 +90,15 @@ public sealed class HostedWorld
     /// </exception>
     public async Task ExploreAsync(long seeds, ulong fromSeed = 1, CancellationToken cancellationToken = default)
     {
-        using WarmPool? warm = ReusesProcesses ? new WarmPool(Console.Error.WriteLine) : null;
+        int jobs = Jobs > 0 ? Jobs : Environment.ProcessorCount;
+        using WarmPool? warm = ReusesProcesses ? WarmPool.ForCampaign(Console.Error.WriteLine, seeds, jobs) : null;
         HostedScenario scenario = CreateScenario(print: null, warm);
         var campaign = new Explorer(scenario, new ExplorerOptions
         {
             Profile = Profile,
             FromSeed = fromSeed,
             Seeds = seeds,
-            Jobs = Jobs > 0 ? Jobs : Environment.ProcessorCount,
+            Jobs = jobs,
             RunTimeMax = TimeSpan.MaxValue,
         });
         CampaignReport report = await Task.Run(() => campaign.Run(cancellationToken), cancellationToken);

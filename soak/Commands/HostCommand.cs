@@ -37,10 +37,7 @@ internal static class HostCommand
             HelpName = "SEED",
             CustomParser = static result => Parsing.Number<ulong>(result, "--seed", 0, ulong.MaxValue),
         };
-        var warm = new Option<bool>("--warm")
-        {
-            Description = "Execute many runs in one process, and reset static fields between them. Faster for hundreds of seeds.",
-        };
+        var reuse = new ReuseArguments();
         var view = new ViewArguments();
         var campaign = new CampaignOptions();
         Option<string> profile = Parsing.ProfileOption();
@@ -48,7 +45,7 @@ internal static class HostCommand
         programs.AddTo(command);
         command.Options.Add(profile);
         command.Options.Add(seed);
-        command.Options.Add(warm);
+        reuse.AddTo(command);
         view.AddHostedTo(command);
         campaign.AddTo(command, measuresCpuTime: false);
         command.SetAction(parsed =>
@@ -68,7 +65,7 @@ internal static class HostCommand
 
             // Hosted runs enforce their own time limit.
             ExplorerOptions options = campaign.Of(parsed, profileName) with { RunTimeMax = TimeSpan.MaxValue };
-            using WarmPool? pool = parsed.GetValue(warm) ? new WarmPool(terminal.Error.WriteLine) : null;
+            using WarmPool? pool = reuse.Of(parsed, options, terminal);
             HostedScenario scenario = HostedPrograms.Prepare(programs.Of(parsed, print: null, pool), terminal.Interrupted);
             return RunCommand.Run(scenario, options, campaign.SummaryOf(parsed), terminal);
         });

@@ -118,7 +118,7 @@ public static class RunComparison
         return comparison;
     }
 
-    private static string Describe(TraceRecord? record) => record is null
+    internal static string Describe(TraceRecord? record) => record is null
         ? "none"
         : $"#{record.Number} step {record.Step} at {record.At.TotalSeconds:0.000000} s, {record.Machine} {record.Kind} "
             + $"{record.Text ?? $"{record.First} {record.Second}"}{(record.Task is { } task ? $" in {task}" : string.Empty)}";

@@ -12,6 +12,9 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
 
     public bool SendsEvents { get; init; }
 
+    /// <summary>The number of the event whose text is replaced by the stack of the program; 0 for none.</summary>
+    public long StackAtEvent { get; init; }
+
     /// <summary>Whether the parent process supplies each choice.</summary>
     public bool AsksForChoices { get; init; }
 

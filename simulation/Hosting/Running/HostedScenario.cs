@@ -112,7 +112,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
 
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
         bool isVariant = wanted is { AsksForChoices: true, SendsEvents: false, StopAtStep: < long.MaxValue };
-        RunResult result = Warm is not null && (isOfCampaign || isVariant) ? Warm.Run(wanted, launcher, RunIn)
+        RunResult result = Warm is not null && (isOfCampaign || isVariant) ? Warm.Run(wanted, launcher, RunIn, request.Abort)
             : launcher.RunOnce(wanted, RunIn);
         if (Print is null && result.Violation is { } violation && printed.Count > 0)
         {

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
@@ -24,6 +25,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     private readonly StringBuilder _unsent = new();
     private readonly byte[] _received = new byte[BlockLength];
     private bool _buffersOutput;
+    private long _stackAtEvent;
 
     /// <summary>Returns null when the parent has no more requests.</summary>
     public HostedRequest? ReadRequest()
@@ -32,6 +34,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
 
         // Buffering loses the last lines of a killed run. That is acceptable for a warm run, which is then repeated anyway.
         _buffersOutput = request is { IsWarm: true };
+        _stackAtEvent = request?.StackAtEvent ?? 0;
         return request;
     }
 
@@ -49,7 +52,15 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
         }
     }
 
-    public void SendEvent(TraceRecord happened) => Send(Event, RecordCodec.Encode(happened));
+    public void SendEvent(TraceRecord happened)
+    {
+        if (happened.Number == _stackAtEvent)
+        {
+            happened = happened with { Text = SystemCalls.Caller is null ? null : SystemCalls.Unsimulated(FirstDifference.StackOfProgram) };
+        }
+
+        Send(Event, RecordCodec.Encode(happened));
+    }
 
     public void SendResult(RunResult result, bool isLast) => Send(isLast ? LastResult : Result, RecordCodec.Encode(result));
 

@@ -27,7 +27,12 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         return run(process, request with { IsWarm = request.IsWarm || request.Plan.Services is not null });
     }
 
-    public RunProcess Start(HostedRequest request)
+    public RunProcess Start(HostedRequest request) => new(StartInfoOf(request));
+
+    /// <summary>Describes what is fixed when a process starts. A warm process can execute the requests with an equal description.</summary>
+    public string SettingsOf(HostedRequest request) => $"{request.Plan.FindsRaces} {string.Join('\n', StartInfoOf(request).Environment)}";
+
+    private ProcessStartInfo StartInfoOf(HostedRequest request)
     {
         var info = new ProcessStartInfo(runtime.Dotnet, ["exec", "--runtimeconfig", _configuration, _simulator])
         {
@@ -61,6 +66,6 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
             info.Environment[variable[0]] = variable[1];
         }
 
-        return new RunProcess(info);
+        return info;
     }
 }

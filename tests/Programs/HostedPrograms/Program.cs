@@ -12,6 +12,7 @@ return args[0] switch
     "requests" => await Requests.SendAsync(args[1], Number(2)),
     "statics" => await Statics.CountAsync(),
     "interned" => Statics.Intern(),
+    "survivors" when args is [_, "interned"] => Survivors.PrintInterned(),
     "survivors" => await Survivors.PrintAsync(),
     "hash-codes" => Statics.PrintHashCodes(),
     "coin" => System.Security.Cryptography.RandomNumberGenerator.GetBytes(1)[0] % 2,

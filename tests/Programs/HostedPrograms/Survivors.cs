@@ -35,6 +35,24 @@ internal static class Survivors
         return 0;
     }
 
+    /// <summary>The runtime's intern pool cannot be reset.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public static int PrintInterned()
+    {
+        if (Statics.Intern() == 0)
+        {
+            Console.WriteLine("first time");
+        }
+        else
+        {
+            PrintRepeated();
+        }
+
+        return 0;
+    }
+
+    private static void PrintRepeated() => Console.WriteLine("seen before");
+
     private static async Task PrintIdsAsync()
     {
         int main = Environment.CurrentManagedThreadId, inside = 0;

@@ -1,0 +1,77 @@
+using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Running;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>A run in a warm process equals the run of the same seed in a new process.</summary>
+public sealed class WarmProcessTests(PatchingFixture fixture)
+{
+    private static readonly string Programs = BuiltPrograms.Hosted;
+
+    [Fact]
+    public void Ids_hash_codes_pools_locks_and_initializers_belong_to_one_process()
+    {
+        var reports = new List<string>();
+        using var pool = new WarmPool(reports.Add);
+        HostedScenario warm = ScenarioOf(pool, $"a={Programs} survivors", $"b={Programs} survivors");
+        ulong[] hashes = [.. Enumerable.Range(1, 3).Select(seed => Run(warm, (ulong)seed).Hash)];
+        Assert.Empty(reports);
+
+        var lines = new List<string>();
+        var fresh = new HostedScenario(PlanOf($"a={Programs} survivors", $"b={Programs} survivors"))
+        {
+            Runtime = fixture.Runtime,
+            Print = line => lines.Add(line.Split("| ", 2)[1]),
+        };
+        Assert.Equal(hashes[2], Run(fresh, seed: 3).Hash);
+        string[] ofEachProcess =
+        [
+            "threads: 1 4 4", "task: 1", "worker: 5", "class constructor", "reflection: Int32", "generated: Int64", "failing",
+            "module initializer 1", "registrations: 1", "rented: 131072 0 0", "locks: True True True",
+        ];
+        Assert.Equal([.. ofEachProcess, .. ofEachProcess], lines.Where(ofEachProcess.Contains));
+        Assert.Single(lines.Where(static line => line.StartsWith("lasting:", StringComparison.Ordinal)).Distinct());
+        Assert.Equal(2, lines.Where(static line => line.StartsWith("objects:", StringComparison.Ordinal)).Distinct().Count());
+    }
+
+    [Fact]
+    public void A_difference_is_reported_with_its_first_event_and_both_stacks()
+    {
+        var reports = new List<string>();
+        using var pool = new WarmPool(reports.Add, coldRuns: 1);
+        HostedScenario scenario = ScenarioOf(pool, $"m={Programs} survivors interned");
+        ulong[] hashes = [.. Enumerable.Range(1, 3).Select(seed => Run(scenario, (ulong)seed).Hash)];
+        Assert.Matches(
+            "(?s)^Seed 1 ran differently.*warm process:.* m Output seen before.*Survivors.PrintRepeated.*"
+                + "new process:.* m Output first time.*Survivors.PrintInterned",
+            Assert.Single(reports));
+        Assert.Equal(Run(ScenarioOf(pool: null, $"m={Programs} survivors interned"), seed: 3).Hash, hashes[2]);
+    }
+
+    [Theory]
+    [InlineData(null, 8, true)]
+    [InlineData(20L, 2, true)]
+    [InlineData(5L, 1, false)]
+    [InlineData(20L, 16, false)]
+    public void Only_a_campaign_with_several_seeds_for_each_job_is_warm_by_default(long? seeds, int jobs, bool isWarm)
+    {
+        using WarmPool? pool = WarmPool.ForCampaign(static _ => { }, seeds, jobs);
+        Assert.Equal(isWarm, pool is not null);
+    }
+
+    private static HostedPlan PlanOf(params string[] machines) => new() { Machines = machines, RunTimeout = RealTime.NoTimeout };
+
+    private static RunResult Run(HostedScenario scenario, ulong seed)
+    {
+        RunResult result = scenario.Run(new ScenarioRequest { Seed = seed, Profile = Profiles.Lite, Choices = new SeededChoices(seed) }).Result;
+        Assert.Null(result.Violation);
+        return result;
+    }
+
+    private HostedScenario ScenarioOf(WarmPool? pool, params string[] machines) =>
+        new(PlanOf(machines)) { Runtime = fixture.Runtime, Warm = pool };
+}
