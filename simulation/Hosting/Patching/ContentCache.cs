@@ -32,14 +32,32 @@ internal sealed class ContentCache(string folder, long bytesMax = 1L << 30)
         }
     }
 
+    /// <summary>Opens the file with this key. Returns null if there is none.</summary>
+    public FileStream? Open(string key)
+    {
+        string path = Path.Join(folder, key);
+        FileStream? file = null;
+        if (File.Exists(path))
+        {
+            RuntimeCache.Try(() => File.SetLastWriteTimeUtc(path, DateTime.UtcNow));
+            RuntimeCache.Try(() => file = File.OpenRead(path));
+        }
+
+        return file;
+    }
+
     /// <summary>Keeps a copy of a file. A cache that is read-only or full keeps nothing.</summary>
-    public void Add(string key, string path)
+    public void Add(string key, string path) => Add(key, temporary => File.Copy(path, temporary));
+
+    public void Add(string key, byte[] content) => Add(key, temporary => File.WriteAllBytes(temporary, content));
+
+    private void Add(string key, Action<string> create)
     {
         string temporary = RuntimeCache.Temporary(Path.Join(folder, key));
         RuntimeCache.Try(() =>
         {
             Directory.CreateDirectory(folder);
-            File.Copy(path, temporary);
+            create(temporary);
             File.Move(temporary, Path.Join(folder, key), overwrite: true);
             RemoveOld();
         });

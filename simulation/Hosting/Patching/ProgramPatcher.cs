@@ -10,45 +10,43 @@ using ModuleDefinition = Mono.Cecil.ModuleDefinition;
 
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>Patches assemblies of hosted programs in memory.</summary>
-internal sealed class ProgramPatcher
+/// <summary>Rewrites the assemblies that hosted processes load.</summary>
+/// <param name="frameworks">The framework folders of the private runtime. The first contains the core library.</param>
+internal sealed class ProgramPatcher(params string[] frameworks)
 {
-    private readonly Dictionary<string, PatchedAssembly?> _patched = new(StringComparer.Ordinal);
-    private readonly string[] _frameworks;
-    private readonly bool _findsRaces;
+    /// <summary>Whether to insert <see cref="SwitchPoints"/> into the program and its packages.</summary>
+    public bool FindsRaces { get; init; }
 
-    /// <param name="findsRaces">Whether to insert <see cref="SwitchPoints"/> into the program and its packages.</param>
-    /// <param name="frameworks">The framework folders of the private runtime. The first contains the core library.</param>
-    public ProgramPatcher(bool findsRaces, params string[] frameworks)
+    /// <summary>Whether to apply <see cref="StaticsRewriter"/>, which also changes the assemblies of the framework.</summary>
+    public bool ResetsStatics { get; init; }
+
+    // Read on first use: most programs need no patch.
+    private HookType Hook => field ??= HookType.Of(ModuleDefinition.ReadModule(Path.Join(frameworks[0], "System.Private.CoreLib.dll")));
+
+    /// <summary>A quick test, which does not read the assembly's code.</summary>
+    public bool MayChange(string path, bool isFramework) => GetsResets(path) || (!isFramework && NeedsPatch(path));
+
+    /// <summary>Returns null if the assembly needs no change.</summary>
+    /// <param name="path">The original file.</param>
+    /// <param name="folders">The folders of the program in which its references are found; none for an assembly of the framework.</param>
+    public PatchedAssembly? Patch(string path, params string[] folders)
     {
-        _findsRaces = findsRaces;
-        _frameworks = frameworks;
-    }
-
-    /// <summary>Read on first use: most programs need no patch.</summary>
-    public HookType Hook => field ??= HookType.Of(ModuleDefinition.ReadModule(Path.Join(_frameworks[0], "System.Private.CoreLib.dll")));
-
-    /// <summary>Returns the assemblies that needed a patch, keyed by path.</summary>
-    public IReadOnlyDictionary<string, PatchedAssembly> PatchFolder(string folder)
-    {
-        var patched = new Dictionary<string, PatchedAssembly>(StringComparer.Ordinal);
-        foreach (string path in Directory.GetFiles(folder, "*.dll"))
+        // Writing a parameter's default value requires its type, which may be an enum in another assembly.
+        using IAssemblyResolver resolver = FrameworkFolder.Resolve([.. folders, .. frameworks]);
+        try
         {
-            if (!_patched.TryGetValue(path, out PatchedAssembly? assembly))
-            {
-                _patched[path] = assembly = NeedsPatch(path) ? Patch(path) : null;
-            }
-
-            if (assembly is not null)
-            {
-                patched.Add(path, assembly);
-            }
+            return Patch(path, folders is [], resolver, keepsSymbols: folders is not []);
         }
-
-        return patched;
+        catch (Exception exception) when (exception is AssemblyResolutionException or InvalidOperationException or BadImageFormatException)
+        {
+            // The symbols are damaged, or describe a constant of an assembly that is missing.
+            return Patch(path, folders is [], resolver, keepsSymbols: false);
+        }
     }
 
-    private bool GetsSwitchPoints(string path) => _findsRaces && !SwitchPoints.IsFramework(path, _frameworks);
+    private bool GetsSwitchPoints(string path) => FindsRaces && !SwitchPoints.IsFramework(path, frameworks);
+
+    private bool GetsResets(string path) => ResetsStatics && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path));
 
     private bool NeedsPatch(string path)
     {
@@ -64,34 +62,38 @@ internal sealed class ProgramPatcher
         }
     }
 
-    private PatchedAssembly Patch(string path)
+    private PatchedAssembly? Patch(string path, bool isFramework, IAssemblyResolver resolver, bool keepsSymbols)
     {
-        // Writing a parameter's default value requires its type, which may be an enum in another assembly.
-        using IAssemblyResolver resolver = FrameworkFolder.Resolve([Path.GetDirectoryName(path)!, .. _frameworks]);
-        bool getsSwitchPoints = GetsSwitchPoints(path);
-        bool hasSymbols = getsSwitchPoints && !SwitchPoints.IsPackage(path);
         var reading = new ReaderParameters
         {
             AssemblyResolver = resolver,
-            ReadSymbols = hasSymbols,
+            InMemory = true,
+            SymbolReaderProvider = keepsSymbols ? new DefaultSymbolReaderProvider(throwIfNoSymbol: false) : null,
             ThrowIfSymbolsAreNotMatching = false,
         };
         using ModuleDefinition module = ModuleDefinition.ReadModule(path, reading);
-        if (getsSwitchPoints)
+        bool isPatched = !isFramework && NeedsPatch(path);
+        if (isPatched)
         {
-            new SwitchPoints(module, Hook, SwitchPoints.IsPackage(path)).Insert();
+            if (GetsSwitchPoints(path))
+            {
+                new SwitchPoints(module, Hook, SwitchPoints.IsPackage(path)).Insert();
+            }
+
+            new NativeCallStubs(module, Hook).Insert();
         }
 
-        new NativeCallStubs(module, Hook).Insert();
+        isPatched |= GetsResets(path) && new StaticsRewriter(module, Hook).Rewrite();
+        return isPatched ? Write(module) : null;
+    }
+
+    private static PatchedAssembly Write(ModuleDefinition module)
+    {
+        FrameworkFolder.DropPrecompiledCode(module);
         using var code = new MemoryStream();
-        if (!hasSymbols)
-        {
-            module.Write(code);
-            return new PatchedAssembly(code.ToArray(), null);
-        }
-
         using var symbols = new MemoryStream();
-        module.Write(code, new WriterParameters { SymbolStream = symbols, SymbolWriterProvider = new PortablePdbWriterProvider() });
-        return new PatchedAssembly(code.ToArray(), symbols.ToArray());
+        bool hasSymbols = module.HasSymbols;
+        module.Write(code, hasSymbols ? new() { SymbolStream = symbols, SymbolWriterProvider = new PortablePdbWriterProvider() } : new());
+        return new PatchedAssembly(code.ToArray(), hasSymbols ? symbols.ToArray() : null);
     }
 }

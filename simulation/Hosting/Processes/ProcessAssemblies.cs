@@ -4,7 +4,6 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.Loader;
-using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Reuse;
 
 namespace SimGraph.Hosting.Processes;
@@ -18,24 +17,21 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     private readonly AssemblyDependencyResolver _resolver;
     private readonly string _program;
     private readonly string _link;
-    private readonly ProgramPatcher _patcher;
+    private readonly RewrittenAssemblies _rewritten;
     private readonly string[] _frameworks;
     private readonly HashSet<string> _newer;
-    private readonly ReusableAssemblies? _reusable;
 
     /// <param name="program">The path of the assembly that contains <c>Main</c>.</param>
     /// <param name="number">Unique within the operating system process.</param>
-    /// <param name="patcher">Patches the assemblies of the program.</param>
-    /// <param name="reusable">Null if the assemblies serve one process only.</param>
-    public ProcessAssemblies(string program, int number, ProgramPatcher patcher, ReusableAssemblies? reusable)
+    /// <param name="rewritten">Loads the assemblies.</param>
+    public ProcessAssemblies(string program, int number, RewrittenAssemblies rewritten)
         : base("Default")
     {
         _program = program;
-        _patcher = patcher;
+        _rewritten = rewritten;
         _resolver = new AssemblyDependencyResolver(program);
         _link = LinkOf(number);
-        _reusable = reusable;
-        Statics = reusable is null ? null : new UsedStatics();
+        Statics = rewritten.ResetsStatics ? new UsedStatics() : null;
         _frameworks = UsesWeb(program) ? Frameworks : Frameworks[..1];
         string[] own = Directory.GetFiles(Path.GetDirectoryName(program)!, "*.dll");
         _newer = [.. own.Where(IsNewerThanFramework).Select(static path => Path.GetFileName(path))];
@@ -85,21 +81,8 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 
     private Assembly LoadPatched(AssemblyLoadContext context, string path)
     {
-        string folder = Path.GetDirectoryName(path)!;
         bool isFramework = WithoutLink(path).StartsWith(SharedFrameworks, StringComparison.Ordinal);
-        PatchedAssembly? patched = isFramework ? null : _patcher.PatchFolder(folder).GetValueOrDefault(path);
-        if (_reusable is not null && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path)))
-        {
-            if (isFramework)
-            {
-                return context.LoadFromAssemblyPath(_reusable.OfFramework(path));
-            }
-
-            patched = _reusable.OfProgram(path, patched, folder, Path.GetDirectoryName(_program)!);
-        }
-
-        return patched is null ? context.LoadFromAssemblyPath(path)
-            : context.LoadFromStream(new MemoryStream(patched.Code), patched.Symbols is { } symbols ? new MemoryStream(symbols) : null);
+        return _rewritten.Load(context, path, isFramework ? [] : [Path.GetDirectoryName(path)!, Path.GetDirectoryName(_program)!]);
     }
 
     private string WithoutLink(string path) =>

@@ -10,19 +10,18 @@ namespace SimGraph.Hosting.Processes;
 /// </summary>
 internal sealed class ProgramLoader
 {
-    private readonly ProgramPatcher _patcher;
-    private readonly ReusableAssemblies? _reusable;
+    private readonly RewrittenAssemblies _rewritten;
     private readonly List<Copy> _copies = [];
 
     public ProgramLoader(bool findsRaces, bool isWarm)
     {
-        _patcher = new ProgramPatcher(findsRaces, ProcessAssemblies.Frameworks);
-        _reusable = isWarm ? new ReusableAssemblies(_patcher, ProcessAssemblies.Frameworks) : null;
+        var patcher = new ProgramPatcher(ProcessAssemblies.Frameworks) { FindsRaces = findsRaces, ResetsStatics = isWarm };
+        _rewritten = new RewrittenAssemblies(patcher, runtime: Path.GetFullPath(Path.Join(ProcessAssemblies.Frameworks[0], "../../..")));
     }
 
     public ProcessAssemblies Load(string program, Incarnation process)
     {
-        if (_reusable is not null && _copies.Find(copy => copy.Program == program && copy.IsFree) is { } free)
+        if (_rewritten.ResetsStatics && _copies.Find(copy => copy.Program == program && copy.IsFree) is { } free)
         {
             free.User = process;
             free.Assemblies.Statics!.Reset();
@@ -30,7 +29,7 @@ internal sealed class ProgramLoader
             return free.Assemblies;
         }
 
-        var assemblies = new ProcessAssemblies(program, _copies.Count, _patcher, _reusable);
+        var assemblies = new ProcessAssemblies(program, _copies.Count, _rewritten);
         _copies.Add(new Copy(program, assemblies) { User = process });
         return assemblies;
     }

@@ -21,7 +21,7 @@ public sealed class PatchingProgramTests(PatchingFixture fixture) : IDisposable
         AddNativeCall(program, program.ImportReference(level));
         program.Write(Path.Join(_folder, "Program.dll"));
 
-        PatchedAssembly patched = Assert.Single(new ProgramPatcher(findsRaces: false, fixture.Framework).PatchFolder(_folder)).Value;
+        PatchedAssembly patched = new ProgramPatcher(fixture.Framework).Patch(Path.Join(_folder, "Program.dll"), _folder)!;
 
         using ModuleDefinition read = ModuleDefinition.ReadModule(new MemoryStream(patched.Code));
         Assert.Contains(read.GetType("Calls").Methods, static method => method.Parameters[0].Constant is DefaultLevel);
