@@ -50,6 +50,8 @@ internal sealed partial class DiskImage
     /// <summary>Bytes used by files, rounded up to full pages.</summary>
     internal long BytesUsed => _pagesUsed * SparseBytes.PageBytes;
 
+    internal long BytesFree => PagesFree * SparseBytes.PageBytes;
+
     /// <summary>The sequence number of the latest name change.</summary>
     internal long NamesMark => _sequence;
 

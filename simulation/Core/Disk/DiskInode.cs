@@ -36,9 +36,6 @@ internal sealed class DiskInode(long id) : DiskNode
 
     internal IReadOnlyList<UnflushedChange> Unflushed => _unflushed;
 
-    /// <summary>The last write time, for hosted programs. Power loss does not revert it.</summary>
-    internal DateTimeOffset? WrittenAt { get; set; }
-
     /// <summary>The number of open handles.</summary>
     internal int Opens { get; set; }
 

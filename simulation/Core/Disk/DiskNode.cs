@@ -1,4 +1,18 @@
 namespace SimGraph.Simulation.Disk;
 
-/// <summary>A file or a folder.</summary>
-internal abstract class DiskNode;
+/// <summary>A file or a folder. Only hosted programs use its attributes, and power loss does not revert them.</summary>
+internal abstract class DiskNode
+{
+    internal DateTimeOffset? WrittenAt { get; set; }
+
+    internal DateTimeOffset? AccessedAt { get; set; }
+
+    /// <summary>The last change of the content or of an attribute.</summary>
+    internal DateTimeOffset? ChangedAt { get; set; }
+
+    /// <summary>The Unix permission bits.</summary>
+    internal int? Mode { get; set; }
+
+    /// <summary>Not null for a symbolic link.</summary>
+    internal string? LinkTarget { get; set; }
+}

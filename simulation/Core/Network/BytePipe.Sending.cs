@@ -72,6 +72,12 @@ internal sealed partial class BytePipe
         }
 
         long arrival = _link.ArrivalOf(0);
+        if (_sender.Socket is not null && _link.From != _link.To)
+        {
+            // Programs often reset right after a send. On a real network only a retransmission makes those bytes arrive after the reset.
+            arrival = Math.Max(arrival, _scheduler.NowTicks + (_network.Options.LatencyBase + _network.Options.LatencyJitter).Ticks);
+        }
+
         while (_flights.Count > 0 && _flights.Last.Arrival > arrival)
         {
             _bytes.DropLast(_flights.TakeLast().Length);

@@ -52,6 +52,11 @@ internal sealed partial class BytePipe : ScheduledEvent
     /// <summary>True once the end of the stream has arrived. It follows the readable bytes.</summary>
     public bool HasEnded { get; private set; }
 
+    public bool HasRoom => _isBroken || _bytes.Free > _creditWithheld;
+
+    /// <summary>True while something that was sent has not arrived.</summary>
+    public bool IsInTransit => _flights.Count > 0;
+
     /// <summary>True if retransmission has stopped: the sender ended without an orderly close, or its machine lost power.</summary>
     private bool IsSenderGone => _isSenderGone || _sender.Host.PowerLosses != _powerLosses;
 
@@ -136,6 +141,7 @@ internal sealed partial class BytePipe : ScheduledEvent
 
         _network.Faults.Count(NetworkFault.GiveUp, _sender.Host.Machine, _sender.Id);
         SenderVanished();
+        _sender.HasTimedOut = true;
         _sender.WasReset("the peer has not acknowledged anything for too long");
     }
 
@@ -159,7 +165,11 @@ internal sealed partial class BytePipe : ScheduledEvent
 
         // Wake the reader once for all data that arrived together.
         _receiver.ContinueRead();
-        if (_flights.Count > 0 && !_isHeld && !IsScheduled)
+        if (!IsInTransit)
+        {
+            _sender.Socket?.OnDelivered();
+        }
+        else if (!_isHeld && !IsScheduled)
         {
             _scheduler.Schedule(this, _flights.First.Arrival - _scheduler.NowTicks);
         }

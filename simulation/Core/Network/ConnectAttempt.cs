@@ -72,6 +72,9 @@ internal sealed class ConnectAttempt : ScheduledEvent
         Acceptance,
     }
 
+    /// <summary>See <see cref="IKernelPort"/>.</summary>
+    public object? Route { get; set; }
+
     public ValueTask<IConnection> RunAsync(CancellationToken cancellationToken)
     {
         _connecting.Begin(static (attempt, token) => ((ConnectAttempt)attempt!).Cancel(token), this, cancellationToken);
@@ -138,16 +141,16 @@ internal sealed class ConnectAttempt : ScheduledEvent
         }
 
         SimulatedListener? listener = _server.ListenerAt(_remote.Port);
-        if (listener is null || _fault == NetworkFault.ConnectRefused)
+        if (listener is null || _fault == NetworkFault.ConnectRefused || listener.Port?.Accepts(Route) == false)
         {
             _answer = Answer.Refusal;
         }
-        else if (listener.HasRoom)
+        else if (listener.Port?.HasRoom(Route) ?? listener.HasRoom)
         {
             _answer = Answer.Acceptance;
             listener.BeginHandshake();
             _clientEnd = new SimulatedConnection(_network, _client, _process, _id, _local, _asked, listener: null);
-            var serverEnd = new SimulatedConnection(_network, _server, listener.Process, _id, _remote, _local, listener);
+            var serverEnd = new SimulatedConnection(_network, _server, listener.Process, _id, _remote, _local, listener) { Route = Route };
             SimulatedConnection.Join(_network, _clientEnd, serverEnd);
         }
         else

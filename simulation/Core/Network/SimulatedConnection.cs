@@ -79,7 +79,7 @@ internal sealed partial class SimulatedConnection : IConnection
     public bool WasClosedInOrder => _state == State.Closed;
 
     /// <summary>True while a write is blocked by a full window.</summary>
-    public bool IsWriteWaiting => _writing.IsWaiting;
+    public bool IsWriteWaiting => _writing.IsWaiting || _isWindowFull;
 
     private BytePipe Incoming => _incoming!;
 
@@ -200,6 +200,7 @@ internal sealed partial class SimulatedConnection : IConnection
     /// <summary>Completes a pending read if data or the end of the stream has arrived.</summary>
     public void ContinueRead()
     {
+        Socket?.OnChanged();
         if (!_reading.IsWaiting || (Incoming.Readable == 0 && !Incoming.HasEnded))
         {
             return;
@@ -213,6 +214,8 @@ internal sealed partial class SimulatedConnection : IConnection
     /// <summary>Continues a blocked write if the window has room.</summary>
     public void ContinueWrite()
     {
+        _isWindowFull &= !Outgoing.HasRoom;
+        Socket?.OnChanged();
         if (!_writing.IsWaiting)
         {
             return;
@@ -247,6 +250,7 @@ internal sealed partial class SimulatedConnection : IConnection
         _network.World.Trace.Emit(TraceKind.Reset, Host.Machine, Id);
         Outgoing.SenderVanished();
         ForgetHandshake();
+        Socket?.OnChanged();
         FailWrite(ResetByPeer("write to"));
         if (_reading.IsWaiting)
         {
@@ -261,6 +265,10 @@ internal sealed partial class SimulatedConnection : IConnection
         if (silently)
         {
             Close(State.Vanished);
+        }
+        else if (Socket is not null)
+        {
+            CloseSocket();
         }
         else
         {

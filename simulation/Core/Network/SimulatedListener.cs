@@ -31,6 +31,9 @@ internal sealed class SimulatedListener : IListener
 
     public Incarnation Process => _process;
 
+    /// <summary>Replaces the backlog and <see cref="AcceptAsync"/>, for a hosted program.</summary>
+    public IKernelPort? Port { get; set; }
+
     /// <summary>False while the backlog is full; connects then get no response.</summary>
     public bool HasRoom => _backlog.Count + _inHandshake < _network.Options.BacklogConnections;
 
@@ -60,13 +63,17 @@ internal sealed class SimulatedListener : IListener
 
     public ValueTask DisposeAsync()
     {
+        Release();
+        return _process.Machine.World.Scheduler.CompletedAsync("closes", LocalAddress);
+    }
+
+    public void Release()
+    {
         if (!_isClosed)
         {
             _process.Ledger.Remove(_entry);
             Close();
         }
-
-        return _process.Machine.World.Scheduler.CompletedAsync("closes", LocalAddress);
     }
 
     public void BeginHandshake() => _inHandshake++;
@@ -85,6 +92,10 @@ internal sealed class SimulatedListener : IListener
         if (_isClosed)
         {
             end.Abort();
+        }
+        else if (Port is not null)
+        {
+            Port.Admit(HandOut(end));
         }
         else if (_accepting.IsWaiting)
         {

@@ -180,14 +180,15 @@ public sealed class SimulatedNetwork : MachineDevice
     }
 
     /// <summary>Returns null if the name does not resolve.</summary>
-    internal ConnectAttempt? BeginConnect(Incarnation process, NetworkAddress address, NetworkAddress asked)
+    internal ConnectAttempt? BeginConnect(Incarnation process, NetworkAddress address, NetworkAddress asked, int? localPort = null)
     {
         NetworkHost client = HostOf(process.Machine);
         NetworkHost? server = FindHost(address.Host);
         return server is null
             ? null
             : new ConnectAttempt(
-                this, process, client, server, new NetworkAddress(client.Machine.Name, client.TakePort()), address, asked, ++_connections);
+                this, process, client, server, new NetworkAddress(client.Machine.Name, localPort ?? client.TakePort()), address, asked,
+                ++_connections);
     }
 
     /// <summary>Clogs or slows a link for a random duration.</summary>

@@ -32,7 +32,7 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
 
     public EventPort Events { get; } = new();
 
-    public BoundPorts Ports { get; } = new();
+    public ListeningPorts Ports { get; } = new();
 
     /// <summary>Bound Unix sockets, by inode or abstract name.</summary>
     public Dictionary<object, UnixSocket> UnixSockets { get; } = [];

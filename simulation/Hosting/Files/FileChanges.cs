@@ -7,6 +7,7 @@ internal enum FileChanges
     None = 0,
     Accessed = 0x1,
     Modified = 0x2,
+    Attributes = 0x4,
     MovedFrom = 0x40,
     MovedTo = 0x80,
     Created = 0x100,

@@ -42,7 +42,7 @@ internal sealed class FileWatcher
     {
         if (_watches.TryGetValue(Path.GetDirectoryName(path)!, out (int Number, FileChanges Mask) watch) && (watch.Mask & what) != 0)
         {
-            Enqueue(new Change(watch.Number, what, cookie, Path.GetFileName(path)));
+            Enqueue(new Change(watch.Number, what, cookie, MachineFiles.Decode(Path.GetFileName(path))));
         }
     }
 

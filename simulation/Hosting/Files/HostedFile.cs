@@ -18,6 +18,10 @@ internal sealed class HostedFile(string path, IFile? file, DiskInode? inode)
     /// <summary>Counts the descriptor and the mapped views. Releasing the last reference closes the file.</summary>
     public int References { get; set; } = 1;
 
+    public bool IsReadable { get; init; } = true;
+
+    public bool IsWritable { get; init; }
+
     /// <summary>O_SYNC: each write is flushed.</summary>
     public bool WritesThrough { get; init; }
 

@@ -27,15 +27,14 @@ internal static unsafe partial class SystemCalls
             new("chdir", "s", static (a, ref real) => ChDir(a.Bytes(0), ref real)),
             new("getcwd", "ll", static (a, ref _) => ReturnText(Environment.CurrentDirectory, a.Bytes(0), a.Count(1))),
             new("realpath", "sl", ResolvePath),
-            new("readlink", "spl", static (a, ref real) =>
-                SimulatedPath(a.Bytes(0), ref real) is null ? 0 : Fail(ErrorNumber.InvalidArgument)),
+            new("readlink", "spl", static (a, ref real) => ReadLink(a.Bytes(0), a.Bytes(1), a.Count(2), ref real)),
             new("stat stat64", "sp", static (a, ref real) => Describe(a, isPath: true, ref real)),
-            new("lstat lstat64", "sp", static (a, ref real) => Describe(a, isPath: true, ref real)),
+            new("lstat lstat64", "sp", static (a, ref real) => Describe(a, isPath: true, ref real, followsLink: false)),
             new("fstat fstat64", "fp", static (a, ref real) => Describe(a, isPath: false, ref real)),
 
             // Before version 2.33, glibc exported only these, whose first parameter is the version of the structure.
             new("__xstat __xstat64", "isp", static (a, ref real) => Describe(a.From(1), isPath: true, ref real)),
-            new("__lxstat __lxstat64", "isp", static (a, ref real) => Describe(a.From(1), isPath: true, ref real)),
+            new("__lxstat __lxstat64", "isp", static (a, ref real) => Describe(a.From(1), isPath: true, ref real, followsLink: false)),
             new("__fxstat __fxstat64", "ifp", static (a, ref real) => Describe(a.From(1), isPath: false, ref real)),
         ];
 
@@ -81,10 +80,10 @@ internal static unsafe partial class SystemCalls
         }
 
         /// <summary>Fills the <c>struct stat</c> of x64 or of Arm64.</summary>
-        private static int Describe(NativeArguments a, bool isPath, ref bool real)
+        private static int Describe(NativeArguments a, bool isPath, ref bool real, bool followsLink = true)
         {
             FileStatus s = default;
-            int result = isPath ? Stat(a.Bytes(0), &s, ref real) : FStat(a.Int(0), &s, ref real);
+            int result = isPath ? StatPath(a.Bytes(0), followsLink, &s, ref real) : FStat(a.Int(0), &s, ref real);
             if (result != 0 || real)
             {
                 return result;

@@ -19,7 +19,7 @@ internal static class HarmlessCalls
         // The environment and the system.
         "GetDefaultSearchOrderPseudoHandle", "GetEGid", "GetEUid", "GetOSArchitecture", "GetProcessPath", "GetUnixRelease",
         "GetUnixVersion", "SysConf", "GetGroupList", "GetGroups", "GetPriority", "GetPwNamR", "GetPwUidR",
-        "GetRLimit", "ReadLink", "RealPath",
+        "GetRLimit", "RealPath",
 
         // The runtime's own threads and messages.
         "GetCpuUtilization", "Log", "LogError", "LowLevelMonitor_Acquire", "LowLevelMonitor_Create", "LowLevelMonitor_Destroy",

@@ -32,9 +32,7 @@ internal sealed class DatagramNetwork(World world)
         _bound.Add(socket);
         return true;
 
-        bool Conflicts(UdpSocket other) => other.Process == socket.Process && other.LocalPort == port && other.IsV6 == socket.IsV6
-            && (address == 0 || other.LocalAddress == 0 || other.LocalAddress == address)
-            && !(other.ReusesAddress && socket.ReusesAddress);
+        bool Conflicts(UdpSocket other) => other.Process == socket.Process && other.LocalPort == port && socket.Collides(address, other);
     }
 
     public void Release(UdpSocket socket) => _bound.Remove(socket);
@@ -111,6 +109,13 @@ internal sealed class DatagramNetwork(World world)
             {
                 CountFault("network.datagram.overflow", to);
             }
+        }
+
+        if (receivers.Length == 0 && !isBroadcast && sender.Process.Machine != to)
+        {
+            sender.Process.Refusals.Add(
+                sender.Process.Machine, "UDP",
+                _bound.Where(socket => socket.Process.IsAlive && socket.Process.Machine == to && socket.LocalPort == datagram.TargetPort));
         }
 
         if (receivers.Length == 0 && !isBroadcast && (sender.RemoteAddress, sender.RemotePort) == (datagram.Target, datagram.TargetPort))

@@ -9,13 +9,25 @@ internal static class MachineAddresses
     public const uint Loopback = 0x7F000001;
     public const uint Broadcast = 0xFFFFFFFF;
 
+    /// <summary>Stands for <c>::1</c>, the only IPv6 address of a machine.</summary>
+    public const uint LoopbackV6 = 1;
+
+    /// <summary>Stands for any other IPv6 address.</summary>
+    public const uint UnknownV6 = 2;
+
     /// <summary>See <see cref="AddSilentMachine"/>. The lowest address, so it stays first if a program sorts them.</summary>
     public const uint Silent = Network;
 
     private const uint Network = 0x0A000000;
     private const string SilentName = "dead-address";
 
-    public static bool IsLoopback(uint address) => address >> 24 == Loopback >> 24;
+    public static bool IsLoopback(uint address) => address >> 24 == Loopback >> 24 || address == LoopbackV6;
+
+    public static bool IsLocal(Machine machine, uint address) => IsLoopback(address) || address == Of(machine);
+
+    /// <summary>Machines that share a disk stand for two processes on one host, so each may bind the address of the other.</summary>
+    public static bool CanBind(Machine machine, uint address) => address == 0 || IsLoopback(address)
+        || machine.World.Machines.Any(other => other.Disk == machine.Disk && Of(other) == address);
 
     public static uint Of(Machine machine) => machine.Name == SilentName ? Silent : Network + (uint)machine.Index;
 

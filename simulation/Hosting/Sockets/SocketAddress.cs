@@ -21,7 +21,23 @@ internal static unsafe class SocketAddress
         bool isV4 = bytes[0] == FamilyV4;
         uint address = BinaryPrimitives.ReadUInt32BigEndian(new ReadOnlySpan<byte>(bytes + (isV4 ? 4 : MappedAt), 4));
         int port = BinaryPrimitives.ReadUInt16BigEndian(new ReadOnlySpan<byte>(bytes + 2, 2));
-        return (!isV4 && address == 1 ? MachineAddresses.Loopback : address, port);
+        if (isV4)
+        {
+            return (address, port);
+        }
+
+        var prefix = new ReadOnlySpan<byte>(bytes + 8, MappedAt - 8);
+        bool isMapped = prefix.TrimStart((byte)0) is [0xFF, 0xFF];
+        bool isSpecial = !prefix.ContainsAnyExcept((byte)0) && address <= MachineAddresses.LoopbackV6;
+        return (isMapped || isSpecial ? address : MachineAddresses.UnknownV6, port);
+    }
+
+    /// <summary>Reads the address of a peer, where the wildcard means this machine.</summary>
+    public static (uint Address, int Port) ReadTarget(byte* bytes)
+    {
+        (uint address, int port) = Read(bytes);
+        bool isV6 = bytes[0] != FamilyV4 && bytes[MappedAt - 1] == 0;
+        return (address != 0 ? address : isV6 ? MachineAddresses.LoopbackV6 : MachineAddresses.Loopback, port);
     }
 
     /// <summary>The path in a <c>sockaddr_un</c>, or the abstract name with its leading zero.</summary>
@@ -66,7 +82,7 @@ internal static unsafe class SocketAddress
         }
         else if (address != 0)
         {
-            target[MappedAt - 2] = target[MappedAt - 1] = 0xFF;
+            target[MappedAt - 2] = target[MappedAt - 1] = address == MachineAddresses.LoopbackV6 ? (byte)0 : (byte)0xFF;
             BinaryPrimitives.WriteUInt32BigEndian(target[MappedAt..], address);
         }
     }

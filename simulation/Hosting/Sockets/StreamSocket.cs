@@ -5,6 +5,9 @@ namespace SimGraph.Hosting.Sockets;
 /// <summary>A socket that listens for connections, or carries a stream of bytes.</summary>
 internal abstract class StreamSocket(HostedProcess process, bool isV6) : HostedSocket(process, isV6)
 {
+    // The default of net.core.somaxconn.
+    private const int BacklogMax = 4096;
+
     public abstract bool IsListening { get; }
 
     /// <summary>Whether a send fails with EPIPE.</summary>
@@ -19,4 +22,7 @@ internal abstract class StreamSocket(HostedProcess process, bool isV6) : HostedS
 
     /// <summary>Buffers as many bytes as fit, and returns their count.</summary>
     public abstract int Send(ReadOnlySpan<byte> bytes);
+
+    /// <summary>As on Linux, a backlog holds one connection more than its limit.</summary>
+    protected static int LimitOf(int backlog) => (int)Math.Min((uint)backlog, BacklogMax);
 }

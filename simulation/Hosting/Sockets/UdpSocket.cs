@@ -13,9 +13,7 @@ internal sealed class UdpSocket(HostedProcess process, bool isV6) : HostedSocket
     private int _used;
     private bool _hasEnded;
 
-    public bool AllowsBroadcast { get; set; }
-
-    public bool ReusesAddress { get; set; }
+    public bool AllowsBroadcast => Options.GetValueOrDefault(SocketOption.Broadcast) != 0;
 
     public bool WritesCompleted { get; private set; }
 
@@ -29,16 +27,11 @@ internal sealed class UdpSocket(HostedProcess process, bool isV6) : HostedSocket
 
     public void Connect(uint address, int port)
     {
-        (RemoteAddress, RemotePort, IsConnected) = (address == 0 ? MachineAddresses.Loopback : address, port, true);
+        (RemoteAddress, RemotePort, IsConnected) = (address, port, true);
         LocalAddress = SourceFor(RemoteAddress);
     }
 
-    public uint SourceFor(uint target) => LocalAddress != 0 ? LocalAddress
-        : MachineAddresses.IsLoopback(target) ? MachineAddresses.Loopback
-        : MachineAddresses.Of(Process.Machine);
-
-    public bool Accepts(Datagram datagram) => LocalPort == datagram.TargetPort
-        && (LocalAddress == 0 || LocalAddress == datagram.Target)
+    public bool Accepts(Datagram datagram) => LocalPort == datagram.TargetPort && Covers(datagram.Target)
         && (!IsConnected || (RemoteAddress == datagram.Source && RemotePort == datagram.SourcePort));
 
     /// <summary>Returns false if the buffer is full.</summary>

@@ -5,9 +5,8 @@ namespace SimGraph.Hosting.Sockets;
 /// <summary>A Unix domain stream socket. It writes directly into its peer's buffer, so network faults do not affect it.</summary>
 internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, isV6: false)
 {
-    // The defaults of Linux: net.core.wmem_default and net.core.somaxconn.
+    // The default of net.core.wmem_default.
     private const int BufferBytes = 212_992;
-    private const int BacklogMax = 4096;
 
     private readonly ReceivedBytes _received = new();
     private readonly Queue<StreamSocket> _backlog = new();
@@ -17,6 +16,9 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
 
     /// <summary>False for other socket types. The framework creates such a socket to detect support, so only using it is refused.</summary>
     public bool IsStream { get; init; } = true;
+
+    /// <summary>Whether this is an end of an anonymous pipe, which the framework also uses through a socket.</summary>
+    public bool IsPipe { get; private init; }
 
     /// <summary>A path, an abstract name (which begins with a zero), or empty.</summary>
     public string Name { get; private set; } = string.Empty;
@@ -33,9 +35,18 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
 
     public override bool CanRead => Available > 0 || _hasEnded || _backlog.Count > 0;
 
-    public override bool CanWrite => IsBroken || Peer?.Available < BufferBytes;
+    public override bool CanWrite => !IsListening && (Peer is null || IsBroken || Peer.Available < BufferBytes);
 
-    public override string ToString() => $"Unix socket {(Name.Length > 0 ? Name : Peer?.Name)}".Replace('\0', '@');
+    public override bool IsHungUp => !IsListening && (Peer is null || (_hasEnded && IsBroken));
+
+    public static (UnixSocket Reader, UnixSocket Writer) CreatePipe(HostedProcess process)
+    {
+        var reader = new UnixSocket(process) { IsPipe = true, IsConnected = true };
+        reader.Peer = new UnixSocket(process) { IsPipe = true, IsConnected = true, Peer = reader };
+        return (reader, reader.Peer);
+    }
+
+    public override string ToString() => IsPipe ? "pipe" : $"Unix socket {(Name.Length > 0 ? Name : Peer?.Name)}".Replace('\0', '@');
 
     /// <param name="name">The address to bind to.</param>
     /// <param name="key">The inode of the socket file, or the abstract name.</param>
@@ -50,7 +61,7 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
         return true;
     }
 
-    public void Listen(int backlog) => _backlogLimit = (int)Math.Min((uint)backlog, BacklogMax);
+    public void Listen(int backlog) => _backlogLimit = LimitOf(backlog);
 
     public void Connect(UnixSocket listener)
     {
@@ -104,7 +115,7 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
             Process.Descriptors.UnixSockets.Remove(_key);
         }
 
-        if (Available > 0)
+        if (Available > 0 && !IsPipe)
         {
             Peer!.Error = ErrorNumber.ConnectionReset;
         }
@@ -113,6 +124,7 @@ internal sealed class UnixSocket(HostedProcess process) : StreamSocket(process, 
         CompleteWrites();
         while (_backlog.TryDequeue(out StreamSocket? waiting))
         {
+            ((UnixSocket)waiting).Peer!.Error = ErrorNumber.ConnectionReset;
             waiting.Close();
         }
     }

@@ -1,36 +1,13 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Processes;
-using SimGraph.Simulation.Disk;
-using SimGraph.Simulation.Kernel;
+using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting;
 
 internal static unsafe partial class SystemCalls
 {
     private const int LongestName = 1024;
-
-    /// <summary>The result of <c>stat</c>.</summary>
-    public struct FileStatus
-    {
-        public int Flags;
-        public int Mode;
-        public uint Uid;
-        public uint Gid;
-        public long Size;
-        public long ATime;
-        public long ATimeNsec;
-        public long MTime;
-        public long MTimeNsec;
-        public long CTime;
-        public long CTimeNsec;
-        public long BirthTime;
-        public long BirthTimeNsec;
-        public long Dev;
-        public long RDev;
-        public long Ino;
-        public uint UserFlags;
-    }
 
     /// <summary>The result of <c>readdir</c>. The name is valid until the next call.</summary>
     public struct DirectoryEntry
@@ -40,60 +17,79 @@ internal static unsafe partial class SystemCalls
         public int InodeType;
     }
 
-    public static int FStat(nint descriptor, FileStatus* status, ref bool real) =>
-        File(descriptor, ref real) is { } file ? FillStatus(Caller!.Machine, file.Inode, status) : 0;
+    /// <summary>The disk has no hard links. The framework then copies the file.</summary>
+    public static int Link(byte* source, byte* target, ref bool real) =>
+        !TryResolve(source, followsLast: false, ref real, out string from)
+            || !TryResolve(target, followsLast: false, ref real, out string to) ? -1
+            : Fail(!Exists(from) ? ErrorNumber.NoSuchFile : Exists(to) ? ErrorNumber.FileExists : ErrorNumber.NotSupported);
 
-    public static int Stat(byte* path, FileStatus* status, ref bool real) => SimulatedPath(path, ref real) is not { } place ? 0
-        : Caller!.Faults.FailsStat(Caller.Machine, place) ? Fail(ErrorNumber.InputOutput)
-        : FillStatus(Caller.Machine, MachineFiles.Find(Caller.Machine, place), status);
-
-    public static int LStat(byte* path, FileStatus* status, ref bool real) => Stat(path, status, ref real);
-
-    public static int Access(byte* path, int mode, ref bool real)
+    /// <summary>A link is an empty file with an attribute, so its name is as durable as that of any file.</summary>
+    public static int SymLink(byte* target, byte* path, ref bool real)
     {
-        _ = SimulatedPath(path, ref real);
-        return 0;
+        if (!TryResolve(path, followsLast: false, ref real, out string place))
+        {
+            return -1;
+        }
+
+        nint link = Open(path, Created | CreatedNew | WriteOnly, AllPermissions, ref real);
+        if (link < 0)
+        {
+            return -1;
+        }
+
+        MachineFiles.Find(Caller!.Machine, place)?.LinkTarget = Marshal.PtrToStringUTF8((nint)target);
+        return Close(link, ref real);
     }
 
-    public static int ChMod(byte* path, int mode, ref bool real) =>
-        Changed(path, ref real) is not { } place || MachineFiles.Exists(Caller!.Machine, place) ? 0 : Fail(MissingPathError(path));
+    public static int ReadLink(byte* path, byte* buffer, int length, ref bool real)
+    {
+        if (!TryResolve(path, followsLast: false, ref real, out string place))
+        {
+            return -1;
+        }
 
-    /// <summary>The disk has no hard links. The framework then copies the file.</summary>
-    public static int Link(byte* source, byte* target, ref bool real) => Changed(target, ref real) is not { } place ? 0
-        : Fail(Exists(place) ? ErrorNumber.FileExists : ErrorNumber.NotSupported);
+        if (MachineFiles.Find(Caller!.Machine, place)?.LinkTarget is not { } target)
+        {
+            real = !MachineFiles.Exists(Caller.Machine, place) && !IsRedirected(path, place);
+            return real ? 0 : Fail(Exists(place) ? ErrorNumber.InvalidArgument : ErrorNumber.NoSuchFile);
+        }
+
+        byte[] bytes = System.Text.Encoding.UTF8.GetBytes(target);
+        int count = Math.Min(bytes.Length, length);
+        bytes.AsSpan(0, count).CopyTo(new Span<byte>(buffer, length));
+        return count;
+    }
 
     public static int MkDir(byte* path, int mode, ref bool real)
     {
-        if (Changed(path, ref real) is not { } place)
+        if (!TryResolve(path, followsLast: false, ref real, out string place))
         {
-            return 0;
+            return -1;
         }
 
-        // The disk also creates missing parents. Only the outermost new folder can have a watched parent.
-        string outermost = place;
-        while (Path.GetDirectoryName(outermost) is { } parent && !Exists(parent))
-        {
-            outermost = parent;
-        }
-
-        int error = Exists(place) ? ErrorNumber.FileExists : Caller!.Disk.Wait((disk, token) => disk.CreateDirectoryAsync(place, token));
+        // The disk also creates the parents that exist only in the real file system.
+        int error = Exists(place) ? ErrorNumber.FileExists
+            : !Exists(DiskPath.DirectoryOf(place)) ? ErrorNumber.NoSuchFile
+            : Caller!.Disk.Wait((disk, token) => disk.CreateDirectoryAsync(place, token));
         if (error != 0)
         {
             return Fail(error);
         }
 
-        Notify(outermost, FileChanges.Created | FileChanges.IsFolder);
+        Initialize(MachineFiles.Node(Caller!.Machine, place), mode);
+        Notify(place, FileChanges.Created | FileChanges.IsFolder);
         return 0;
     }
 
     public static int Unlink(byte* path, ref bool real)
     {
-        if (Changed(path, ref real) is not { } place)
+        if (!TryResolve(path, followsLast: false, ref real, out string place))
         {
-            return 0;
+            return -1;
         }
 
-        int error = MachineFiles.Find(Caller!.Machine, place) is null ? MissingPathError(path)
+        int error = MachineFiles.IsFolder(Caller!.Machine, place) ? ErrorNumber.IsDirectory
+            : MachineFiles.Find(Caller.Machine, place) is null ? MissingPathError(place)
             : Caller.Disk.Wait((disk, token) => disk.DeleteAsync(place, token));
         if (error != 0)
         {
@@ -106,14 +102,16 @@ internal static unsafe partial class SystemCalls
 
     public static int Rename(byte* oldPath, byte* newPath, ref bool real)
     {
-        if (Changed(oldPath, ref real) is not { } source)
+        if (!TryResolve(oldPath, followsLast: false, ref real, out string source)
+            || !TryResolve(newPath, followsLast: false, ref real, out string target))
         {
-            return 0;
+            return -1;
         }
 
-        string target = MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)newPath)!);
         bool isFolder = MachineFiles.IsFolder(Caller!.Machine, source) && !IsReal($"/{source}");
-        int error = !isFolder && MachineFiles.Find(Caller.Machine, source) is null ? MissingPathError(oldPath)
+        int error = !isFolder && MachineFiles.Find(Caller.Machine, source) is null ? MissingPathError(source)
+            : !isFolder && (target.Length == 0 || MachineFiles.IsFolder(Caller.Machine, target)) ? ErrorNumber.IsDirectory
+            : isFolder && MachineFiles.Find(Caller.Machine, target) is not null ? ErrorNumber.NotDirectory
             : target.StartsWith($"{source}/", StringComparison.Ordinal) ? ErrorNumber.InvalidArgument
             : Move(source, target, isFolder);
         if (error != 0)
@@ -131,16 +129,21 @@ internal static unsafe partial class SystemCalls
 
     public static nint OpenDir(byte* path, ref bool real)
     {
-        bool isRoot = Caller is not null && MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!).Length == 0;
-        if ((isRoot ? string.Empty : SimulatedPath(path, ref real)) is not { } place)
+        if (!TryResolve(path, followsLast: true, ref real, out string place))
         {
             return 0;
         }
 
         HostedProcess process = Caller!;
-        if (!isRoot && !MachineFiles.IsFolder(process.Machine, place))
+        real = place.Length > 0 && !MachineFiles.Exists(process.Machine, place) && !IsRedirected(path, place);
+        if (real)
         {
-            Fail(ErrorNumber.NotDirectory);
+            return 0;
+        }
+
+        if (!Exists(place) || MachineFiles.Find(process.Machine, place) is not null)
+        {
+            Fail(Exists(place) ? ErrorNumber.NotDirectory : ErrorNumber.NoSuchFile);
             return 0;
         }
 
@@ -210,7 +213,7 @@ internal static unsafe partial class SystemCalls
     private static string? SimulatedPath(byte* path, ref bool real)
     {
         if (Caller is { } process
-            && MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!) is var place
+            && MachineFiles.Resolve(process.Machine, Marshal.PtrToStringUTF8((nint)path)!, followsLast: true, out string place) == 0
             && MachineFiles.Exists(process.Machine, place))
         {
             return place;
@@ -221,39 +224,20 @@ internal static unsafe partial class SystemCalls
     }
 
     /// <summary>
-    /// Returns the simulated path for a call that modifies it, or null for the simulator's own calls. Programs never modify real files.
+    /// Finds the place of a path on the simulated disk. Returns false for the simulator's own calls, or after setting the errno.
     /// </summary>
-    private static string? Changed(byte* path, ref bool real)
+    private static bool TryResolve(byte* path, bool followsLast, ref bool real, out string place)
     {
+        place = string.Empty;
         real = Caller is null;
-        return real ? null : MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!);
+        int error = real ? 0 : MachineFiles.Resolve(Caller!.Machine, Marshal.PtrToStringUTF8((nint)path)!, followsLast, out place);
+        return !real && (error == 0 || Fail(error) == 0);
     }
 
-    private static int MissingPathError(byte* path) =>
-        IsReal(Marshal.PtrToStringUTF8((nint)path)!) ? ErrorNumber.ReadOnlyFileSystem : ErrorNumber.NoSuchFile;
+    /// <summary>Whether the real system would take the path to another place, because of a simulated link or working folder.</summary>
+    private static bool IsRedirected(byte* path, string place) =>
+        *path != '/' || MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!) != place;
 
-    private static int FillStatus(Machine machine, DiskInode? file, FileStatus* status)
-    {
-        const int HasBirthTime = 1;
-        const int FolderMode = 0x41FF;
-        const int FileMode = 0x81B6;
-
-        // The disk model records only the write time. The other times are the start of the run.
-        DateTimeOffset written = file?.WrittenAt ?? machine.World.Options.Start;
-        long time = machine.World.Options.Start.ToUnixTimeSeconds();
-        *status = new FileStatus
-        {
-            Flags = HasBirthTime,
-            Mode = file is null ? FolderMode : FileMode,
-            Size = file?.Visible.Length ?? 0,
-            ATime = time,
-            MTime = written.ToUnixTimeSeconds(),
-            MTimeNsec = written.UtcTicks % TimeSpan.TicksPerSecond * NanosecondsPerTick,
-            CTime = time,
-            BirthTime = time,
-            Dev = machine.Index,
-            Ino = file?.Id ?? 0,
-        };
-        return 0;
-    }
+    /// <summary>Programs never modify real files.</summary>
+    private static int MissingPathError(string place) => IsReal($"/{place}") ? ErrorNumber.ReadOnlyFileSystem : ErrorNumber.NoSuchFile;
 }

@@ -2,14 +2,23 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Services;
+using SimGraph.Hosting.Sockets;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting;
 
 internal static unsafe partial class SystemCalls
 {
+    private const int CopyBlockBytes = 64 * 1024;
+
     public static int Read(nint descriptor, byte* buffer, int count, ref bool real)
     {
+        if (Caller?.Descriptors.Socket(descriptor) is StreamSocket socket)
+        {
+            return ReceiveBytes(socket, new Span<byte>(buffer, count), flags: 0, out int received) is var error and not 0 ? Fail(error)
+                : received;
+        }
+
         if (Caller?.Descriptors.Watcher(descriptor) is { } watcher)
         {
             return ReadChanges(watcher, new Span<byte>(buffer, count));
@@ -29,6 +38,12 @@ internal static unsafe partial class SystemCalls
 
     public static int Write(nint descriptor, byte* buffer, int count, ref bool real)
     {
+        if (Caller?.Descriptors.Socket(descriptor) is StreamSocket socket)
+        {
+            return SendBytes(socket, new ReadOnlySpan<byte>(buffer, count), flags: 0, out int sent) is var error and not 0 ? Fail(error)
+                : sent;
+        }
+
         if (Caller?.Descriptors.Console(descriptor) is { } console)
         {
             Caller.WaitDuring(SystemCallFault.OutputStall);
@@ -61,16 +76,14 @@ internal static unsafe partial class SystemCalls
     /// <summary>The source may be a real file.</summary>
     public static int CopyFile(nint source, nint target, long length, ref bool real)
     {
-        const int BlockBytes = 64 * 1024;
         if (File(target, ref real) is not { } to)
         {
             return 0;
         }
 
-        HostedFile? from = Caller!.Descriptors.File(source);
-        fixed (byte* block = new byte[BlockBytes])
+        fixed (byte* block = new byte[CopyBlockBytes])
         {
-            for (int read; (read = ReadBlock(block)) != 0; to.Position += read)
+            for (int read; (read = ReadAnyFile(source, block, CopyBlockBytes, to.Position)) != 0; to.Position += read)
             {
                 if (read < 0 || WriteAt(to, block, read, to.Position) < 0)
                 {
@@ -79,10 +92,12 @@ internal static unsafe partial class SystemCalls
             }
         }
 
-        to.Inode!.WrittenAt = from?.Inode?.WrittenAt;
-        return 0;
+        if (Caller!.Descriptors.File(source)?.Inode is { } from && to.Inode is { } copy)
+        {
+            (copy.WrittenAt, copy.AccessedAt, copy.Mode) = (from.WrittenAt, from.AccessedAt, from.Mode);
+        }
 
-        int ReadBlock(byte* block) => from is null ? RealRead(source, block, BlockBytes) : ReadAt(from, block, BlockBytes, to.Position);
+        return 0;
     }
 
     public static int PRead(nint descriptor, byte* buffer, int count, long offset, ref bool real) =>
@@ -135,11 +150,15 @@ internal static unsafe partial class SystemCalls
         return sum;
     }
 
+    private static int ReadAnyFile(nint descriptor, byte* buffer, int count, long offset) =>
+        Caller!.Descriptors.File(descriptor) is { } file ? ReadAt(file, buffer, count, offset)
+            : RealRead(descriptor, buffer, count, offset);
+
     private static int ReadAt(HostedFile open, byte* buffer, int count, long offset)
     {
-        if (open.File is not { } file)
+        if (open is not { File: { } file, IsReadable: true })
         {
-            return Fail(ErrorNumber.IsDirectory);
+            return Fail(open.IsReadable ? ErrorNumber.IsDirectory : ErrorNumber.BadDescriptor);
         }
 
         if (LibcFiles.CheckTransfer(open, writes: false, buffer, count, offset) is var invalid and not 0)
@@ -160,7 +179,7 @@ internal static unsafe partial class SystemCalls
 
     private static int WriteAt(HostedFile open, byte* buffer, int count, long offset)
     {
-        if (open.File is not { } file)
+        if (open is not { File: { } file, IsWritable: true })
         {
             return Fail(ErrorNumber.BadDescriptor);
         }
@@ -183,6 +202,6 @@ internal static unsafe partial class SystemCalls
         return open.WritesThrough && Flush(open) != 0 ? -1 : count;
     }
 
-    [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_Read")]
-    private static partial int RealRead(nint descriptor, byte* buffer, int count);
+    [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_PRead")]
+    private static partial int RealRead(nint descriptor, byte* buffer, int count, long offset);
 }

@@ -2,51 +2,59 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Processes;
 using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting;
 
 internal static unsafe partial class SystemCalls
 {
     private const int WriteOnly = 1;
+    private const int ReadWrite = 2;
     private const int Created = 0x20;
     private const int CreatedNew = 0x40;
     private const int Truncated = 0x80;
     private const int Synchronous = 0x100;
+    private const int NoFollow = 0x200;
     private const int AccessMode = 3;
 
     public static nint Open(byte* path, int flags, int mode, ref bool real)
     {
-        if (Caller is not { } process)
+        if (!TryResolve(path, followsLast: (flags & (CreatedNew | NoFollow)) == 0, ref real, out string place))
         {
-            real = true;
-            return 0;
+            return -1;
         }
 
-        string requested = Marshal.PtrToStringUTF8((nint)path)!;
-        bool isHere = MachineFiles.Exists(process.Machine, MachineFiles.PathOf(requested));
-        if (!isHere && IsReal(requested))
+        if (MachineFiles.Exists(Caller!.Machine, place) || !IsReal($"/{place}"))
         {
-            bool isDevice =
-                requested.StartsWith("/dev/", StringComparison.Ordinal) && !requested.StartsWith("/dev/shm", StringComparison.Ordinal);
-            if (isDevice && requested is not ("/dev/null" or "/dev/zero"))
-            {
-                Refuse($"open:{requested}");
-            }
-
-            real = (flags & AccessMode) == 0 || isDevice;
-            return real ? 0 : Fail(ErrorNumber.ReadOnlyFileSystem);
+            return OpenSimulated(Caller, place, flags, mode);
         }
 
-        return OpenSimulated(process, requested, flags);
+        bool isDevice = place.StartsWith("dev/", StringComparison.Ordinal) && !place.StartsWith("dev/shm", StringComparison.Ordinal);
+        if (isDevice && place is not ("dev/null" or "dev/zero"))
+        {
+            Refuse($"open:/{place}");
+        }
+
+        if ((flags & CreatedNew) != 0 || ((flags & (AccessMode | Truncated)) != 0 && !isDevice))
+        {
+            return Fail((flags & CreatedNew) != 0 ? ErrorNumber.FileExists : ErrorNumber.ReadOnlyFileSystem);
+        }
+
+        real = !IsRedirected(path, place);
+        return real ? 0 : RealOpen($"/{place}", flags, mode) is var opened and >= 0 ? opened : Fail(Marshal.GetLastPInvokeError());
     }
 
-    private static nint OpenSimulated(HostedProcess process, string requested, int flags)
+    private static nint OpenSimulated(HostedProcess process, string place, int flags, int mode)
     {
-        string place = MachineFiles.PathOf(requested);
         bool isHere = MachineFiles.Exists(process.Machine, place);
         if (!isHere && (flags & Created) == 0)
         {
             return Fail(ErrorNumber.NoSuchFile);
+        }
+
+        if (isHere && ((flags & CreatedNew) != 0 || MachineFiles.Find(process.Machine, place)?.LinkTarget is not null))
+        {
+            return Fail((flags & CreatedNew) != 0 ? ErrorNumber.FileExists : ErrorNumber.TooManyLinks);
         }
 
         if (MachineFiles.IsFolder(process.Machine, place))
@@ -64,14 +72,24 @@ internal static unsafe partial class SystemCalls
             return Fail(error);
         }
 
-        if (!isHere || (flags & Truncated) != 0)
+        DiskInode? inode = MachineFiles.Find(process.Machine, place);
+        if (!isHere)
         {
-            Touch(MachineFiles.Find(process.Machine, place));
-            Notify(place, isHere ? FileChanges.Modified : FileChanges.Created);
+            Initialize(inode, mode);
+            Notify(place, FileChanges.Created);
+        }
+        else if ((flags & Truncated) != 0)
+        {
+            Touch(inode);
+            Notify(place, FileChanges.Modified);
         }
 
-        return process.Descriptors.Add(
-            new HostedFile(place, file, MachineFiles.Find(process.Machine, place)) { WritesThrough = (flags & Synchronous) != 0 });
+        return process.Descriptors.Add(new HostedFile(place, file, inode)
+        {
+            IsReadable = (flags & AccessMode) != WriteOnly,
+            IsWritable = (flags & AccessMode) != 0,
+            WritesThrough = (flags & Synchronous) != 0,
+        });
     }
 
     public static int Close(nint descriptor, ref bool real)
@@ -85,7 +103,7 @@ internal static unsafe partial class SystemCalls
         switch (closed)
         {
             case Sockets.HostedSocket socket:
-                socket.Close();
+                CloseSocket(socket);
                 break;
             case FileWatcher watcher:
                 process.Descriptors.Watchers.Remove(watcher);
@@ -138,7 +156,8 @@ internal static unsafe partial class SystemCalls
             return real ? 0 : Fail(ErrorNumber.BadDescriptor);
         }
 
-        int error = Caller!.Disk.Wait((_, token) => file.SetLengthAsync(length, token));
+        int error = length < 0 || !open.IsWritable ? ErrorNumber.InvalidArgument
+            : Caller!.Disk.Wait((_, token) => file.SetLengthAsync(length, token));
         if (error != 0)
         {
             return Fail(error);
@@ -153,6 +172,11 @@ internal static unsafe partial class SystemCalls
     {
         const int FromStart = 0;
         const int FromHere = 1;
+        if (Caller?.Descriptors.Socket(descriptor) is not null)
+        {
+            return Fail(ErrorNumber.NotSeekable);
+        }
+
         if (File(descriptor, ref real) is not { File: { } file } open)
         {
             return real ? 0 : Fail(ErrorNumber.BadDescriptor);
@@ -175,13 +199,10 @@ internal static unsafe partial class SystemCalls
 
     public static int PosixFAdvise(nint descriptor, long offset, long length, int advice, ref bool real) => Accepted(descriptor, ref real);
 
-    public static int FAllocate(nint descriptor, long offset, long length, ref bool real) => Accepted(descriptor, ref real);
-
-    public static int FChMod(nint descriptor, int mode, ref bool real)
-    {
-        real = Caller is null;
-        return real || Caller!.Descriptors.File(descriptor) is not null ? 0 : Fail(ErrorNumber.ReadOnlyFileSystem);
-    }
+    /// <summary>Checks that the space is free, but does not reserve it.</summary>
+    public static int FAllocate(nint descriptor, long offset, long length, ref bool real) =>
+        File(descriptor, ref real) is { File: { } file } && offset + length - file.Length > Caller!.Machine.Disk.Image.BytesFree
+            ? Fail(ErrorNumber.NoSpace) : 0;
 
     public static uint GetFileSystemType(nint descriptor, ref bool real)
     {
@@ -213,6 +234,9 @@ internal static unsafe partial class SystemCalls
 
     [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_FSync")]
     private static partial int RealFSync(nint descriptor);
+
+    [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_Open", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
+    private static partial nint RealOpen(string path, int flags, int mode);
 
     [LibraryImport("libc", EntryPoint = "access")]
     private static partial int RealAccess(byte* path, int mode);

@@ -7,9 +7,9 @@ internal static unsafe partial class SystemCalls
 {
     public static int RmDir(byte* path, ref bool real)
     {
-        if (Changed(path, ref real) is not { } place)
+        if (!TryResolve(path, followsLast: false, ref real, out string place))
         {
-            return 0;
+            return -1;
         }
 
         int error = MachineFiles.Find(Caller!.Machine, place) is not null ? ErrorNumber.NotDirectory
@@ -27,9 +27,9 @@ internal static unsafe partial class SystemCalls
     // The framework makes each path absolute before using it, so the real working folder need not change.
     public static int ChDir(byte* path, ref bool real)
     {
-        if (Changed(path, ref real) is not { } place)
+        if (!TryResolve(path, followsLast: true, ref real, out string place))
         {
-            return 0;
+            return -1;
         }
 
         if (!Directory.Exists($"/{place}"))
@@ -37,7 +37,7 @@ internal static unsafe partial class SystemCalls
             return Fail(Exists(place) ? ErrorNumber.NotDirectory : ErrorNumber.NoSuchFile);
         }
 
-        Caller!.Descriptors.WorkingFolder = $"/{place}";
+        Caller!.Descriptors.WorkingFolder = MachineFiles.Decode($"/{place}");
         return 0;
     }
 

@@ -35,7 +35,11 @@ internal static unsafe partial class SystemCalls
     public static int GetDomainName(byte* name, int length, ref bool real)
     {
         real = Caller is null;
-        PutText(string.Empty, name, length);
+        if (!real)
+        {
+            PutText(string.Empty, name, length);
+        }
+
         return 0;
     }
 

@@ -9,6 +9,7 @@ internal static unsafe partial class SystemCalls
     private const short PollIn = 1;
     private const short PollOut = 4;
     private const short PollError = 8;
+    private const short PollHangUp = 16;
 
     /// <summary>An entry of <c>poll</c>.</summary>
     public struct PollEvent
@@ -95,7 +96,8 @@ internal static unsafe partial class SystemCalls
             if (process.Descriptors.Socket(events[i].FileDescriptor) is { } socket)
             {
                 int ready = (socket.CanRead ? PollIn : 0) | (socket.CanWrite ? PollOut : 0);
-                events[i].TriggeredEvents = (short)((events[i].Events & ready) | (socket.Error != 0 ? PollError : 0));
+                int always = (socket.Error != 0 ? PollError : 0) | (socket.IsHungUp ? PollHangUp : 0);
+                events[i].TriggeredEvents = (short)((events[i].Events & ready) | always);
                 triggered += events[i].TriggeredEvents != 0 ? 1u : 0;
             }
             else if (process.Descriptors.Watcher(events[i].FileDescriptor) is { } watcher)

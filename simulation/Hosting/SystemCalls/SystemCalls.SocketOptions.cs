@@ -2,16 +2,11 @@ using SimGraph.Hosting.Sockets;
 
 namespace SimGraph.Hosting;
 
-/// <summary>Socket options are accepted, but most have no effect, because the simulated network does not model them.</summary>
+/// <summary>
+/// Every socket option can be set and read back. Timeouts, linger, address reuse, broadcast and dual mode also have their effect.
+/// </summary>
 internal static unsafe partial class SystemCalls
 {
-    private const int SocketLevel = 0xFFFF;
-    private const int ReuseAddress = 4;
-    private const int Broadcast = 0x20;
-    private const int SendBuffer = 0x1001;
-    private const int ReceiveBuffer = 0x1002;
-    private const int DefaultBufferBytes = 64 * 1024;
-
     public static int GetSocketErrorOption(nint socket, int* error, ref bool real)
     {
         if (Find(socket, ref real) is not { } found)
@@ -48,24 +43,24 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    public static int SetSockOpt(nint socket, int level, int name, byte* value, int length, ref bool real)
-    {
-        HostedSocket? found = length == sizeof(int) ? Find(socket, ref real) : null;
-        found?.Options[(level, name)] = *(int*)value;
-        if (found is UdpSocket udp && level == SocketLevel)
-        {
-            udp.ReusesAddress = name == ReuseAddress ? *(int*)value != 0 : udp.ReusesAddress;
-            udp.AllowsBroadcast = name == Broadcast ? *(int*)value != 0 : udp.AllowsBroadcast;
-        }
+    public static int SetSockOpt(nint socket, int level, int name, byte* value, int length, ref bool real) =>
+        SetOption(socket, new SocketOption(level, name), value, length, ref real);
 
+    public static int SetRawSockOpt(nint socket, int level, int name, byte* value, int length, ref bool real) =>
+        SetOption(socket, SocketOption.OfLinux(level, name), value, length, ref real);
+
+    /// <summary>The option has two integers: whether it is on, and the seconds.</summary>
+    public static int SetLingerOption(nint socket, void* option, ref bool real)
+    {
+        Find(socket, ref real)?.Linger = ((int*)option)[0] != 0 ? ((int*)option)[1] : null;
         return Accept(socket, ref real);
     }
 
-    public static int SetRawSockOpt(nint socket, int level, int name, byte* value, int length, ref bool real) => Accept(socket, ref real);
-
-    public static int SetLingerOption(nint socket, void* option, ref bool real) => Accept(socket, ref real);
-
-    public static int SetSendTimeout(nint socket, int milliseconds, ref bool real) => Accept(socket, ref real);
+    public static int SetSendTimeout(nint socket, int milliseconds, ref bool real)
+    {
+        Find(socket, ref real)?.SendTimeout = milliseconds > 0 ? milliseconds : Timeout.Infinite;
+        return Accept(socket, ref real);
+    }
 
     public static int SetReceiveTimeout(nint socket, int milliseconds, ref bool real)
     {
@@ -73,26 +68,15 @@ internal static unsafe partial class SystemCalls
         return Accept(socket, ref real);
     }
 
-    public static int Disconnect(nint socket, ref bool real) => Accept(socket, ref real);
-
-    public static int GetSockOpt(nint socket, int level, int name, byte* value, int* length, ref bool real)
-    {
-        if (Find(socket, ref real) is { } found && *length == sizeof(int))
-        {
-            // Programs size their own buffers from these options.
-            int unset = (level, name) is (SocketLevel, SendBuffer or ReceiveBuffer) ? DefaultBufferBytes : 0;
-            *(int*)value = found.Options.GetValueOrDefault((level, name), unset);
-            return 0;
-        }
-
-        return Zero(socket, value, *length, ref real);
-    }
+    public static int GetSockOpt(nint socket, int level, int name, byte* value, int* length, ref bool real) =>
+        GetOption(socket, new SocketOption(level, name), value, length, ref real);
 
     public static int GetRawSockOpt(nint socket, int level, int name, byte* value, int* length, ref bool real)
     {
         // Of TCP_INFO, only tcpi_bytes_received is simulated.
         const int TcpLevel = 6, TcpInfo = 11, BytesReceivedOffset = 128;
-        int error = Zero(socket, value, *length, ref real);
+        int error = (level, name) == (TcpLevel, TcpInfo) ? Zero(socket, value, *length, ref real)
+            : GetOption(socket, SocketOption.OfLinux(level, name), value, length, ref real);
         if ((level, name) == (TcpLevel, TcpInfo) && *length >= BytesReceivedOffset + sizeof(long)
             && Caller?.Descriptors.Socket(socket) is TcpSocket tcp)
         {
@@ -102,7 +86,16 @@ internal static unsafe partial class SystemCalls
         return error;
     }
 
-    public static int GetLingerOption(nint socket, long* option, ref bool real) => Zero(socket, (byte*)option, sizeof(long), ref real);
+    public static int GetLingerOption(nint socket, long* option, ref bool real)
+    {
+        int error = Zero(socket, (byte*)option, sizeof(long), ref real);
+        if (Find(socket, ref real)?.Linger is { } seconds)
+        {
+            (((int*)option)[0], ((int*)option)[1]) = (1, seconds);
+        }
+
+        return error;
+    }
 
     public static int FcntlSetIsNonBlocking(nint descriptor, int isNonBlocking, ref bool real)
     {
@@ -125,6 +118,38 @@ internal static unsafe partial class SystemCalls
         }
 
         *isNonBlocking = found.IsNonBlocking ? 1 : 0;
+        return 0;
+    }
+
+    private static int SetOption(nint socket, SocketOption option, byte* value, int length, ref bool real)
+    {
+        if (Find(socket, ref real) is { } found && length == sizeof(int))
+        {
+            int number = *(int*)value;
+            if (option == SocketOption.ExclusiveAddressUse)
+            {
+                (option, number) = (SocketOption.ReuseAddress, number == 0 ? 1 : 0);
+            }
+
+            // Linux doubles a buffer size, to leave room for its bookkeeping.
+            found.Options[option] = option.IsBuffer ? (int)Math.Min(2L * number, int.MaxValue) : number;
+        }
+
+        return Accept(socket, ref real);
+    }
+
+    private static int GetOption(nint socket, SocketOption option, byte* value, int* length, ref bool real)
+    {
+        if (Find(socket, ref real) is not { } found || *length < sizeof(int))
+        {
+            return Zero(socket, value, *length, ref real);
+        }
+
+        *length = sizeof(int);
+        *(int*)value = option == SocketOption.Type ? (found is UdpSocket ? Dgram : Stream)
+            : option == SocketOption.IsListening ? (found is StreamSocket { IsListening: true } ? 1 : 0)
+            : option == SocketOption.ExclusiveAddressUse ? (found.ReusesAddress ? 0 : 1)
+            : found.Options.GetValueOrDefault(option, option.Default);
         return 0;
     }
 

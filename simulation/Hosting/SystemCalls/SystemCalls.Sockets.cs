@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Sockets;
-using SimGraph.Runtime.Network;
 
 namespace SimGraph.Hosting;
 
@@ -50,48 +49,43 @@ internal static unsafe partial class SystemCalls
 
     private static int BindTcp(TcpSocket found, byte* address)
     {
-        (found.LocalAddress, found.LocalPort) = SocketAddress.Read(address);
-        if (found.LocalPort == 0)
+        (uint host, int port) = SocketAddress.Read(address);
+        int error = !MachineAddresses.CanBind(Caller!.Machine, host) ? ErrorNumber.AddressNotAvailable
+            : found.LocalPort != 0 ? ErrorNumber.InvalidArgument
+            : Caller.Descriptors.Ports.IsInUse(found, host, port) ? ErrorNumber.AddressInUse
+            : 0;
+        if (error != 0)
         {
-            found.LocalPort = TakePort();
+            return Pal(error);
         }
 
-        return Caller!.Descriptors.Ports.TryBind(found) ? 0 : Pal(ErrorNumber.AddressInUse);
+        (found.LocalAddress, found.LocalPort) = (host, port == 0 ? TakePort() : port);
+        return 0;
     }
 
     public static int Listen(nint socket, int backlog, ref bool real) => Find(socket, ref real) switch
     {
-        TcpSocket tcp => ListenTcp(tcp),
+        TcpSocket tcp => ListenTcp(tcp, backlog),
         UdpSocket => Pal(ErrorNumber.NotSupported),
         UnixSocket unix => ListenUnix(unix, backlog),
         _ => Missing(real),
     };
 
-    private static int ListenTcp(TcpSocket found)
+    private static int ListenTcp(TcpSocket found, int backlog)
     {
-        if (found.IsListening)
+        if (found.IsConnected || found.IsConnecting)
         {
-            return 0;
+            return Pal(ErrorNumber.InvalidArgument);
         }
 
-        HostedProcess process = Caller!;
         found.LocalPort = found.LocalPort == 0 ? TakePort() : found.LocalPort;
-        try
-        {
-            if (process.Descriptors.Ports.HasListener(found))
-            {
-                found.ListenWithoutAccepting();
-                return 0;
-            }
-
-            var address = new NetworkAddress(process.Machine.Name, found.LocalPort);
-            found.Listen(process.Machine.World.Network.Listen(process.Machine.Process!, address));
-            return 0;
-        }
-        catch (NetworkException)
+        if (!found.IsListening && Caller!.Descriptors.Ports.IsInUse(found, found.LocalAddress, found.LocalPort))
         {
             return Pal(ErrorNumber.AddressInUse);
         }
+
+        found.Listen(backlog);
+        return 0;
     }
 
     public static int Accept(nint socket, byte* address, int* length, nint* accepted, ref bool real)
@@ -102,27 +96,22 @@ internal static unsafe partial class SystemCalls
             return Missing(real);
         }
 
-        if (!found.IsListening)
+        StreamSocket? next = null;
+        while (found.IsListening && !found.TryAccept(out next))
+        {
+            if (!WaitUntil(found, () => found.CanRead || !found.IsListening, found.ReceiveTimeout, "a connection"))
+            {
+                return Pal(ErrorNumber.TryAgain);
+            }
+        }
+
+        if (next is null)
         {
             return Pal(ErrorNumber.InvalidArgument);
         }
 
-        if (!found.TryAccept(out StreamSocket? next))
-        {
-            if (found.IsNonBlocking)
-            {
-                return Pal(ErrorNumber.TryAgain);
-            }
-
-            WaitFor(() => found.TryAccept(out next) || found.IsClosed || !found.IsListening, "a connection");
-            if (next is null)
-            {
-                return Pal(ErrorNumber.InvalidArgument);
-            }
-        }
-
-        *accepted = Caller!.Descriptors.Add(next!);
-        SocketAddress.Write(next!, ofPeer: true, address, length);
+        *accepted = Caller!.Descriptors.Add(next);
+        SocketAddress.Write(next, ofPeer: true, address, length);
         return 0;
     }
 
@@ -134,23 +123,29 @@ internal static unsafe partial class SystemCalls
         _ => Missing(real),
     };
 
+    /// <summary>A connect with data for TCP Fast Open. The framework sends the data afterwards.</summary>
+    public static int Connectx(nint socket, byte* address, int length, byte* data, int dataLength, int isFastOpen, int* sent, ref bool real)
+    {
+        *sent = 0;
+        return Connect(socket, address, length, ref real);
+    }
+
     private static int ConnectTcp(TcpSocket found, byte* address)
     {
-        (uint host, int port) = SocketAddress.Read(address);
-        if (MachineAddresses.Find(Caller!.Machine, host, port) is not { } target)
+        (uint host, int port) = SocketAddress.ReadTarget(address);
+        int error = found.IsConnected || found.IsListening ? ErrorNumber.AlreadyConnected
+            : found.IsConnecting ? ErrorNumber.AlreadyInProgress
+            : !found.CanReach(host) ? ErrorNumber.InvalidArgument
+            : 0;
+        if (error != 0 || MachineAddresses.Find(Caller!.Machine, host, port) is not { } target)
         {
-            return Pal(ErrorNumber.HostUnreachable);
+            return Pal(error != 0 ? error : ErrorNumber.HostUnreachable);
         }
 
-        found.LocalAddress = MachineAddresses.IsLoopback(host) ? host : MachineAddresses.Of(Caller.Machine);
-        found.Connect(host, port, target);
-        if (found.IsNonBlocking)
-        {
-            return Pal(ErrorNumber.InProgress);
-        }
-
-        WaitFor(() => !found.IsConnecting, "a peer to answer");
-        return TakeError(found);
+        found.LocalPort = found.LocalPort == 0 ? TakePort() : found.LocalPort;
+        found.Connect(host, target);
+        return WaitUntil(found, () => !found.IsConnecting, found.SendTimeout, "a peer to answer") ? TakeError(found)
+            : Pal(ErrorNumber.InProgress);
     }
 
     public static int Shutdown(nint socket, int how, ref bool real)
@@ -162,10 +157,16 @@ internal static unsafe partial class SystemCalls
             return Missing(real);
         }
 
-        // Dispose uses shutdown to wake blocked calls, even on sockets without a peer.
-        if (found is TcpSocket { IsConnected: false })
+        if (found is TcpSocket { IsConnected: false } tcp)
         {
-            return Pal(ErrorNumber.NotConnected);
+            // Dispose uses shutdown to wake a blocked accept or connect.
+            bool isOpening = tcp.IsListening || tcp.IsConnecting;
+            if (isOpening && (how != Send || tcp.IsConnecting))
+            {
+                tcp.Disconnect();
+            }
+
+            return isOpening ? 0 : Pal(ErrorNumber.NotConnected);
         }
 
         if (how != Receive)
@@ -179,6 +180,12 @@ internal static unsafe partial class SystemCalls
         }
 
         return 0;
+    }
+
+    public static int Disconnect(nint socket, ref bool real)
+    {
+        Find(socket, ref real)?.Disconnect();
+        return Accept(socket, ref real);
     }
 
     public static int GetSockName(nint socket, byte* address, int* length, ref bool real)
@@ -221,6 +228,19 @@ internal static unsafe partial class SystemCalls
     private static int Missing(bool real) => real ? 0 : Pal(ErrorNumber.BadDescriptor);
 
     private static int TakeError(HostedSocket socket) => socket.TakeError() is var error and not 0 ? Pal(error) : 0;
+
+    private static void CloseSocket(HostedSocket socket)
+    {
+        socket.Close();
+        if (socket is TcpSocket { IsLingering: true, Linger: { } seconds } tcp)
+        {
+            s_threads!.Wait(() => !tcp.IsLingering, seconds * 1000, "a peer to receive the last bytes");
+        }
+    }
+
+    /// <summary>Blocks as a call on the socket does. Returns false if the socket must not block, or after the timeout.</summary>
+    private static bool WaitUntil(HostedSocket socket, Func<bool> until, int timeout, string what) =>
+        !socket.IsNonBlocking && s_threads!.Wait(until, timeout, what);
 
     private static void WaitFor(Func<bool> until, string what) => s_threads!.Wait(until, Timeout.Infinite, what);
 }

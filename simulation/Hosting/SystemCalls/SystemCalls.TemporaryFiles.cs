@@ -5,10 +5,12 @@ namespace SimGraph.Hosting;
 internal static unsafe partial class SystemCalls
 {
     public static nint MksTemps(byte* template, int suffixLength, ref bool real) =>
-        TryChooseName(template, suffixLength, ref real) ? Open(template, WriteOnly | Created | CreatedNew, mode: 0, ref real) : 0;
+        TryChooseName(template, suffixLength, ref real)
+            ? Open(template, ReadWrite | Created | CreatedNew, OwnerPermissions & ~ExecutePermissions, ref real)
+            : 0;
 
     public static byte* MkdTemp(byte* template, ref bool real) =>
-        TryChooseName(template, suffixLength: 0, ref real) && MkDir(template, mode: 0, ref real) == 0 ? template : null;
+        TryChooseName(template, suffixLength: 0, ref real) && MkDir(template, OwnerPermissions, ref real) == 0 ? template : null;
 
     /// <summary>Replaces the XXXXXX before the suffix to form an unused path. Returns false for the simulator's own calls.</summary>
     private static bool TryChooseName(byte* template, int suffixLength, ref bool real)
@@ -26,7 +28,7 @@ internal static unsafe partial class SystemCalls
         {
             Caller!.Randomness.GetItems("abcdefghijklmnopqrstuvwxyz0123456789"u8, letters);
         }
-        while (Exists(Changed(template, ref real)!));
+        while (TryResolve(template, followsLast: false, ref real, out string place) && Exists(place));
 
         return true;
     }

@@ -60,7 +60,7 @@ internal static unsafe partial class SystemCalls
         for (int i = 0; i < message->IOVectorCount; i++)
         {
             IOVector part = message->IOVectors[i];
-            int error = Send(found, new ReadOnlySpan<byte>(part.Base, (int)part.Count), out int count);
+            int error = Send(found, new ReadOnlySpan<byte>(part.Base, (int)part.Count), flags, out int count);
             *sent += count;
             if (error != 0)
             {
@@ -87,69 +87,85 @@ internal static unsafe partial class SystemCalls
 
         message->Flags = 0;
         message->SocketAddressLength = 0;
-        for (int i = 0; i < message->IOVectorCount && (i == 0 || found.Available > 0); i++)
-        {
-            IOVector part = message->IOVectors[i];
-            int error = Receive(found, new Span<byte>(part.Base, (int)part.Count), flags, out int count);
-            *received += count;
-            if (error != 0)
-            {
-                return error;
-            }
-        }
-
-        return 0;
+        var parts = new ReadOnlySpan<IOVector>(message->IOVectors, message->IOVectorCount);
+        Span<byte> target = parts is [var only] ? new Span<byte>(only.Base, (int)only.Count)
+            : new byte[Math.Min(LengthOf(parts), Math.Max(found.Available, CopyBlockBytes))];
+        int error = Receive(found, target, flags, out int count);
+        *received = parts.Length == 1 ? count : Scatter(target[..count], parts);
+        return error;
     }
 
-    private static int Send(StreamSocket socket, ReadOnlySpan<byte> bytes, out int sent)
+    /// <summary>The file may be a real one.</summary>
+    public static int SendFile(nint socket, nint file, long offset, long count, long* sent, ref bool real)
+    {
+        *sent = 0;
+        if (Find(socket, ref real) is not StreamSocket found)
+        {
+            return Missing(real);
+        }
+
+        int length = (int)Math.Min(count, CopyBlockBytes);
+        fixed (byte* block = new byte[length])
+        {
+            int read = ReadAnyFile(file, block, length, offset);
+            int done = 0;
+            int error = read < 0 ? Pal(ErrorNumber.InputOutput) : Send(found, new ReadOnlySpan<byte>(block, read), flags: 0, out done);
+            *sent = done;
+            return done > 0 ? 0 : error;
+        }
+    }
+
+    private static int Send(StreamSocket socket, ReadOnlySpan<byte> bytes, int flags, out int sent) =>
+        SendBytes(socket, bytes, flags, out sent) is var error and not 0 ? Pal(error) : 0;
+
+    /// <summary>A blocking send returns early only after a timeout or an error. Returns an errno if nothing was sent.</summary>
+    private static int SendBytes(StreamSocket socket, ReadOnlySpan<byte> bytes, int flags, out int sent)
     {
         sent = 0;
         RequireStream(socket);
-        if (socket.Error != 0)
+        if (socket is UnixSocket { IsConnected: false })
         {
-            return TakeError(socket);
+            return ErrorNumber.NotConnected;
         }
 
-        if (!socket.IsConnected)
+        while (socket.Error == 0 && !socket.IsBroken && !socket.IsClosed)
         {
-            return Pal(ErrorNumber.NotConnected);
-        }
-
-        if (!socket.CanWrite)
-        {
-            if (socket.IsNonBlocking)
+            if (bytes.IsEmpty || (socket.CanWrite && (sent += socket.Send(bytes[sent..])) == bytes.Length))
             {
-                return Pal(ErrorNumber.TryAgain);
+                return 0;
             }
 
-            WaitFor(() => socket.CanWrite || socket.IsClosed, "a peer to read");
+            if (!socket.CanWrite && ((flags & DontWait) != 0
+                || !WaitUntil(socket, () => socket.CanWrite || socket.IsClosed, socket.SendTimeout, "a peer to read")))
+            {
+                return sent > 0 ? 0 : ErrorNumber.TryAgain;
+            }
         }
 
-        if (socket.IsBroken)
-        {
-            return Pal(ErrorNumber.BrokenPipe);
-        }
-
-        sent = socket.Send(bytes);
-        return 0;
+        return sent > 0 ? 0 : socket.Error != 0 ? socket.TakeError() : ErrorNumber.BrokenPipe;
     }
 
-    private static int Receive(StreamSocket socket, Span<byte> target, int flags, out int received)
+    private static int Receive(StreamSocket socket, Span<byte> target, int flags, out int received) =>
+        ReceiveBytes(socket, target, flags, out received) is var error and not 0 ? Pal(error) : 0;
+
+    /// <summary>Returns an errno, or 0.</summary>
+    private static int ReceiveBytes(StreamSocket socket, Span<byte> target, int flags, out int received)
     {
         received = 0;
-        if (!socket.CanRead && !socket.IsConnected)
+        if (socket is { IsConnected: false, Error: 0 } and not TcpSocket { IsConnecting: true })
         {
-            return Pal(ErrorNumber.NotConnected);
+            return socket is UnixSocket ? ErrorNumber.InvalidArgument : ErrorNumber.NotConnected;
         }
 
         if (!WaitUntilReadable(socket, flags))
         {
-            return Pal(ErrorNumber.TryAgain);
+            return ErrorNumber.TryAgain;
         }
 
-        if (socket.Available == 0 && socket.Error != 0)
+        // A reset after the end of the stream concerns only sends.
+        if (socket.Available == 0 && socket.Error is not (0 or ErrorNumber.BrokenPipe))
         {
-            return TakeError(socket);
+            return socket.TakeError();
         }
 
         received = socket.Receive(target, (flags & Peek) != 0);
@@ -162,14 +178,39 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
+    private static long LengthOf(ReadOnlySpan<IOVector> parts)
+    {
+        long length = 0;
+        foreach (IOVector part in parts)
+        {
+            length += (long)part.Count;
+        }
+
+        return length;
+    }
+
+    /// <summary>Copies as many bytes as fit, and returns their count.</summary>
+    private static int Scatter(ReadOnlySpan<byte> bytes, ReadOnlySpan<IOVector> parts)
+    {
+        int done = 0;
+        foreach (IOVector part in parts)
+        {
+            int count = Math.Min(bytes.Length - done, (int)part.Count);
+            bytes.Slice(done, count).CopyTo(new Span<byte>(part.Base, count));
+            done += count;
+        }
+
+        return done;
+    }
+
     /// <summary>Returns false if the call would block but must not, or has timed out.</summary>
     private static bool WaitUntilReadable(HostedSocket socket, int flags)
     {
         // Another thread may take the data before this one runs again.
         while (!socket.CanRead && !socket.IsClosed)
         {
-            if (socket.IsNonBlocking || (flags & DontWait) != 0
-                || !s_threads!.Wait(() => socket.CanRead || socket.IsClosed, socket.ReceiveTimeout, "a peer to write"))
+            if ((flags & DontWait) != 0
+                || !WaitUntil(socket, () => socket.CanRead || socket.IsClosed, socket.ReceiveTimeout, "a peer to write"))
             {
                 return false;
             }

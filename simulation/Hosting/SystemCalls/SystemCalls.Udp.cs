@@ -9,9 +9,8 @@ internal static unsafe partial class SystemCalls
     private static int BindUdp(UdpSocket socket, byte* address)
     {
         (uint host, int port) = SocketAddress.Read(address);
-        bool isLocal = host == 0 || MachineAddresses.IsLoopback(host) || host == MachineAddresses.Of(socket.Process.Machine);
         return socket.LocalPort != 0 ? Pal(ErrorNumber.InvalidArgument)
-            : !isLocal ? Pal(ErrorNumber.AddressNotAvailable)
+            : !MachineAddresses.CanBind(socket.Process.Machine, host) ? Pal(ErrorNumber.AddressNotAvailable)
             : socket.Process.Datagrams.TryBind(socket, host, port) ? 0
             : Pal(ErrorNumber.AddressInUse);
     }
@@ -25,7 +24,12 @@ internal static unsafe partial class SystemCalls
             return Pal(ErrorNumber.AddressNotAvailable);
         }
 
-        (uint host, int port) = SocketAddress.Read(address);
+        (uint host, int port) = SocketAddress.ReadTarget(address);
+        if (!socket.CanReach(host))
+        {
+            return Pal(ErrorNumber.InvalidArgument);
+        }
+
         socket.Connect(host, port);
         return 0;
     }
@@ -33,16 +37,11 @@ internal static unsafe partial class SystemCalls
     private static int SendDatagram(UdpSocket socket, MessageHeader* message, long* sent)
     {
         var parts = new ReadOnlySpan<IOVector>(message->IOVectors, message->IOVectorCount);
-        long length = 0;
-        foreach (IOVector part in parts)
-        {
-            length += (long)part.Count;
-        }
-
+        long length = LengthOf(parts);
         bool hasAddress = message->SocketAddressLength > 0;
-        (uint host, int port) = hasAddress ? SocketAddress.Read(message->SocketAddress) : (socket.RemoteAddress, socket.RemotePort);
+        (uint host, int port) = hasAddress ? SocketAddress.ReadTarget(message->SocketAddress) : (socket.RemoteAddress, socket.RemotePort);
         int error = !hasAddress && !socket.IsConnected ? ErrorNumber.DestinationRequired
-            : port == 0 ? ErrorNumber.InvalidArgument
+            : port == 0 || (!socket.CanReach(host) && host != MachineAddresses.Broadcast) ? ErrorNumber.InvalidArgument
             : length > Datagram.BytesMax ? ErrorNumber.MessageTooLong
             : host == MachineAddresses.Broadcast && !socket.AllowsBroadcast ? ErrorNumber.AccessDenied
             : socket.WritesCompleted ? ErrorNumber.BrokenPipe
@@ -60,7 +59,6 @@ internal static unsafe partial class SystemCalls
             *sent += (long)part.Count;
         }
 
-        host = host == 0 ? MachineAddresses.Loopback : host;
         socket.Process.Datagrams.Send(socket, new Datagram(socket.SourceFor(host), socket.LocalPort, host, port, bytes));
         return 0;
     }
@@ -79,16 +77,8 @@ internal static unsafe partial class SystemCalls
             return TakeError(socket);
         }
 
-        ReadOnlySpan<byte> rest = datagram.Bytes;
-        foreach (IOVector part in new ReadOnlySpan<IOVector>(message->IOVectors, message->IOVectorCount))
-        {
-            int count = Math.Min(rest.Length, (int)part.Count);
-            rest[..count].CopyTo(new Span<byte>(part.Base, count));
-            rest = rest[count..];
-            *received += count;
-        }
-
-        message->Flags = rest.IsEmpty ? 0 : WasTruncated;
+        *received = Scatter(datagram.Bytes, new ReadOnlySpan<IOVector>(message->IOVectors, message->IOVectorCount));
+        message->Flags = *received == datagram.Bytes.Length ? 0 : WasTruncated;
         SocketAddress.Write(socket.IsV6, datagram.Source, datagram.SourcePort, message->SocketAddress, &message->SocketAddressLength);
         message->ControlBufferLength =
             PutPacketInformation(socket.IsV6, datagram.Target, new Span<byte>(message->ControlBuffer, message->ControlBufferLength));
@@ -102,7 +92,8 @@ internal static unsafe partial class SystemCalls
         int device = MachineAddresses.IsLoopback(target) ? 1 : 2;
 
         // A cmsghdr (length in two words, level, type), then an in6_pktinfo with a mapped address, or an in_pktinfo.
-        int[] words = isV6 ? [36, 0, 41, 50, 0, 0, ~0xFFFF, address, device] : [28, 0, 0, 8, device, address, address];
+        int prefix = target == MachineAddresses.LoopbackV6 ? 0 : ~0xFFFF;
+        int[] words = isV6 ? [36, 0, 41, 50, 0, 0, prefix, address, device] : [28, 0, 0, 8, device, address, address];
         return MemoryMarshal.AsBytes(words.AsSpan()).TryCopyTo(control) ? words[0] : 0;
     }
 }

@@ -18,6 +18,35 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
+    public static int Pipe(int* ends, int flags, ref bool real)
+    {
+        real = Caller is null;
+        if (Caller is { } process)
+        {
+            (UnixSocket reader, UnixSocket writer) = UnixSocket.CreatePipe(process);
+            (ends[0], ends[1]) = ((int)process.Descriptors.Add(reader), (int)process.Descriptors.Add(writer));
+        }
+
+        return 0;
+    }
+
+    public static int FcntlGetPipeSz(nint pipe, ref bool real) =>
+        Find(pipe, ref real) is { } found ? found.Options.GetValueOrDefault(SocketOption.ReceiveBuffer, SocketOption.ReceiveBuffer.Default)
+            : real ? 0 : Fail(ErrorNumber.BadDescriptor);
+
+    public static int FcntlSetPipeSz(nint pipe, int size, ref bool real)
+    {
+        Find(pipe, ref real)?.Options[SocketOption.ReceiveBuffer] = size;
+        return 0;
+    }
+
+    /// <summary>Close-on-exec has no effect, because a hosted program starts no child process.</summary>
+    public static int FcntlSetFD(nint descriptor, int flags, ref bool real)
+    {
+        real = Caller is null;
+        return 0;
+    }
+
     // The name is an empty file on the simulated disk. As on Linux, it outlives a crash and makes the next bind fail.
     private static int BindUnix(UnixSocket socket, string name)
     {
@@ -31,12 +60,14 @@ internal static unsafe partial class SystemCalls
         if (name[0] != '\0')
         {
             bool real = false;
-            nint file = IsReal(name) ? Fail(ErrorNumber.FileExists)
-                : OpenSimulated(socket.Process, name, Created | CreatedNew | WriteOnly);
+            int invalid = MachineFiles.Resolve(socket.Process.Machine, name, followsLast: false, out string place);
+            nint file = invalid != 0 ? Fail(invalid)
+                : Exists(place) ? Fail(ErrorNumber.FileExists)
+                : OpenSimulated(socket.Process, place, Created | CreatedNew | WriteOnly, AllPermissions);
             if (file < 0)
             {
                 int error = GetErrNo(ref real);
-                return Pal(error is ErrorNumber.FileExists or ErrorNumber.IsDirectory ? ErrorNumber.AddressInUse : error);
+                return Pal(error == ErrorNumber.FileExists ? ErrorNumber.AddressInUse : error);
             }
 
             key = socket.Process.Descriptors.File(file)!.Inode ?? key;
@@ -60,7 +91,15 @@ internal static unsafe partial class SystemCalls
     private static int ConnectUnix(UnixSocket socket, string name)
     {
         RequireStream(socket);
-        object? key = name is [] or ['\0', ..] ? name : MachineFiles.Find(socket.Process.Machine, MachineFiles.PathOf(name));
+        if (socket.IsConnected)
+        {
+            return Pal(ErrorNumber.AlreadyConnected);
+        }
+
+        object? key = name is [] or ['\0', ..] ? name
+            : MachineFiles.Resolve(socket.Process.Machine, name, followsLast: true, out string place) == 0
+                ? MachineFiles.Node(socket.Process.Machine, place)
+                : null;
         if (key is null)
         {
             return Pal(IsReal(name) ? ErrorNumber.ConnectionRefused : ErrorNumber.NoSuchFile);
@@ -69,12 +108,10 @@ internal static unsafe partial class SystemCalls
         UnixSocket? listener = socket.Process.Descriptors.UnixSockets.GetValueOrDefault(key);
         while (listener is { IsBacklogFull: true })
         {
-            if (socket.IsNonBlocking)
+            if (!WaitUntil(socket, () => !listener.IsBacklogFull, socket.SendTimeout, "a peer to accept"))
             {
                 return Pal(ErrorNumber.TryAgain);
             }
-
-            WaitFor(() => !listener.IsBacklogFull, "a peer to accept");
         }
 
         if (listener is not { IsListening: true })

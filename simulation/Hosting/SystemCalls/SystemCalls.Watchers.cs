@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Processes;
 
@@ -28,8 +27,8 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        string place = MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!);
-        return MachineFiles.Find(Caller.Machine, place) is not null ? Fail(ErrorNumber.NotDirectory)
+        return !TryResolve(path, followsLast: true, ref real, out string place) ? -1
+            : MachineFiles.Find(Caller.Machine, place) is not null ? Fail(ErrorNumber.NotDirectory)
             : Exists(place) ? watcher.Add(place, (FileChanges)mask)
             : Fail(ErrorNumber.NoSuchFile);
     }
@@ -47,8 +46,14 @@ internal static unsafe partial class SystemCalls
         return watcher.Read(buffer) is var count and > 0 ? count : Fail(ErrorNumber.InvalidArgument);
     }
 
+    /// <summary>Reports a change to the watchers. A changed name also counts as a write to its folder.</summary>
     private static void Notify(string path, FileChanges what, int cookie = 0)
     {
+        if ((what & (FileChanges.Created | FileChanges.Deleted | FileChanges.MovedFrom | FileChanges.MovedTo)) != 0)
+        {
+            Touch(MachineFiles.Node(Caller!.Machine, Path.GetDirectoryName(path)!));
+        }
+
         foreach (FileWatcher watcher in Caller!.Descriptors.Watchers)
         {
             watcher.Notify(path, what, cookie);

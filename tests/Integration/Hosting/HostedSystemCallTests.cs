@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Sockets, files and clocks of hosted programs. Without faults, the expected output is what they print on Linux.</summary>
+/// <summary>What only the simulator has: faults, virtual time and machines. <see cref="OracleTests"/> covers the rest.</summary>
 public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
 {
     // With this seed, the first machine is cut off, loses power and crashes within a minute, if it is unreliable.
@@ -27,23 +27,6 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
         File.WriteAllText(Path.Join(_folder, ".hidden"), "text");
         AssertPrints("list", ".hidden", "both", "both/real", "both/written", "written");
     }
-
-    [Fact]
-    public void Udp_works_with_and_without_a_peer() => AssertPrints(
-        "udp", "second bind: AddressAlreadyInUse", "silence: TimedOut", "too long: MessageSize", "peeked 3 of 3",
-        "3 and 0 bytes from 127.0.0.1:26002", "2 bytes to 127.0.0.1: Truncated", "connected: 7 bytes", "closed port: ConnectionRefused",
-        "dual mode: [::ffff:127.0.0.1]:26002", "disposed: Interrupted");
-
-    [Fact]
-    public void Unix_sockets_and_named_pipes_connect_within_a_machine() => AssertPrints(
-        "unix", "nobody: AddressNotAvailable", "second bind: AddressAlreadyInUse", "5 and 0 from socket", "closed peer: Shutdown",
-        "file is left: False", "nobody: ConnectionRefused", "second bind: AddressAlreadyInUse", "5 and 0 from socket",
-        "closed peer: Shutdown", "pipe is intact: True");
-
-    [Fact]
-    public void Files_and_folders_are_copied_moved_and_removed() => AssertPrints(
-        "file-operations", "replaced: new old", "copied: True", "written: 2001, 0 s ago", "refused: True True True True",
-        "moved: newer False", "left: 0");
 
     [Fact]
     public void Each_kind_of_wait_lets_other_threads_run_and_takes_virtual_time()
@@ -170,7 +153,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     [InlineData("native", "libc", null)]
     [InlineData("native", "libc!getpgrp", null)]
     [InlineData("native", "libc!getsid", "hosted.unsupported-call")]
-    [InlineData("unsupported", "SystemNative_GetSpaceInfoForMountPoint", null)]
+    [InlineData("unsupported", "SystemNative_InterfaceNameToIndex", null)]
     public void Only_an_allowed_call_reaches_the_real_system(string program, string allowed, string? violation)
     {
         var plan = new HostedPlan { Machines = [$"m={Programs} {program}"], AllowedCalls = [allowed] };

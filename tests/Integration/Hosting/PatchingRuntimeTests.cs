@@ -46,7 +46,7 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
 
     [Theory]
     [InlineData("System.Private.CoreLib", "GetTimestamp", "GetTimestamp")]
-    [InlineData("System.IO.FileSystem.DriveInfo", "GetSpaceInfoForMountPoint", "Refuse")]
+    [InlineData("System.Net.Primitives", "InterfaceNameToIndex", "Refuse")]
     public void A_stub_checks_the_hook_before_making_the_real_call(string assembly, string call, string field)
     {
         using ModuleDefinition module = ReadModule(assembly);

@@ -21,7 +21,7 @@ internal static class SimulatorInside
     public static string[] Expected { get; } =
     [
         $"timestamp {Timestamp}",
-        "refused SystemNative_GetSpaceInfoForMountPoint",
+        "refused SystemNative_InterfaceNameToIndex",
         $"processor {Processor}",
         $"threads {(int)ThreadCall.Sleep} {(int)ThreadCall.Start} {(int)ThreadCall.Begin} {(int)ThreadCall.End}",
         "finalized 0, later 2",
@@ -34,7 +34,7 @@ internal static class SimulatorInside
         Hook.GetField("GetTimestamp")!.SetValue(null, (nint)0);
 
         Set("Refuse", nameof(Refuse));
-        _ = new DriveInfo("/").TotalSize;
+        _ = System.Net.IPAddress.Parse("fe80::1%lo");
         Hook.GetField("Refuse")!.SetValue(null, (nint)0);
 
         Set("Threading", nameof(Threading));

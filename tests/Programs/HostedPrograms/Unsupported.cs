@@ -5,7 +5,7 @@ namespace SimGraph.HostedPrograms;
 /// <summary>Calls that the simulator does not support.</summary>
 internal static partial class Unsupported
 {
-    public static int AskForFreeSpace() => new DriveInfo("/").AvailableFreeSpace > 0 ? 0 : 1;
+    public static int AskForInterfaceIndex() => System.Net.IPAddress.Parse("fe80::1%lo").ScopeId > 0 ? 0 : 1;
 
     public static int CallLibrary() => GetProcessGroup() >= 0 ? 0 : 1;
 

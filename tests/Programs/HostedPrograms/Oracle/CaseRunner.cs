@@ -1,8 +1,8 @@
 // The differential suite: OracleTests runs these cases on the real runtime and hosted, and requires the same output.
 //
 // To add a case, add a public static method to a class in this folder whose name ends with "Cases". The method returns void or Task, and
-// may take the path of an empty folder. It prints only what Linux guarantees: no port, time or order that can vary, and nothing that depends
-// on the user or on the machine's speed. It waits for events instead of sleeping, and releases everything that it creates.
+// may take the path of an empty folder. It prints only what Linux guarantees: no port, time or order that can vary, and nothing that
+// depends on the user or on the machine's speed. It waits for events instead of sleeping, and releases everything that it creates.
 
 using System.Reflection;
 
@@ -21,8 +21,8 @@ internal static class CaseRunner
         foreach (MethodInfo method in cases)
         {
             Console.WriteLine($"== {NameOf(method)}");
-            object[] arguments =
-                method.GetParameters().Length == 0 ? [] : [Directory.CreateDirectory(Path.Join(folder, $"{method.MetadataToken}")).FullName];
+            string own = Path.Join(folder, $"{method.MetadataToken}");
+            object[] arguments = method.GetParameters().Length == 0 ? [] : [Directory.CreateDirectory(own).FullName];
             try
             {
                 await (method.Invoke(null, BindingFlags.DoNotWrapExceptions, null, arguments, null) as Task ?? Task.CompletedTask);

@@ -41,6 +41,9 @@ internal static class Outcome
         SocketException socket => $"{socket.SocketErrorCode}",
         IOException { InnerException: SocketException socket } => $"IOException of {socket.SocketErrorCode}",
         IOException { HResult: > 0 and var errno } => $"{exception.GetType().Name} with errno {errno}",
+
+        // The subclass depends on whether the call had begun.
+        OperationCanceledException => "cancelled",
         _ => exception.GetType().Name,
     };
 }

@@ -1,0 +1,17 @@
+namespace SimGraph.Simulation.Network;
+
+/// <summary>
+/// The socket of a hosted program that owns a connection end. It belongs to the kernel, so it uses the end without tasks, and also works
+/// while its process is paused.
+/// </summary>
+internal interface IKernelSocket
+{
+    /// <summary>Whether closing the socket sends a reset instead of the end of the stream.</summary>
+    bool ResetsOnClose { get; }
+
+    /// <summary>Called when bytes, the end of the stream or a reset have arrived, or when the window has opened.</summary>
+    void OnChanged();
+
+    /// <summary>Called when everything that was sent has arrived, also after the socket was closed.</summary>
+    void OnDelivered();
+}

@@ -1,0 +1,64 @@
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Services;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Socket behavior that <see cref="OracleTests"/> cannot compare, because it needs several machines.</summary>
+public sealed class HostedDeliveryTests(PatchingFixture fixture)
+{
+    private static readonly string Programs = BuiltPrograms.Hosted;
+
+    private readonly List<string> _lines = [];
+
+    [Fact]
+    public void Bytes_sent_just_before_the_end_of_a_process_arrive()
+    {
+        Assert.Null(Run(new HostedPlan
+        {
+            Machines = [$"a={Programs} send-and-end close", $"b={Programs} send-and-end exit", $"m={Programs} count-bytes a b"],
+        }));
+        Assert.Equal(["a: 60000", "b: 60000"], _lines);
+    }
+
+    [Fact]
+    public void Bytes_of_a_killed_or_lingering_sender_arrive_after_a_partition()
+    {
+        ScriptStep[] incident =
+        [
+            Wait(0.5), new(ScriptStepKind.CutOff, "m"), Wait(5), new(ScriptStepKind.Start, $"a={Programs} listen-on-loopback"),
+            new(ScriptStepKind.Heal, "m"), Wait(10),
+        ];
+        Assert.Null(Run(new HostedPlan
+        {
+            Machines = [$"a={Programs} send-and-end wait", $"b={Programs} send-and-end linger", $"m={Programs} count-bytes a b"],
+            Services = new ServicePlan { Incident = incident },
+        }));
+        Assert.Equal(["lingered 2 s", "a: 60000", "b: 60000"], _lines);
+
+        static ScriptStep Wait(double seconds) => new(ScriptStepKind.Wait, string.Empty, TimeSpan.FromSeconds(seconds));
+    }
+
+    [Fact]
+    public void A_listener_on_loopback_refuses_other_machines_and_the_report_says_why()
+    {
+        Violation found = Run(new HostedPlan { Machines = [$"db={Programs} listen-on-loopback", $"m={Programs} try-to-reach db"] })!;
+        Assert.Equal(
+            ["tcp: ConnectionRefused", "udp: ConnectionRefused", "from loopback: InvalidArgument", "foreign bind: AddressNotAvailable"],
+            _lines);
+        Assert.Contains("m cannot reach TCP port 80 of db, which listens only on a loopback", found.Message, StringComparison.Ordinal);
+        Assert.Contains("m cannot reach UDP port 80 of db", found.Message, StringComparison.Ordinal);
+    }
+
+    private Violation? Run(HostedPlan plan)
+    {
+        var scenario = new HostedScenario(plan with { RunTimeout = RealTime.NoTimeout })
+        {
+            Runtime = fixture.Runtime,
+            Print = line => _lines.Add(line.Split("| ", 2)[^1]),
+        };
+        return scenario.Run(new ScenarioRequest { Seed = 1, Profile = Profiles.Performance }).Result.Violation;
+    }
+}
