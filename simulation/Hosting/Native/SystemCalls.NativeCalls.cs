@@ -137,7 +137,8 @@ internal static unsafe partial class SystemCalls
                 return folder is null ? ErrorNumber.BadDescriptor : ErrorNumber.NoSuchFile;
             }
 
-            paths.Add(Marshal.StringToCoTaskMemUTF8(Path.Combine(folder, path)));
+            path = Path.Combine(folder, path);
+            paths.Add(Marshal.StringToCoTaskMemUTF8(Caller!.Statics.Content?.Map(Path.GetFullPath(path)) ?? path));
             values[i] = paths[^1];
         }
 

@@ -26,6 +26,9 @@ internal static class HarmlessCalls
         "LowLevelMonitor_Release", "LowLevelMonitor_Signal_Release", "LowLevelMonitor_TimedWait", "LowLevelMonitor_Wait",
         "SchedGetAffinity", "SchedGetCpu", "TryGetUInt32OSThreadId",
 
+        // The console calls this after an unhandled exception. The process of a run has no terminal to restore.
+        "UninitializeTerminal",
+
         // Constants and structures: socket addresses, buffers and platform capabilities.
         "CanGetHiddenFlag", "CreateSocketEventBuffer", "FcntlCanGetSetPipeSz", "FreeSocketEventBuffer", "GetAddressFamily",
         "GetControlMessageBufferSize", "GetDomainSocketSizes", "GetIPv4Address", "GetIPv6Address", "GetMaximumAddressSize",

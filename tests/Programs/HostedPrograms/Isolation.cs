@@ -40,6 +40,15 @@ internal static class Isolation
         }
     }
 
+    /// <summary>The console also subscribes to the event, once it is used.</summary>
+    public static int Throw()
+    {
+        Console.WriteLine("throwing");
+        AppDomain.CurrentDomain.UnhandledException +=
+            static (_, unhandled) => Console.WriteLine($"received {((Exception)unhandled.ExceptionObject).Message}");
+        throw new FormatException("on purpose");
+    }
+
     private static Assembly? Receive(string name, string text)
     {
         if (text.Split(' ') is [_] or [_, _] && text.Contains("event-", StringComparison.Ordinal))

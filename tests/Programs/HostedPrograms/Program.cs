@@ -34,6 +34,7 @@ return args[0] switch
     "waits" => Waits.Run(),
     "write-through" => FileOperations.CountStarts(args[1]),
     "describe" => ProcessLife.Describe(args[1]),
+    "unhandled-event" => Isolation.Throw(),
     "isolation" => Isolation.Run(args[1]),
     "network" => ProcessLife.DescribeNetwork(),
     "end" => ProcessLife.End(args[1]),
