@@ -6,6 +6,7 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
@@ -28,6 +29,31 @@ public sealed class HostedWorld
     public bool ChecksLeaks { get; init; }
 
     /// <summary>
+    /// Leaks that <see cref="ChecksLeaks"/> accepts. Each is a type (<c>thread</c>, <c>timer</c>, <c>delay</c>, <c>socket</c>, <c>file</c>,
+    /// <c>view</c> or <c>watcher</c>), or a name in the report of the leak, such as the class, method or source file that created it.
+    /// </summary>
+    /// <exception cref="ArgumentException">An item is empty.</exception>
+    public IReadOnlyList<string> AllowedLeaks
+    {
+        get;
+        init => field = value.Any(string.IsNullOrWhiteSpace) ? throw new ArgumentException("a name is empty", nameof(value)) : [.. value];
+    } = [];
+
+    /// <summary>The names of checks that are switched off, such as <c>hosted.handler-exception</c>.</summary>
+    /// <exception cref="ArgumentException">A name is unknown. The message lists the known ones.</exception>
+    public IReadOnlyList<string> IgnoredChecks
+    {
+        get;
+        init => field = HostedChecks.FindUnknown(value) is { } error ? throw new ArgumentException(error, nameof(value)) : [.. value];
+    } = [];
+
+    /// <summary>
+    /// The exceptions of request handlers and background services that were not violations in the latest exploration or run, for instance
+    /// because a fault explains them. Each key names the type and the place, and its value is the count.
+    /// </summary>
+    public IReadOnlyList<KeyValuePair<string, long>> ToleratedExceptions { get; private set; } = [];
+
+    /// <summary>
     /// Whether threads are also switched at locks, interlocked operations, fields, array elements and calls on collections, in the programs
     /// and their packages. In assemblies with a <c>.pdb</c> file, unsynchronized use of a collection is a violation.
     /// </summary>
@@ -45,7 +71,7 @@ public sealed class HostedWorld
     /// </summary>
     public IReadOnlyList<string> AllowedCalls { get; init; } = [];
 
-    /// <summary>The real time that a run may take. Defaults to 1 minute.</summary>
+    /// <summary>The CPU time that a run may use without completing a step. Defaults to 1 minute.</summary>
     public TimeSpan RunLimit { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>
@@ -86,7 +112,8 @@ public sealed class HostedWorld
 
     /// <summary>Runs seeds until one fails.</summary>
     /// <exception cref="HostedViolationException">
-    /// A program threw or exited with a nonzero code, the run deadlocked, or two runs of the same seed diverged.
+    /// A program, a request handler or a background service threw, a program exited with a nonzero code, a server ended by itself, the
+    /// run hung, or two runs of the same seed diverged.
     /// </exception>
     public async Task ExploreAsync(long seeds, ulong fromSeed = 1, CancellationToken cancellationToken = default)
     {
@@ -103,6 +130,7 @@ public sealed class HostedWorld
         });
         CampaignReport report = await Task.Run(() => campaign.Run(cancellationToken), cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
+        ToleratedExceptions = HostedChecks.ToleratedIn(report.Counters);
         if (report.Violations is [var found, ..])
         {
             // Reruns the seed to collect its events. A violation that does not recur is reported as it was first found.
@@ -121,6 +149,7 @@ public sealed class HostedWorld
         var request = new ScenarioRequest { Seed = seed, Profile = Profile, TraceListener = summary.Add, Abort = cancellationToken };
         RunResult result = (await Task.Run(() => scenario.Run(request), cancellationToken)).Result;
         cancellationToken.ThrowIfCancellationRequested();
+        ToleratedExceptions = HostedChecks.ToleratedIn(result.Counters);
         return result.Violation is not { } violation ? output.ToString()
             : throw new HostedViolationException(violation, seed, summary.Lines(), output.ToString(), CommandOf(scenario, seed));
     }
@@ -141,6 +170,9 @@ public sealed class HostedWorld
             Calendar = RunCalendar.Of(Start, Duration),
             Unreliable = [.. _unreliable],
             ChecksLeaks = ChecksLeaks,
+            AllowedLeaks = [.. AllowedLeaks],
+            ChecksServices = true,
+            IgnoredChecks = [.. IgnoredChecks],
             FindsRaces = FindsRaces,
             AllowedCalls = [.. AllowedCalls],
             RunTimeout = RunLimit,

@@ -2,6 +2,7 @@ using System.CommandLine;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Verdicts;
 using SimGraph.Soak.Tools.Shipped;
 
 namespace SimGraph.Soak.Commands;
@@ -38,6 +39,21 @@ internal sealed class HostedArguments
             + "leaves a thread, timer, socket or file, or a task that waits for time.",
     };
 
+    private readonly Option<string[]> _allowedLeaks = new("--allow-leak")
+    {
+        Description = $"A leak that --leaks accepts: its type ({string.Join(", ", Leftover.Types)}), or the class, method or source file "
+            + "that created it. Repeat it for each.",
+        HelpName = "NAME",
+        DefaultValueFactory = static _ => [],
+    };
+
+    private readonly Option<string[]> _ignored = new("--ignore")
+    {
+        Description = $"A check to switch off: {string.Join(", ", HostedChecks.All)}. Repeat it for each.",
+        HelpName = "CHECK",
+        DefaultValueFactory = static _ => [],
+    };
+
     private readonly Option<bool> _races = new("--races")
     {
         Description = "Switch threads also at locks, interlocked operations, fields, array elements and calls on collections, in the "
@@ -54,7 +70,7 @@ internal sealed class HostedArguments
 
     private readonly Option<TimeSpan?> _limit = new("--run-limit")
     {
-        Description = "Real time that a run may take before it is killed: 1m, or 10m with --shipped.",
+        Description = "CPU time that a run may use without completing a step: 1m, or 10m with --shipped.",
         HelpName = "TIME",
         CustomParser = static result => Parsing.Duration(result, "--run-limit"),
     };
@@ -71,7 +87,8 @@ internal sealed class HostedArguments
 
     public void AddTo(Command command)
     {
-        foreach (Option option in (Option[])[_machines, _shipped, _unreliable, _leaks, _races, _allowed, _limit, _start, _duration])
+        Option[] options = [_machines, _shipped, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _allowed, _limit, _start, _duration];
+        foreach (Option option in options)
         {
             command.Options.Add(option);
         }
@@ -85,10 +102,14 @@ internal sealed class HostedArguments
             Calendar = RunCalendar.Of(parsed.GetValue(_start), parsed.GetValue(_duration)),
             Unreliable = parsed.GetRequiredValue(_unreliable),
             ChecksLeaks = parsed.GetValue(_leaks),
+            AllowedLeaks = parsed.GetRequiredValue(_allowedLeaks),
+            ChecksServices = true,
+            IgnoredChecks = parsed.GetRequiredValue(_ignored),
             FindsRaces = parsed.GetValue(_races),
             AllowedCalls = parsed.GetRequiredValue(_allowed),
             RunTimeout = parsed.GetValue(_limit) ?? new HostedPlan().RunTimeout,
         };
+        CheckExemptions(plan, parsed.GetValue(_shipped));
         if (parsed.GetValue(_shipped))
         {
             return plan is { Machines: [], Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false }
@@ -99,6 +120,21 @@ internal sealed class HostedArguments
 
         Check(plan);
         return new HostedScenario(plan) { Print = print, Warm = warm };
+    }
+
+    private static void CheckExemptions(HostedPlan plan, bool isShipped)
+    {
+        string? error = plan switch
+        {
+            not { IgnoredChecks: [], AllowedLeaks: [] } when isShipped => "--shipped cannot be combined with --ignore or --allow-leak",
+            { AllowedLeaks: not [], ChecksLeaks: false } => "--allow-leak needs --leaks",
+            _ when plan.AllowedLeaks.Any(string.IsNullOrWhiteSpace) => "--allow-leak: the name is empty",
+            _ => HostedChecks.FindUnknown(plan.IgnoredChecks) is { } unknown ? $"--ignore: {unknown}" : null,
+        };
+        if (error is not null)
+        {
+            throw new UsageException(error);
+        }
     }
 
     private static void Check(HostedPlan plan)

@@ -227,6 +227,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         ViolationView.Line(terminal, "run", $"{Quantity.Count(result.Steps)} steps, {Quantity.Count(result.EventsFired)} timed events, "
             + $"{Quantity.Time(result.VirtualTime)} of virtual time");
         ViolationView.Line(terminal, "hash", result.Hash.ToString("x16", CultureInfo.InvariantCulture));
+        ToleratedView.Write(result.Counters, terminal);
         return null;
     }
 

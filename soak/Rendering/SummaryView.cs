@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using Spectre.Console;
@@ -18,6 +19,7 @@ internal static class SummaryView
         console.WriteLine();
         WriteNumbers(report, console, heading.KnowsCpuTime);
         WriteFaults(report, console);
+        ToleratedView.Write(report.Counters, terminal);
         WriteProbes(report, console);
         WriteVerdict(report, console);
     }
@@ -41,7 +43,9 @@ internal static class SummaryView
             $"{Quantity.About(virtualSeconds / wallSeconds)} × real time"
                 + OfCpu($", {Quantity.About(virtualSeconds / cpuSeconds)} × CPU time"));
         grid.AddRow("real time", Quantity.Time(report.WallTime), OfCpu($"{Quantity.Time(report.CpuTime)} of CPU time"));
-        foreach ((string name, long count) in report.Counters.OrderBy(counter => counter.Key == Counters.Commits ? 0 : 1))
+        foreach ((string name, long count) in report.Counters
+            .Where(static counter => !counter.Key.StartsWith(HostedChecks.ToleratedPrefix, StringComparison.Ordinal))
+            .OrderBy(counter => counter.Key == Counters.Commits ? 0 : 1))
         {
             string label = name == Counters.Commits ? "commits" : name;
             grid.AddRow(

@@ -140,7 +140,11 @@ public sealed class World
         partsPerMillion > 0 && Choose(site, machine, 1_000_000) < (uint)partsPerMillion;
 
     /// <summary>Counts an injected fault.</summary>
-    public void CountFault(string kind) => Count(_faults, kind, 1);
+    public void CountFault(string kind)
+    {
+        Count(_faults, kind, 1);
+        Trace.Observer?.OnFault(kind);
+    }
 
     /// <summary>Adds to a counter of the scenario.</summary>
     public void Count(string counter, long by = 1) => Count(_counters, counter, by);

@@ -33,6 +33,8 @@ public sealed class TraceRecorder
     /// <summary>Hashes at regular steps; the interval doubles when there are too many.</summary>
     public IReadOnlyList<HashCheckpoint> Checkpoints => _checkpoints;
 
+    internal ITraceObserver? Observer { get; set; }
+
     /// <summary>Records an event. Format <paramref name="text"/> only if <see cref="IsRecording"/>.</summary>
     public void Emit(TraceKind kind, Machine? machine, long first = 0, long second = 0, string? text = null)
     {
@@ -41,6 +43,7 @@ public sealed class TraceRecorder
         scheduler.Fold((ulong)first ^ ((ulong)second << 32));
         _coverage?.Visit(machine?.Index ?? 0, CoveragePlace.Event, (int)kind);
         Publish(kind, machine, first, second, text);
+        Observer?.OnEvent(kind, machine);
         if (Triggers.IsArmed && machine is not null)
         {
             Triggers.Observe(machine, kind);

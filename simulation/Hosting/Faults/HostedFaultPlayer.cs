@@ -16,6 +16,9 @@ internal sealed class HostedFaultPlayer(World world, TimeProvider clock, IReadOn
 {
     private static readonly TimeSpan DefaultPauseMax = TimeSpan.FromSeconds(10);
 
+    /// <summary>A recurring fault is skipped while this returns true.</summary>
+    public Func<bool> IsSuspended { get; init; } = static () => false;
+
     /// <summary>Plays the faults until the scope stops. A machine that is off at that moment stays off.</summary>
     /// <param name="faults">The faults; null for a recurring fault of each peer.</param>
     /// <param name="scope">Owns the tasks of the faults.</param>
@@ -43,6 +46,10 @@ internal sealed class HostedFaultPlayer(World world, TimeProvider clock, IReadOn
             if (recurs)
             {
                 await Clock.DelayAsync(DrawTime(machine, fault.PauseMax), cancellationToken);
+                if (IsSuspended())
+                {
+                    continue;
+                }
             }
 
             if (fault.Event is { } name)

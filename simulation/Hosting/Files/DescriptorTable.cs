@@ -42,8 +42,12 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
     /// <summary>The descriptor of the event port. Each process has one port, and requests it once.</summary>
     public static nint EventPortNumber => First - 1;
 
+    /// <summary>How many descriptors the process has opened so far.</summary>
+    public int Opened { get; private set; }
+
     public nint Add(object descriptor)
     {
+        Opened++;
         _open.Add(_next, descriptor);
         if (KeepsOrigins)
         {
@@ -54,7 +58,7 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
     }
 
     /// <summary>Describes each open descriptor for a report, with the stack that opened it.</summary>
-    public IEnumerable<(string What, string? Origin)> Describe() =>
+    public IEnumerable<(nint Number, string What, string? Origin)> Describe() =>
         from open in _open
         let what = open.Value switch
         {
@@ -64,7 +68,7 @@ internal sealed class DescriptorTable(Machine machine, IProgramOutput output)
             _ => null,
         }
         where what is not null
-        select (what, _origins.GetValueOrDefault(open.Key));
+        select (open.Key, what, _origins.GetValueOrDefault(open.Key));
 
     public T? Get<T>(nint number)
         where T : class => _open.GetValueOrDefault(number) as T;

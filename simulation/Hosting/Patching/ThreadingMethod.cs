@@ -13,6 +13,8 @@ namespace SimGraph.Hosting.Patching;
 /// <param name="Parameters">The parameter type names, if needed to select an overload.</param>
 internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name, int? Argument, params string[] Parameters)
 {
+    private const string AsyncBox = "System.Runtime.CompilerServices.AsyncTaskMethodBuilder`1/AsyncStateMachineBox`1";
+
     public static readonly ThreadingMethod[] All =
     [
         new(ThreadCall.Start, "System.Threading.Thread", "StartCore", 0),
@@ -46,6 +48,9 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.SetMinThreads, "System.Threading.ThreadPool", "SetMinThreads", 1),
         new(ThreadCall.SetMaxThreads, "System.Threading.ThreadPool", "SetMaxThreads", 1),
         new(ThreadCall.ProcessorCount, "System.Environment", "get_ProcessorCount", null),
+        new(ThreadCall.Resume, AsyncBox, ".ctor", 0),
+        new(ThreadCall.Resume, AsyncBox, "MoveNext", 0, "Thread"),
+        new(ThreadCall.Rethrow, "System.Exception", "RestoreDispatchState", 0),
         new(ThreadCall.SetTimer, "System.Threading.TimerQueue", "SetTimer", 0),
         new(ThreadCall.Exit, "System.Environment", "Exit", null, "Int32"),
         new(ThreadCall.FailFast, "System.Environment", "FailFast", 1, "StackCrawlMark&", "String", "Exception", "String"),

@@ -6,5 +6,5 @@ namespace SimGraph.Hosting.Processes;
 internal sealed record HostedExit(int Code, Exception? Failure)
 {
     /// <summary>The resources that the program leaked. Empty unless leak checks are enabled.</summary>
-    public IReadOnlyList<string> Leftovers { get; init; } = [];
+    public IReadOnlyList<Leftover> Leftovers { get; init; } = [];
 }

@@ -17,7 +17,7 @@ internal sealed record HostedPlan
     [KeptInShrinking]
     public IReadOnlyList<string> Machines { get; init; } = [];
 
-    /// <summary>The real time that a run may take. Needed because a program in an endless computation never completes a step.</summary>
+    /// <summary>The CPU time that one step may take. See <see cref="RunLimits"/>.</summary>
     [KeptInShrinking]
     [JsonPropertyName("RunLimit")] // The name in recordings.
     public TimeSpan RunTimeout { get; init; } = TimeSpan.FromMinutes(1);
@@ -41,6 +41,18 @@ internal sealed record HostedPlan
     /// <summary>Names of the machines that <see cref="ChecksLeaks"/> stops but does not check.</summary>
     [KeptInShrinking]
     public IReadOnlyList<string> MayLeak { get; init; } = [];
+
+    /// <summary>Types and creation sites of leaks that are not violations. See <see cref="Processes.Leftover.Matches"/>.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> AllowedLeaks { get; init; } = [];
+
+    /// <summary>Whether exits of servers, exceptions of handlers and background services, and hangs are violations.</summary>
+    [KeptInShrinking]
+    public bool ChecksServices { get; init; }
+
+    /// <summary>The <see cref="Verdicts.HostedChecks"/> that are switched off.</summary>
+    [KeptInShrinking]
+    public IReadOnlyList<string> IgnoredChecks { get; init; } = [];
 
     /// <summary>Additional environment variables of all programs, as <c>NAME=VALUE</c>.</summary>
     [KeptInShrinking]

@@ -80,6 +80,8 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
             .. plan.AllowedCalls.Select(static name => $"--allow '{name}'"),
             .. plan.Calendar.Options(),
             .. plan.ChecksLeaks ? ["--leaks"] : Array.Empty<string>(),
+            .. plan.AllowedLeaks.Select(static leak => $"--allow-leak {Quote(leak)}"),
+            .. plan.IgnoredChecks.Select(static check => $"--ignore {check}"),
             .. plan.FindsRaces ? ["--races"] : Array.Empty<string>(),
             .. plan.RunTimeout == new HostedPlan().RunTimeout ? Array.Empty<string>()
                 : [string.Create(CultureInfo.InvariantCulture, $"--run-limit {plan.RunTimeout.TotalSeconds:0}s")],

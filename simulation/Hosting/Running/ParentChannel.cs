@@ -20,12 +20,20 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     public const char Choice = 'c';
     public const char Result = 'r';
     public const char LastResult = 'l';
+    public const char Stuck = 's';
     private const int BlockLength = 1 << 14;
 
     private readonly StringBuilder _unsent = new();
     private readonly byte[] _received = new byte[BlockLength];
     private bool _buffersOutput;
     private long _stackAtEvent;
+    private volatile bool _isWaiting;
+
+    /// <summary>Whether a read or a write is in progress, which lasts as long as the parent likes.</summary>
+    public bool IsWaiting => _isWaiting;
+
+    /// <summary>Reports a step that does not end. Any thread may call it. The parent uses the last such report.</summary>
+    public static void SendStuck(Violation violation) => WriteAll($"{Mark}{Stuck}{RecordCodec.Encode(violation)}{Mark}\n");
 
     /// <summary>Returns null when the parent has no more requests.</summary>
     public HostedRequest? ReadRequest()
@@ -81,8 +89,15 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
 
     private void Flush()
     {
-        byte[] bytes = Encoding.UTF8.GetBytes(_unsent.ToString());
+        _isWaiting = true;
+        WriteAll(_unsent.ToString());
+        _isWaiting = false;
         _unsent.Clear();
+    }
+
+    private static void WriteAll(string text)
+    {
+        byte[] bytes = Encoding.UTF8.GetBytes(text);
         fixed (byte* first = bytes)
         {
             nint written = 0;
@@ -101,7 +116,9 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
         {
             while (!line.EndsWith('\n'))
             {
+                _isWaiting = true;
                 int count = (int)Read(0, first, _received.Length);
+                _isWaiting = false;
                 if (count <= 0)
                 {
                     return null;

@@ -43,7 +43,7 @@ internal static class RecordCodec
                 WriteItems(writer, type.GenericTypeArguments[0], items);
                 break;
             default:
-                foreach (FieldInfo field in FieldsOf(type))
+                foreach (FieldInfo field in FieldsOf(Nullable.GetUnderlyingType(type) ?? type))
                 {
                     Write(writer, field.FieldType, field.GetValue(value));
                 }

@@ -40,9 +40,8 @@ internal sealed class RunProcess : IDisposable
     public RunResult Run(HostedRequest request, ScenarioRequest caller, Action<string> print)
     {
         AcceptsMore = false;
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(caller.Abort);
-        ending.CancelAfter(request.IsDebugged ? Timeout.InfiniteTimeSpan : request.Plan.RunTimeout);
-        using CancellationTokenRegistration kill = ending.Token.Register(_process.Kill);
+        Violation? stuck = null;
+        using CancellationTokenRegistration kill = caller.Abort.Register(_process.Kill);
         Send(RecordCodec.Encode(request));
         while (_process.StandardOutput.ReadLine() is { } line)
         {
@@ -57,6 +56,9 @@ internal sealed class RunProcess : IDisposable
                 case [ParentChannel.Mark, ParentChannel.Choice, .. var content, ParentChannel.Mark]:
                     Answer(content.Split(' ', 4), caller.Choices!);
                     break;
+                case [ParentChannel.Mark, ParentChannel.Stuck, .. var content, ParentChannel.Mark]:
+                    stuck = RecordCodec.Decode<Violation>(content);
+                    break;
                 case not [ParentChannel.Mark, ..]:
                     print(line);
                     break;
@@ -66,8 +68,7 @@ internal sealed class RunProcess : IDisposable
         // Also waits for the end of standard error, where the runtime reports a crash.
         _process.WaitForExit();
         string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
-        Violation failure = ending.IsCancellationRequested ? Stuck(request.Plan.RunTimeout)
-            : Violation(ViolationClass.Harness, "hosted.process-ended", ended);
+        Violation failure = stuck ?? new Violation(ViolationClass.Harness, "hosted.process-ended", ended, 0, TimeSpan.Zero);
         return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure);
     }
 
@@ -103,21 +104,14 @@ internal sealed class RunProcess : IDisposable
         }
     }
 
-    private static Violation Stuck(TimeSpan timeout) => Violation(
-        ViolationClass.Liveness,
-        "hosted.stuck",
-        $"the run was killed after {timeout.TotalSeconds:0} s of real time: a program computes without end, or waits in native code");
-
-    private static Violation Violation(ViolationClass kind, string name, string message) => new(kind, name, message, 0, TimeSpan.Zero);
-
     /// <summary>Creates the result for a run whose process died before reporting one.</summary>
     private static RunResult ResultOf(ulong seed, Violation? violation) => new()
     {
         Seed = seed,
         Hash = 0,
-        Steps = 0,
+        Steps = violation?.Step ?? 0,
         EventsFired = 0,
-        VirtualTime = TimeSpan.Zero,
+        VirtualTime = violation?.At ?? TimeSpan.Zero,
         Violation = violation,
         Stopped = violation is null,
         Faults = new Dictionary<string, long>(),

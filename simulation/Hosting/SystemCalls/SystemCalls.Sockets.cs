@@ -63,13 +63,17 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    public static int Listen(nint socket, int backlog, ref bool real) => Find(socket, ref real) switch
+    public static int Listen(nint socket, int backlog, ref bool real)
     {
-        TcpSocket tcp => ListenTcp(tcp, backlog),
-        UdpSocket => Pal(ErrorNumber.NotSupported),
-        UnixSocket unix => ListenUnix(unix, backlog),
-        _ => Missing(real),
-    };
+        Caller?.Activity.OnListen(Caller);
+        return Find(socket, ref real) switch
+        {
+            TcpSocket tcp => ListenTcp(tcp, backlog),
+            UdpSocket => Pal(ErrorNumber.NotSupported),
+            UnixSocket unix => ListenUnix(unix, backlog),
+            _ => Missing(real),
+        };
+    }
 
     private static int ListenTcp(TcpSocket found, int backlog)
     {

@@ -11,38 +11,36 @@ namespace SimGraph.Hosting.Threads;
 internal static class AsyncStack
 {
     private const int FramesMax = 12;
+    private const int LinksMax = 48;
     private const BindingFlags Private = BindingFlags.Instance | BindingFlags.NonPublic;
     private static readonly FieldInfo Continuation = typeof(Task).GetField("m_continuationObject", Private)!;
 
     /// <summary>Returns the method names, innermost first.</summary>
-    public static IEnumerable<string> Of(Task task)
+    public static IEnumerable<string> Of(Task task) =>
+        ContinuationsOf(task).OfType<Task>().Select(static waiting => MethodOf(waiting.GetType())).OfType<string>().Take(FramesMax);
+
+    /// <summary>Returns the tasks and other objects that the completion of a task leads to, in that order.</summary>
+    public static IEnumerable<object> ContinuationsOf(Task task)
     {
         object? next = Continuation.GetValue(task);
-        for (int frames = 0; next is not null && frames < FramesMax; frames++)
+        for (int links = 0; next is not null && links < LinksMax; links++)
         {
-            switch (next)
+            yield return next;
+            next = next switch
             {
-                case Task waiting:
-                    if (MethodOf(waiting.GetType()) is { } method)
-                    {
-                        yield return method;
-                    }
+                Task waiting => Continuation.GetValue(waiting),
+                Delegate action => action.Target,
+                IList several => several.Cast<object?>().FirstOrDefault(static one => one is not null),
 
-                    next = Continuation.GetValue(waiting);
-                    break;
-                case Delegate { Target: { } target }:
-                    next = target;
-                    break;
-                case IList { Count: > 0 } several:
-                    next = several[0];
-                    break;
-                default:
-                    // The continuation is wrapped for a synchronization context or a scheduler.
-                    next = FieldOf(next, "m_action") ?? FieldOf(next, "m_task");
-                    break;
-            }
+                // The continuation is wrapped for a synchronization context or a scheduler.
+                _ => FieldOf(next, "m_action") ?? FieldOf(next, "m_task"),
+            };
         }
     }
+
+    /// <summary>Returns the name of the async method that a state machine implements.</summary>
+    public static string NameOf(Type stateMachine) =>
+        stateMachine.GetMethod("MoveNext", Private) is { } method ? CallSites.NameOf(method) : stateMachine.Name;
 
     private static object? FieldOf(object owner, string name) => owner.GetType().GetField(name, Private)?.GetValue(owner);
 

@@ -39,6 +39,12 @@ internal sealed class HostedThread(string name)
     /// <summary>A description of the wait condition, for reports.</summary>
     public string WaitsFor { get; private set; } = string.Empty;
 
+    /// <summary>The virtual time at which the last wait began.</summary>
+    public TimeSpan WaitingSince { get; set; }
+
+    /// <summary>Whether the last wait has a timeout.</summary>
+    public bool HasTimeout { get; set; }
+
     /// <summary>Whether the last wait timed out.</summary>
     public bool TimedOut { get; private set; }
 

@@ -25,13 +25,24 @@ internal static class StackText
     /// <summary>Returns the frames of the program and its libraries, innermost first.</summary>
     public static string OfProgram(StackTrace stack)
     {
-        IEnumerable<string> lines = stack.ToString().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)
+        List<string> lines = stack.ToString().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)
             .TakeWhile(static line => !line.Contains(" SimGraph.Simulation.", StringComparison.Ordinal))
             .Where(static line => !IsCallOfMain(line))
             .SkipWhile(static line => line.Contains(" System.Threading.", StringComparison.Ordinal))
-            .Take(FramesMax);
-        return string.Join(Environment.NewLine, lines);
+            .ToList();
+
+        // The caller in the program matters even if many frames of the framework are above it.
+        return string.Join(Environment.NewLine, lines.Take(FramesMax).Concat(lines.Skip(FramesMax).Where(IsOwnFrame).Take(FramesMax / 2)));
     }
+
+    /// <summary>Whether the name of a type or an assembly is one of .NET or ASP.NET Core.</summary>
+    public static bool IsFramework(string name) =>
+        name.StartsWith("System.", StringComparison.Ordinal) || name.StartsWith("Microsoft.", StringComparison.Ordinal);
+
+    /// <summary>Whether a line of a stack trace belongs to the program or its libraries.</summary>
+    public static bool IsOwnFrame(string line) => line.Contains(":line ", StringComparison.Ordinal)
+        || (line.TrimStart().Split(' ', 2) is ["at", var method] && !IsFramework(method)
+            && !method.StartsWith("Interop.", StringComparison.Ordinal));
 
     private static bool IsCallOfMain(string line) => Array.Exists(CallsOfMain, call => line.Contains(call, StringComparison.Ordinal));
 }

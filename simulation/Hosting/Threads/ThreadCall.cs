@@ -125,4 +125,10 @@ internal enum ThreadCall
 
     /// <summary><c>ThreadPool.NotifyWorkItemProgress</c>, which could make the real pool start a thread.</summary>
     ReportProgress = 75,
+
+    /// <summary>An async method is suspended for the first time, or resumes: its task.</summary>
+    Resume = 90,
+
+    /// <summary>An await is about to throw the exception of its task: the exception.</summary>
+    Rethrow = 91,
 }

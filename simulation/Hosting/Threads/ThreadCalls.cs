@@ -70,6 +70,12 @@ internal static class ThreadCalls
     {
         switch (call)
         {
+            case ThreadCall.Resume:
+                process.Activity.OnResume((Task)subject!, process.Machine.World.Now);
+                return Unanswered;
+            case ThreadCall.Rethrow:
+                process.Activity.OnRethrow((Exception)subject!);
+                return Unanswered;
             case ThreadCall.End:
                 control.End(self);
                 return Unanswered;

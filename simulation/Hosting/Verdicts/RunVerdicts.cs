@@ -1,0 +1,193 @@
+using System.Globalization;
+using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Threads;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Verdicts;
+
+/// <summary>Judges the steps and the exits of the programs in one run, and explains a run that does not end.</summary>
+internal sealed class RunVerdicts
+{
+    private const int ToleratedKindsMax = 100;
+
+    private readonly World _world;
+    private readonly HostedPlan _plan;
+    private readonly IReadOnlyList<HostedProcess> _processes;
+    private readonly ThreadControl _threads;
+    private readonly string _workload;
+    private readonly FaultLog _faults;
+    private readonly HangWatch _hangs;
+    private readonly RunWatchdog.Run? _limits;
+    private readonly HashSet<string> _tolerated = new(StringComparer.Ordinal);
+
+    /// <param name="world">The world, before it runs.</param>
+    /// <param name="request">The run.</param>
+    /// <param name="processes">The live list of the run's processes.</param>
+    /// <param name="threads">Notifies this object of each step.</param>
+    /// <param name="parent">Receives the report of a step that does not end.</param>
+    public RunVerdicts(
+        World world, HostedRequest request, IReadOnlyList<HostedProcess> processes, ThreadControl threads, ParentChannel parent)
+    {
+        (_world, _plan, _processes, _threads) = (world, request.Plan, processes, threads);
+        _workload = HostedCommandText.Parse(_plan.Machines[^1]).Machine;
+        world.Trace.Observer = _faults = new FaultLog(world, CheckProgress);
+        _hangs = new HangWatch(world, processes, _workload);
+        _limits = request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? null
+            : RunWatchdog.Watch(world, threads, parent, _plan.RunTimeout);
+        threads.Stepped = OnStep;
+    }
+
+    /// <summary>
+    /// Whether machine faults should pause, because the workload has been waiting without a timeout. A hang is then judged in a healthy
+    /// world, and without paying for endless restarts.
+    /// </summary>
+    public bool IsWorkloadStalled()
+    {
+        CheckProgress();
+        return _hangs.IsStalled;
+    }
+
+    /// <param name="process">A process that has exited by itself.</param>
+    /// <param name="exit">How it has exited.</param>
+    /// <param name="isCodeTolerated">Asked about an exit code that would be a violation.</param>
+    public void OnExit(HostedProcess process, HostedExit exit, Func<bool> isCodeTolerated)
+    {
+        string name = process.Machine.Name;
+        bool wasToldToStop = process.Machine.Process!.StopRequest.IsCancellationRequested;
+        if (exit.Failure is { } failure && !(wasToldToStop && IsCancellation(failure)) && IsOn(HostedChecks.Unhandled))
+        {
+            _world.Fail(
+                ViolationClass.Unhandled, $"{HostedChecks.Unhandled}.{failure.GetType().Name}",
+                $"the program of {name} failed: {StackText.Of(failure)}");
+        }
+        else if (exit is { Failure: null, Code: not 0 } && !(wasToldToStop && exit.Code == TerminationSignal.ExitCode)
+            && IsOn(HostedChecks.ExitCode) && !isCodeTolerated())
+        {
+            _world.Fail(
+                ViolationClass.Safety, HostedChecks.ExitCode,
+                string.Create(CultureInfo.InvariantCulture, $"the program of {name} ended with exit code {exit.Code}"));
+        }
+        else if (!wasToldToStop && name != _workload && IsServiceCheckOn(HostedChecks.ServerExit) && process.Activity.IsServer)
+        {
+            string cause = process.Activity.BackgroundFailure is { } escaped
+                ? $"\nBefore that, {escaped.Source} threw {StackText.Of(escaped.Exception)}" : string.Empty;
+            _world.Fail(
+                ViolationClass.Safety, HostedChecks.ServerExit,
+                string.Create(CultureInfo.InvariantCulture, $"the server on {name} ended with exit code {exit.Code}")
+                    + $" without being told to stop {HowToIgnore(HostedChecks.ServerExit)}{cause}");
+        }
+        else if (IsOn(HostedChecks.Leak) && exit.Leftovers.Where(leak => !_plan.AllowedLeaks.Any(leak.Matches)).ToList() is [_, ..] leaks)
+        {
+            _world.Fail(
+                ViolationClass.Leak, HostedChecks.Leak,
+                string.Join('\n', [$"the program of {name} has returned, and leaves:", .. leaks.Select(static one => one.Text)]));
+        }
+    }
+
+    /// <summary>Adds what the programs wait for to a violation that says that they did not end.</summary>
+    public RunResult Explain(RunResult result)
+    {
+        if (result.Violation is not ({ Class: ViolationClass.Liveness } or { Name: "leak.stop-too-slow" }))
+        {
+            return result;
+        }
+
+        // After the semicolon, the kernel lists its own tasks, which mean nothing to the author of a hosted program.
+        Violation violation = result.Violation;
+        IEnumerable<string> waits = _processes.Where(static process => process.IsAlive)
+            .OrderBy(process => process.Machine.Name != _workload)
+            .SelectMany(process => new WaitReport(process, _threads, _faults).Lines());
+        return result with
+        {
+            Violation = violation with { Message = string.Join('\n', waits.Prepend(violation.Message.Split("; ")[0])) },
+
+            // Where the limit strikes depends on the real machine, so the hash would never repeat.
+            Hash = violation.Name == RunLimits.EndlessRun ? 0 : result.Hash,
+        };
+    }
+
+    private static bool IsCancellation(Exception exception) =>
+        exception is OperationCanceledException || (exception is AggregateException several && several.InnerExceptions.All(IsCancellation));
+
+    private static string HowToIgnore(string check) => $"(`--ignore {check}` allows that)";
+
+    private bool IsOn(string check) => !_plan.IgnoredChecks.Contains(check);
+
+    private bool IsServiceCheckOn(string check) => _plan.ChecksServices && IsOn(check);
+
+    private void OnStep(HostedProcess process)
+    {
+        ProcessActivity activity = process.Activity;
+        activity.EndStep();
+        if (activity.Rethrown.Count + activity.Escaped.Count > 0)
+        {
+            JudgeExceptions(process);
+        }
+
+        if (_plan.ChecksLeaks)
+        {
+            activity.Pools.Track(process);
+        }
+
+        CheckProgress();
+    }
+
+    // Faults call this too, because they can keep a run going in which no program takes a step.
+    private void CheckProgress()
+    {
+        if (_threads.Current is null && IsServiceCheckOn(HostedChecks.Hang))
+        {
+            _hangs.Sample();
+        }
+
+        if (_hangs.IsHung)
+        {
+            _world.Fail(
+                ViolationClass.Liveness, HostedChecks.Hang,
+                $"the program of {_workload} has made no progress for {HangWatch.HangTime.TotalMinutes:0} virtual minutes, "
+                    + $"and has no timer {HowToIgnore(HostedChecks.Hang)}");
+        }
+        else if (_limits?.Overrun is { } overrun)
+        {
+            _world.Fail(ViolationClass.Liveness, RunLimits.EndlessRun, overrun);
+        }
+    }
+
+    private void JudgeExceptions(HostedProcess process)
+    {
+        ProcessActivity activity = process.Activity;
+        if (_plan.ChecksServices)
+        {
+            activity.Escaped.AddRange(activity.Rethrown.Select(EscapedException.OfRethrown).OfType<EscapedException>());
+            activity.Escaped.ForEach(escaped => Judge(process, escaped));
+        }
+
+        activity.Rethrown.Clear();
+        activity.Escaped.Clear();
+    }
+
+    private void Judge(HostedProcess process, EscapedException escaped)
+    {
+        string? reason = escaped.IsCausedByClient ? "caused by the client"
+            : escaped.FitsFault && _faults.HasFaults ? "after a fault"
+            : IsOn(escaped.Check) ? null : "ignored";
+        if (reason is null)
+        {
+            _world.Fail(
+                ViolationClass.Unhandled, escaped.Check,
+                $"on {process.Machine.Name}, {escaped.Source} threw an exception that no fault explains {HowToIgnore(escaped.Check)}:\n"
+                    + StackText.Of(escaped.Exception));
+            return;
+        }
+
+        if (escaped.Check == HostedChecks.BackgroundException)
+        {
+            process.Activity.BackgroundFailure = escaped;
+        }
+
+        string kind = $"{escaped.Summarize()} on {process.Machine.Name}, {reason}";
+        bool isListed = _tolerated.Contains(kind) || (_tolerated.Count < ToleratedKindsMax && _tolerated.Add(kind));
+        _world.Count(HostedChecks.ToleratedPrefix + (isListed ? kind : "others"));
+    }
+}

@@ -1,0 +1,84 @@
+using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Threads;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Verdicts;
+
+/// <summary>Describes what a process waits for at the end of a run: its awaits and threads, with the program's own frames.</summary>
+internal sealed class WaitReport(HostedProcess process, ThreadControl threads, FaultLog faults)
+{
+    private const int ChainsMax = 8;
+    private const int FramesMax = 12;
+
+    public IReadOnlyList<string> Lines()
+    {
+        using var source = new AwaitLines(process.Command.Program);
+        var groups = AwaitChains.Of(process.Activity).Select(chain => Describe(chain, source)).OfType<Wait>()
+            .OrderBy(static wait => wait.Rank).ThenBy(static wait => wait.Since)
+            .GroupBy(static wait => (wait.Subject, wait.Operation, wait.Frames)).ToList();
+        return
+        [
+            .. groups.Take(ChainsMax).SelectMany(group => LinesOf(group.First(), group.Count())),
+            .. groups.Count > ChainsMax ? [$"On {process.Machine.Name}, {groups.Count - ChainsMax} more tasks wait."]
+                : Array.Empty<string>(),
+            .. process.Waiting.SelectMany(LinesOf),
+            .. process.Pool.DescribeShortage().Select(text => $"On {process.Machine.Name}, {text}"),
+        ];
+    }
+
+    private Wait? Describe(AwaitChain chain, AwaitLines source)
+    {
+        object[] own = [.. chain.Methods.Where(method => source.IsOwn(method.GetType())).Reverse()];
+        object? connection = Members.Read(chain.Find("ProcessRequests"), "<>4__this");
+        (int rank, string? subject) =
+            own.Length > 0 && AsyncStack.NameOf(own[^1].GetType()).EndsWith(".Main", StringComparison.Ordinal) ? (0, "Main")
+            : Members.Read(connection, "RawTarget") is string target
+                ? (1, $"the request {$"{Members.Read(connection, "Method")}".ToUpperInvariant()} {target}")
+            : chain.BlocksThread ? (2, "a task that blocks a thread")
+            : own.Length == 0 ? (0, null)
+            : (3, chain.Find("TryExecuteBackgroundServiceAsync") is null ? "a task" : "a background service");
+        if (subject is null)
+        {
+            return null;
+        }
+
+        string frames = string.Join(
+            '\n', own.Take(FramesMax).Select(method => $"   at {AsyncStack.NameOf(method.GetType())}{source.Of(method)}"));
+        return new Wait(rank, subject, AwaitedOperation.Of(chain, process, source.IsOwn(chain.Methods[^1].GetType())), frames, chain.Since);
+    }
+
+    private IEnumerable<string> LinesOf(Wait wait, int count)
+    {
+        string others = count > 1 ? $", and so do {count - 1} more" : string.Empty;
+        string since = FaultLog.Seconds(wait.Since);
+        yield return $"On {process.Machine.Name}, {wait.Subject} waits for {wait.Operation.Text} since {since}{others}";
+        if (wait.Frames.Length > 0)
+        {
+            yield return wait.Frames;
+        }
+
+        // A network fault is attributed to the sender, which can be either end.
+        foreach (Machine machine in wait.Operation.Peer is { } peer ? new[] { peer, process.Machine }.Distinct() : [])
+        {
+            if (faults.Describe(machine, wait.Since) is { } text)
+            {
+                yield return $"   {text}";
+            }
+        }
+    }
+
+    // Omits the threads of the framework, and the main thread while it only waits for an async Main.
+    private IEnumerable<string> LinesOf(HostedThread thread)
+    {
+        string[] lines = threads.Describe(thread).Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
+        string[] frames = lines[1..];
+        bool IsOwn(string frame) => StackText.IsOwnFrame(frame) && !frame.Contains(".<Main>(", StringComparison.Ordinal);
+        return !frames.Any(IsOwn) ? [] :
+        [
+            $"On {process.Machine.Name}, {lines[0]} since {FaultLog.Seconds(thread.WaitingSince)}",
+            .. frames.Where((frame, index) => IsOwn(frame) || (index + 1 < frames.Length && index + 1 == Array.FindIndex(frames, IsOwn))),
+        ];
+    }
+
+    private sealed record Wait(int Rank, string Subject, AwaitedOperation Operation, string Frames, TimeSpan Since);
+}

@@ -1,0 +1,208 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting;
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Verdicts;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>The default checks of hosted programs, their switches, and the explanations of hangs.</summary>
+public sealed class HostedVerdictTests(PatchingFixture fixture)
+{
+    private static readonly string Services = BuiltPrograms.Of("tests/Programs/HostedServices", "SimGraph.HostedServices");
+
+    [Fact]
+    public async Task Exceptions_of_handlers_are_found_behind_middleware_and_listed_if_the_check_is_ignored()
+    {
+        string[] paths = ["null", "null", "page/format", "handled/io", "handled/invalid", "abandoned"];
+        HostedWorld world = new HostedWorld
+        {
+            Runtime = fixture.Runtime,
+            RunLimit = RealTime.NoTimeout,
+            Profile = Profiles.Performance,
+            IgnoredChecks = [HostedChecks.HandlerException],
+        }
+            .Add("web", new HostedProgram(Services, "web", "full"))
+            .Add("me", new HostedProgram(Services, ["call", .. paths.Select(static path => $"http://web/{path}"), "ws://web/signalr/hub"]));
+        await world.RunAsync(seed: 1, TestContext.Current.CancellationToken);
+        string[] expected =
+        [
+            "2 NullReferenceException in SimGraph.HostedServices.WebServer.HandleAsync (WebServer.cs) on web, ignored",
+            "1 FormatException in SimGraph.HostedServices.WebServer.HandleAsync (WebServer.cs) on web, ignored",
+            "1 IOException in SimGraph.HostedServices.WebServer.FailLaterAsync (WebServer.cs) on web, ignored",
+            "1 NotSupportedException in SimGraph.HostedServices.FailingHub.Fail (FailingHub.cs) on web, ignored",
+        ];
+        Assert.Equal(expected, world.ToleratedExceptions.Select(static one => $"{one.Value} {Regex.Replace(one.Key, ":[0-9]+", "")}"));
+    }
+
+    [Fact]
+    public void Harmless_faults_do_not_explain_an_exception()
+    {
+        var harmless = new NetworkFaultOptions { PartialReadPartsPerMillion = 1_000_000 };
+        RunResult result = Run(Plan("web=web plain", "me=call http://web/io") with { Network = harmless });
+        Assert.Contains("network.partial-read", result.Faults.Keys);
+        AssertViolation(result, HostedChecks.HandlerException, "on web, the handler of GET /io threw", "System.IO.IOException");
+    }
+
+    [Fact]
+    public void A_fault_explains_an_inner_exception_but_never_a_null_reference()
+    {
+        var refusing = new NetworkFaultOptions { ConnectRefusedPartsPerMillion = 1_000_000 };
+        HostedPlan plan = Plan("other=sleep 60", "me=web plain http://localhost/forward http://localhost/null-inside");
+        RunResult result = Run(plan with { Network = refusing });
+        AssertViolation(result, HostedChecks.HandlerException, "GET /null-inside");
+        Assert.Matches(
+            @"^InvalidOperationException in .*WebServer.ForwardAsync \(WebServer.cs:[0-9]+\) on me, after a fault$",
+            Assert.Single(HostedChecks.ToleratedIn(result.Counters)).Key);
+    }
+
+    [Fact]
+    public void A_background_service_that_throws_is_a_violation_and_so_is_the_end_of_its_host()
+    {
+        HostedPlan plan = Plan("worker=worker", "me=sleep 5");
+        AssertViolation(Run(plan), HostedChecks.BackgroundException, "on worker, a background service threw", "the worker fails");
+        AssertViolation(
+            Run(plan with { IgnoredChecks = [HostedChecks.BackgroundException] }),
+            HostedChecks.ServerExit, "the server on worker ended with exit code 0", "the worker fails");
+    }
+
+    [Fact]
+    public void A_job_may_end_but_a_program_that_has_listened_may_not() =>
+        AssertViolation(Run(Plan("job=sleep 0", "server=listen", "me=sleep 5")), HostedChecks.ServerExit, "the server on server ended");
+
+    [Fact]
+    public void Ignored_exits_are_not_violations()
+    {
+        HostedPlan plan = Plan("server=listen", "code=exit", "thrower=unknown", "me=sleep 0") with
+        {
+            IgnoredChecks = [HostedChecks.ServerExit, HostedChecks.ExitCode, HostedChecks.Unhandled],
+        };
+        Assert.Null(Run(plan).Violation);
+    }
+
+    [Fact]
+    public void A_start_that_a_stop_cancels_is_not_a_violation() =>
+        Assert.Null(Run(Plan("slow=slow-start", "me=sleep 0") with { ChecksLeaks = true }).Violation);
+
+    [Fact]
+    public void Ignored_leaks_and_hangs_are_not_violations()
+    {
+        HostedPlan plan = Plan("me=sleep 0") with { ChecksLeaks = true, IgnoredChecks = [HostedChecks.Leak] };
+        plan = plan with { Machines = [$"service={BuiltPrograms.Hosted} leak timer", .. plan.Machines] };
+        Assert.Null(Run(plan).Violation);
+        plan = Plan("me=hang") with { HasClockFaults = true, Calendar = RunCalendar.Of(start: null, TimeSpan.FromHours(1)) };
+        AssertViolation(Run(plan), HostedChecks.Hang);
+        AssertViolation(Run(plan with { IgnoredChecks = [HostedChecks.Hang] }), "liveness.time-limit", "waits for a SemaphoreSlim");
+    }
+
+    [Fact]
+    public void An_unknown_check_is_refused_with_the_list()
+    {
+        var refusal = Assert.Throws<ArgumentException>(static () => new HostedWorld { IgnoredChecks = ["hosted.hangs"] });
+        Assert.Contains("there is no check 'hosted.hangs'; there are: unhandled, ", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Idle_connections_and_allowed_leaks_are_not_reported()
+    {
+        HostedPlan plan = Plan("web=web plain", "me=leak")
+            with { ChecksLeaks = true, AllowedLeaks = ["thread", "Client.StartAllowedTimer"] };
+        string[] leaks = [.. Run(plan).Violation!.Message.Split('\n').Skip(1).Where(static line => !line.StartsWith(' '))];
+        Assert.Collection(
+            leaks,
+            static leak => Assert.StartsWith("socket of port", leak, StringComparison.Ordinal),
+            static leak => Assert.EndsWith("Client.StartAllowedTimerToo", leak, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_hang_is_explained_by_its_awaits()
+    {
+        RunResult result = Run(Plan("me=hang"));
+        string main = $"{Frame("WaitForEverythingAsync", "all")}\n   at Program.Main in ";
+        AssertViolation(
+            result, "liveness.deadlock",
+            $"On me, Main waits for a SemaphoreSlim since 4.000 s\n{Frame("TakeAsync", "semaphore")}\n{main}",
+            $"On me, Main waits for a channel since 1.000 s\n{Frame("ReadAsync", "channel")}\n{main}",
+            $"a TaskCompletionSource since 1.000 s\n{Frame("NumbersAsync", "source")}\n{Frame("IterateAsync", "loop")}\n{main}");
+        Assert.DoesNotContain("System.", result.Violation!.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_workload_that_waits_while_other_machines_are_busy_hangs()
+    {
+        HostedPlan plan = Plan("web=web plain", "other=sleep 3600", "me=download");
+        RunResult result = Run(plan);
+        AssertViolation(
+            result, HostedChecks.Hang, "On me, Main waits for a read on the connection to web:80 since 2.00", "Client.DownloadAsync in ",
+            "On web, the request GET /stream waits for a TaskCompletionSource since 2.00", "WebServer.StreamAsync in ");
+
+        // The end of the delay on the other machine might have brought the answer.
+        Assert.InRange(result.VirtualTime - TimeSpan.FromHours(1) - HangWatch.HangTime, TimeSpan.Zero, TimeSpan.FromMinutes(1));
+    }
+
+    [Fact]
+    public void Machine_faults_pause_while_the_workload_is_stalled()
+    {
+        HostedPlan plan = Plan("other=sleep 600", "me=hang") with { Unreliable = ["other"] };
+        RunResult result = Run(plan with { Calendar = RunCalendar.Of(start: null, TimeSpan.FromHours(1)) });
+        AssertViolation(result, HostedChecks.Hang, "waits for a SemaphoreSlim");
+        Assert.InRange(result.Faults.Values.Sum(), 1, 30);
+    }
+
+    [Fact]
+    public void An_endless_computation_is_reported_with_its_step_and_stack()
+    {
+        RunResult result = Run(Plan("me=compute") with { RunTimeout = TimeSpan.FromSeconds(2) });
+        AssertViolation(result, RunLimits.Stuck, "the program of me has computed for 2 s of CPU time", "Hangs.ComputeAsync()");
+        Assert.Equal(7, (int)result.Violation!.At.TotalSeconds);
+        Assert.InRange(result.Violation.Step, 2, 100);
+    }
+
+    [Theory]
+    [InlineData(1, 100, false, 6_000, null, false)] // Progress with a whole processor.
+    [InlineData(1, 100, false, 6_001, null, true)]
+    [InlineData(0, 2, false, 500, null, false)] // One long step on a busy machine.
+    [InlineData(0, 2, false, 501, "has computed", false)]
+    [InlineData(0, 0, false, 50, null, false)]
+    [InlineData(0, 0, false, 51, "has been blocked", false)]
+    [InlineData(0, 0, true, 100_000, null, false)]
+    public void The_run_limit_counts_CPU_time_without_progress(
+        int stepsEach, int millisecondsEach, bool waitsForParent, int samples, string? stuck, bool isOverrun)
+    {
+        TimeSpan start = TimeSpan.FromHours(1);
+        var limits = new RunLimits(TimeSpan.FromSeconds(1), start);
+        for (int i = 1; i <= samples; i++)
+        {
+            limits.Sample(i * stepsEach, start + TimeSpan.FromMilliseconds(i * millisecondsEach), waitsForParent);
+        }
+
+        Assert.Equal((stuck, isOverrun), (limits.StuckReason?[..(stuck?.Length ?? 0)], limits.Overrun is not null));
+    }
+
+    private static HostedPlan Plan(params string[] machines) => new()
+    {
+        Machines = [.. machines.Select(static machine => machine.Replace("=", $"={Services} ", StringComparison.Ordinal))],
+        RunTimeout = RealTime.NoTimeout,
+        ChecksServices = true,
+    };
+
+    private static string Frame(string method, string comment)
+    {
+        string[] lines = File.ReadAllLines(RepositoryFiles.Find("tests", "Programs", "HostedServices", "Hangs.cs"));
+        int line = 1 + Array.FindIndex(lines, one => one.EndsWith($"// {comment}", StringComparison.Ordinal));
+        return $"   at SimGraph.HostedServices.Hangs.{method} in Hangs.cs:line {line}";
+    }
+
+    private static void AssertViolation(RunResult result, string name, params string[] parts)
+    {
+        Assert.True(result.Violation?.Name == name, $"{result.Violation}");
+        string message = Regex.Replace(result.Violation!.Message, " in [^\n]*/(?=[A-Za-z]+.cs:line)", " in ");
+        Assert.All(parts, part => Assert.True(message.Contains(part, StringComparison.Ordinal), message));
+    }
+
+    private RunResult Run(HostedPlan plan) => new HostedScenario(plan) { Runtime = fixture.Runtime, Print = static _ => { } }
+        .Run(new ScenarioRequest { Seed = 1, Abort = TestContext.Current.CancellationToken }, plan).Result;
+}

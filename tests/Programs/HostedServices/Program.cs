@@ -1,0 +1,17 @@
+using SimGraph.HostedServices;
+
+await (args[0] switch
+{
+    "web" => WebServer.RunAsync(args[1], args[2..]),
+    "call" => Client.CallAsync(args[1..]),
+    "download" => Client.DownloadAsync(),
+    "leak" => Client.LeakAsync(),
+    "worker" => Hosts.RunFailingWorkerAsync(),
+    "slow-start" => Hosts.StartSlowlyAsync(),
+    "listen" => Hosts.ListenBrieflyAsync(),
+    "sleep" => Task.Delay(TimeSpan.FromSeconds(int.Parse(args[1], System.Globalization.CultureInfo.InvariantCulture))),
+    "exit" => Task.Run(static () => Environment.Exit(3)),
+    "hang" => Hangs.WaitForEverythingAsync(),
+    "compute" => Hangs.ComputeAsync(),
+    _ => throw new ArgumentException($"there is no program '{args[0]}'"),
+});
