@@ -41,7 +41,10 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
         TypeDefinition[] types = [.. module.GetTypes()];
         List<TypeDefinition> stateful = [.. types[1..].Where(HasState)];
         bool hasChanged = false;
-        foreach (MethodDefinition method in types.SelectMany(static type => type.Methods).Where(static method => method.HasBody).ToArray())
+
+        // The runtime supplies the code of a method with UnsafeAccessorAttribute.
+        foreach (MethodDefinition method in types.SelectMany(static type => type.Methods)
+            .Where(static method => method is { HasBody: true, Body.Instructions.Count: > 0 }).ToArray())
         {
             hasChanged |= InsertChecks(method);
         }

@@ -8,6 +8,10 @@ public static class Plugin
     /// <summary>How often the module initializer has run.</summary>
     public static int Registrations { get; private set; }
 
+    /// <summary>A method without code, in a module whose other methods check for its initialization.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.Constructor)]
+    public static extern object Create();
+
     [ModuleInitializer]
     internal static void Register() => Console.WriteLine($"module initializer {++Registrations}");
 }
