@@ -40,14 +40,15 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
             return;
         }
 
+        SwitchRate rate = call == ThreadCall.SwitchInPackage ? _inPackages : _inProgram;
         if (++_points == PointsPerMillisecond)
         {
             _points = 0;
             threads.Wait(static () => false, milliseconds: 1, "its turn in a busy loop");
         }
-        else if ((call == ThreadCall.SwitchInPackage ? _inPackages : _inProgram).IsDue())
+        else if (rate.IsDue())
         {
-            Switch(collection is null ? null : new Access(self, collection, writes));
+            Switch(collection is null ? null : new Access(self, collection, writes), rate.Pauses());
         }
     }
 
@@ -57,16 +58,18 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     private static string Describe(HostedThread self, bool writes) =>
         $"{self.Name} {(writes ? "changes" : "reads")} it{Environment.NewLine}{StackText.OfCaller()}";
 
-    private void Switch(Access? access)
+    private void Yield(bool pauses) => threads.Wait(() => !pauses, pauses ? 1 : Timeout.Infinite, "its turn");
+
+    private void Switch(Access? access, bool pauses)
     {
         if (access is null)
         {
-            threads.Wait(static () => true, Timeout.Infinite, "its turn");
+            Yield(pauses);
             return;
         }
 
         _accesses.Add(access);
-        threads.Wait(static () => true, Timeout.Infinite, "its turn");
+        Yield(pauses);
         _accesses.Remove(access);
 
         // Reported by the thread that was switched out, because only a thread itself can capture its stack.

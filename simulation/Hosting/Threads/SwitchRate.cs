@@ -15,24 +15,40 @@ internal sealed class SwitchRate(Machine machine, string site, uint rates)
     private const int SwitchesPerDoubling = 500;
     private const int DoublingsMax = 16;
 
+    // A short program would rarely meet a long interval. So the average is at most this fraction of the points so far.
+    private const int PointsPerEarlyInterval = 16;
+
+    // Only the first switches in a virtual second may pause, so that the program does not become much slower.
+    private const int PausesMax = 50;
+
     private uint? _average;
     private uint _untilSwitch;
+    private long _points;
     private long _second;
     private int _switches;
 
+    private World World => machine.World;
+
     public bool IsDue()
     {
+        _points++;
         if (_untilSwitch-- > 0)
         {
             return false;
         }
 
-        World world = machine.World;
-        long second = world.Scheduler.NowTicks / TimeSpan.TicksPerSecond;
+        long second = World.Scheduler.NowTicks / TimeSpan.TicksPerSecond;
         (_second, _switches) = (second, second == _second ? _switches + 1 : 0);
-        _average ??= 1u << (int)(2 * world.Choose(world.Site($"{site}.rate"), machine, rates));
-        uint average = Math.Max(_average.Value, 1u << Math.Min(DoublingsMax, _switches / SwitchesPerDoubling));
-        _untilSwitch = world.Choose(world.Site(site), machine, 2 * average);
+        _average ??= 1u << (int)(2 * World.Choose(World.Site($"{site}.rate"), machine, rates));
+        long least = 1L << Math.Min(DoublingsMax, _switches / SwitchesPerDoubling);
+        long average = Math.Max(least, Math.Min(_average.Value, _points / PointsPerEarlyInterval));
+        _untilSwitch = World.Choose(World.Site(site), machine, 2 * (uint)average);
         return true;
     }
+
+    /// <summary>
+    /// Whether the thread that is being switched out pauses for a moment. Steps are so short that requests from the network would
+    /// otherwise hardly ever overlap.
+    /// </summary>
+    public bool Pauses() => _switches < PausesMax && World.Choose(World.Site("hosted.switch.pause"), machine, 2) == 1;
 }

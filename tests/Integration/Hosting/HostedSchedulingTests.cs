@@ -130,6 +130,18 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
     }
 
     [Fact]
+    public void A_short_program_switches_often_with_every_seed()
+    {
+        for (ulong seed = 1; seed <= 20; seed++)
+        {
+            var world = new World(new WorldOptions { Seed = seed });
+            var rate = new SwitchRate(world.Harness, "switch", rates: 6);
+            Assert.InRange(Enumerable.Range(0, 30).Count(_ => rate.IsDue()), 15, 30);
+            Assert.InRange(Enumerable.Range(0, 30).Count(_ => rate.Pauses()), 1, 29);
+        }
+    }
+
+    [Fact]
     public void Warm_processes_schedule_like_new_ones()
     {
         var reports = new List<string>();
