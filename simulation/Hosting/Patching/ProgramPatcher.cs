@@ -90,6 +90,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     private static PatchedAssembly Write(ModuleDefinition module)
     {
         FrameworkFolder.DropPrecompiledCode(module);
+        MissingConstants.Remove(module);
         using var code = new MemoryStream();
         using var symbols = new MemoryStream();
         bool hasSymbols = module.HasSymbols;

@@ -61,8 +61,6 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
 
             method.Body.OptimizeMacros();
         }
-
-        FrameworkFolder.DropPrecompiledCode(module);
     }
 
     // For "array[i]++" and for a field of a struct in a field, the compiler takes an address once, and then reads and writes through it.

@@ -78,6 +78,8 @@ internal sealed class ProcessStatics
             Variables[(string)inherited.Key] = (string)inherited.Value!;
         }
 
+        // The inherited value is the simulator's own, and reveals the number of machines.
+        Variables.Remove(Threads.PoolSettings.ProcessorsVariable);
         foreach (string[] variable in command.Variables.Select(static text => text.Split('=', 2)))
         {
             Variables[variable[0]] = variable[1];

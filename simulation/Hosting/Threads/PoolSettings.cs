@@ -5,9 +5,12 @@ namespace SimGraph.Hosting.Threads;
 /// <summary>Reads the settings of the calling process that the runtime applies to its thread pool.</summary>
 internal static class PoolSettings
 {
-    /// <summary>Null unless the variable differs from the value with which the simulator's own process was started.</summary>
-    public static int? Processors => Parse(Environment.GetEnvironmentVariable("DOTNET_PROCESSOR_COUNT"), NumberStyles.None)
-        is > 0 and var count && count != CoreLibrary.ProcessorsMax ? count : null;
+    public const string ProcessorsVariable = "DOTNET_PROCESSOR_COUNT";
+
+    /// <summary>Null if not set.</summary>
+    public static int? Processors =>
+        Parse(Environment.GetEnvironmentVariable(ProcessorsVariable), NumberStyles.None) is > 0 and <= ushort.MaxValue and var count
+            ? count : null;
 
     /// <summary>Zero if not set.</summary>
     public static int MinThreads => Read("DOTNET_ThreadPool_ForceMinWorkerThreads", "System.Threading.ThreadPool.MinThreads");

@@ -48,6 +48,15 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
     }
 
     [Fact]
+    public void The_variables_of_a_machine_configure_its_pool()
+    {
+        string settings = "DOTNET_PROCESSOR_COUNT=3 DOTNET_ThreadPool_ForceMinWorkerThreads=14";
+        var plan = new HostedPlan { Machines = [$"m={settings} {Programs} scheduling sleeps"], Scheduling = TwoCores };
+        Assert.Null(Run(plan, out List<string[]> lines).Violation);
+        Assert.Equal(["3", "20", "0"], lines.Select(static line => line[^1]));
+    }
+
+    [Fact]
     public void The_quiet_profile_has_an_unbounded_pool_and_exact_timers()
     {
         Scheduling quiet = Scheduling.Draw(new PlanChoices(new SeededChoices(1)), Profiles.Performance);

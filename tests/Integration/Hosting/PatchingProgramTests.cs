@@ -9,8 +9,10 @@ public sealed class PatchingProgramTests(PatchingFixture fixture) : IDisposable
     private const int DefaultLevel = 3;
     private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-program-").FullName;
 
-    [Fact]
-    public void A_default_value_can_be_of_a_type_of_another_assembly()
+    [Theory]
+    [InlineData("Library.dll", true)]
+    [InlineData("Elsewhere.dll", false)]
+    public void A_default_value_can_be_of_a_type_of_another_assembly(string file, bool isKept)
     {
         using IAssemblyResolver resolver = FrameworkFolder.Resolve(_folder, fixture.Framework);
         var parameters = new ModuleParameters { Kind = ModuleKind.Dll, AssemblyResolver = resolver };
@@ -20,11 +22,12 @@ public sealed class PatchingProgramTests(PatchingFixture fixture) : IDisposable
         using ModuleDefinition program = ModuleDefinition.CreateModule("Program", parameters);
         AddNativeCall(program, program.ImportReference(level));
         program.Write(Path.Join(_folder, "Program.dll"));
+        File.Move(Path.Join(_folder, "Library.dll"), Path.Join(_folder, file));
 
         PatchedAssembly patched = new ProgramPatcher(fixture.Framework).Patch(Path.Join(_folder, "Program.dll"), _folder)!;
 
         using ModuleDefinition read = ModuleDefinition.ReadModule(new MemoryStream(patched.Code));
-        Assert.Contains(read.GetType("Calls").Methods, static method => method.Parameters[0].Constant is DefaultLevel);
+        Assert.Equal(isKept, read.GetType("Calls").Methods.Any(static method => method.Parameters[0].Constant is DefaultLevel));
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
