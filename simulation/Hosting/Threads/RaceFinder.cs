@@ -2,6 +2,7 @@
 // the same collection meanwhile, nothing orders the two calls. That is a data race, whether or not this run corrupts anything.
 
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Threads;
@@ -9,8 +10,6 @@ namespace SimGraph.Hosting.Threads;
 /// <summary>Switches the threads of a process at its switch points, and reports collections that two threads use at once.</summary>
 internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
 {
-    public const string CollectionRace = "hosted.collection-race";
-
     // Computing takes virtual time, so that a loop that polls a field lets timers fire.
     private const int PointsPerMillisecond = 100_000;
 
@@ -19,6 +18,8 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     private readonly SwitchRate _inPackages = new(process.Machine, "hosted.package-switch", rates: 8);
     private readonly List<Access> _accesses = [];
     private int _points;
+
+    public bool ChecksCollections { get; set; }
 
     /// <summary>Called before an access that another thread could observe.</summary>
     /// <param name="self">The calling thread.</param>
@@ -32,7 +33,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         }
 
         bool writes = call == ThreadCall.WriteCollection;
-        if (collection is not null && FindConflict(collection, writes) is { } other)
+        if (ChecksCollections && collection is not null && FindConflict(collection, writes) is { } other)
         {
             // Waits for the report, because the call could throw first.
             other.Conflict = Describe(self, writes);
@@ -77,7 +78,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         {
             process.Machine.World.Fail(
                 ViolationClass.Safety,
-                CollectionRace,
+                HostedChecks.CollectionRace,
                 $"two threads of {process.Machine.Name} use a {access.Collection.GetType().Name.Split('`')[0]} without synchronization:"
                     + $"{Environment.NewLine}{Describe(access.Thread, access.Writes)}{Environment.NewLine}{conflict}");
         }

@@ -10,11 +10,13 @@ internal static class HostedChecks
     public const string BackgroundException = "hosted.background-exception";
     public const string Hang = "hosted.hang";
     public const string Leak = "hosted.leak";
+    public const string CollectionRace = "hosted.collection-race";
 
     /// <summary>Starts the names of the counters of exceptions that were not violations. The rest describes the exception.</summary>
     public const string ToleratedPrefix = "tolerated ";
 
-    public static IReadOnlyList<string> All { get; } = [Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak];
+    public static IReadOnlyList<string> All { get; } =
+        [Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak, CollectionRace];
 
     /// <summary>Returns the error message for the first unknown name, or null.</summary>
     public static string? FindUnknown(IEnumerable<string> names) => names.Except(All)

@@ -136,6 +136,9 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
         Assert.Equal("hosted.collection-race", found.Name);
         Assert.Contains("use a Dictionary without synchronization", found.Message, StringComparison.Ordinal);
         Assert.Equal(2, found.Message.Split("SharedState.AddOnce").Length - 1);
+
+        Assert.Null(RunWithFrequentSwitches($"m={Programs} shared dictionary", out lines, found.Name).Violation);
+        Assert.Equal("dictionary", Assert.Single(lines)[^1]);
     }
 
     [Fact]
@@ -182,12 +185,12 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
         return lines.ToDictionary(static line => $"{line[0]}.{line[2]}", static line => int.Parse(line[3], CultureInfo.InvariantCulture));
     }
 
-    private RunResult RunWithFrequentSwitches(string machine, out List<string[]> lines)
+    private RunResult RunWithFrequentSwitches(string machine, out List<string[]> lines, params string[] ignored)
     {
         ChoiceSite[] rates = [new("hosted.switch.rate", index: 0), new("hosted.package-switch.rate", index: 1)];
         ulong seed = Enumerable.Range(1, 10_000).Select(static number => (ulong)number)
             .First(one => Array.TrueForAll(rates, rate => new SeededChoices(one).Next(rate, machine: 1, ordinal: 0, bound: 8) == 0));
-        return Run(new HostedPlan { Machines = [machine], FindsRaces = true }, out lines, seed);
+        return Run(new HostedPlan { Machines = [machine], FindsRaces = true, IgnoredChecks = ignored }, out lines, seed);
     }
 
     /// <summary>Splits each line of output into words, without its time.</summary>
