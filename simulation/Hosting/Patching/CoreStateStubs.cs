@@ -17,6 +17,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public const string LockObject = "LockObjectOf";
     public const string UseType = "UseType";
     public const string UseModule = "UseModule";
+    public const string OpenMutex = "OpenMutex";
 
     private const string RuntimeHelpers = "System.Runtime.CompilerServices.RuntimeHelpers";
     private const string Thread = "System.Threading.Thread";
@@ -25,7 +26,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     private static readonly string[] Members =
         ["RuntimeMethodInfo", "RuntimeConstructorInfo", "RuntimeEventInfo", "RuntimePropertyInfo", "RtFieldInfo", "MdFieldInfo"];
 
-    public static IEnumerable<string> Pointers => [ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule];
+    public static IEnumerable<string> Pointers => [ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
     public IReadOnlyList<string> Apply()
@@ -36,6 +37,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchHashCodes();
             PatchArrays();
             PatchLocks();
+            PatchMutexes();
             PatchInitialization();
             return [];
         }
@@ -137,6 +139,15 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         }
     }
 
+    private void PatchMutexes()
+    {
+        const string Mutex = "System.Threading.Mutex";
+        Instruction[] creating = [Instruction.Create(OpCodes.Ldarg_1), Instruction.Create(OpCodes.Ldarg_2), .. This()];
+        Instruction[] opening = [.. This(), Instruction.Create(OpCodes.Ldarg_1), Instruction.Create(OpCodes.Ldc_I4_M1)];
+        Answer(Find(Mutex, "CreateMutex", "Boolean", "String", "Boolean", "Byte*", "UInt32"), OpenMutex, creating, numbers: 2);
+        Answer(Find(Mutex, "OpenMutex", "String", "Boolean", "Byte*", "UInt32"), OpenMutex, opening, numbers: 2);
+    }
+
     // Reflection and generated code reach static fields without the checks that StaticsRewriter inserts.
     private void PatchInitialization()
     {
@@ -156,12 +167,12 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     }
 
     /// <summary>The method returns the simulator's result, unless that is zero or null.</summary>
-    private void Answer(MethodDefinition method, string pointer, Instruction[] subject) => InsertFirst(method, first =>
+    private void Answer(MethodDefinition method, string pointer, Instruction[] subject, int numbers = 0) => InsertFirst(method, first =>
     {
         Instruction unanswered = Instruction.Create(OpCodes.Pop);
         return
         [
-            .. Ask(pointer, method.ReturnType, subject, first), Instruction.Create(OpCodes.Dup),
+            .. Ask(pointer, method.ReturnType, subject, first, numbers), Instruction.Create(OpCodes.Dup),
             Instruction.Create(OpCodes.Brfalse, unanswered), Instruction.Create(OpCodes.Ret), unanswered,
         ];
     });
@@ -169,12 +180,21 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     private void Notify(MethodDefinition method, string pointer, Instruction[] subject) =>
         InsertFirst(method, first => [.. Ask(pointer, core.TypeSystem.Boolean, subject, first), Instruction.Create(OpCodes.Pop)]);
 
-    private Instruction[] Ask(string pointer, TypeReference result, Instruction[] subject, Instruction ifUnset) =>
-    [
-        Instruction.Create(OpCodes.Ldsfld, hook[pointer]), Instruction.Create(OpCodes.Brfalse, ifUnset), .. subject,
-        Instruction.Create(OpCodes.Ldsfld, hook[pointer]),
-        Instruction.Create(OpCodes.Calli, new CallSite(result) { Parameters = { new ParameterDefinition(core.TypeSystem.Object) } }),
-    ];
+    /// <summary>The subject loads an object, followed by this many numbers.</summary>
+    private Instruction[] Ask(string pointer, TypeReference result, Instruction[] subject, Instruction ifUnset, int numbers = 0)
+    {
+        var site = new CallSite(result);
+        foreach (TypeReference type in Enumerable.Repeat(core.TypeSystem.Int32, numbers).Prepend(core.TypeSystem.Object))
+        {
+            site.Parameters.Add(new ParameterDefinition(type));
+        }
+
+        return
+        [
+            Instruction.Create(OpCodes.Ldsfld, hook[pointer]), Instruction.Create(OpCodes.Brfalse, ifUnset), .. subject,
+            Instruction.Create(OpCodes.Ldsfld, hook[pointer]), Instruction.Create(OpCodes.Calli, site),
+        ];
+    }
 
     private static IEnumerable<Instruction> Callees(MethodDefinition method) =>
         method.Body.Instructions.Where(static instruction => instruction.OpCode == OpCodes.Call);

@@ -54,8 +54,6 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.SetTimer, "System.Threading.TimerQueue", "SetTimer", 0),
         new(ThreadCall.Exit, "System.Environment", "Exit", null, "Int32"),
         new(ThreadCall.FailFast, "System.Environment", "FailFast", 1, "StackCrawlMark&", "String", "Exception", "String"),
-        new(ThreadCall.OpenMutex, "System.Threading.Mutex", "CreateMutex", 1),
-        new(ThreadCall.OpenMutex, "System.Threading.Mutex", "OpenExistingWorker", 0),
     ];
 
     /// <summary>Returns null if this version of the framework lacks the method.</summary>

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Reuse;
 
@@ -16,6 +17,7 @@ internal static unsafe class CoreStateCalls
         Set(CoreStateStubs.TaskId, (delegate*<object?, int>)&NextTaskId);
         Set(CoreStateStubs.ArrayPool, (delegate*<object, object?>)&ArrayPoolOf);
         Set(CoreStateStubs.LockObject, (delegate*<object?, object?>)&LockObjectOf);
+        Set(CoreStateStubs.OpenMutex, (delegate*<object?, int, int, object?>)&NamedMutexes.Answer);
         Set(CoreStateStubs.UseType, (delegate*<object?, bool>)&UsedStatics.UseType);
         Set(CoreStateStubs.UseModule, (delegate*<object?, bool>)&UsedStatics.UseModule);
     }

@@ -75,9 +75,6 @@ internal enum ThreadCall
     /// <summary><c>Environment.FailFast</c>: the message.</summary>
     FailFast = 23,
 
-    /// <summary>Before a mutex is created or opened: its name, if any.</summary>
-    OpenMutex = 24,
-
     /// <summary>Like <see cref="Switch"/>, in a package.</summary>
     SwitchInPackage = 60,
 

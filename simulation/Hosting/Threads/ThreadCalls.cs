@@ -105,10 +105,6 @@ internal static class ThreadCalls
             case ThreadCall.FailFast:
                 process.FailFast((string?)subject);
                 return WaitForEnd();
-            case ThreadCall.OpenMutex when subject is string { Length: > 0 }:
-                // A named mutex would be shared with all machines, and with real processes.
-                SystemCalls.Refuse("NamedMutex");
-                return Unanswered;
             default:
                 // The original method rejects an invalid timeout.
                 return milliseconds < Timeout.Infinite ? Unanswered : Wait(control, call, subject, milliseconds);

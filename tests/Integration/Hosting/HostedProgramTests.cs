@@ -43,7 +43,6 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [InlineData("throw", ViolationClass.Unhandled, "unhandled.InvalidOperationException")]
     [InlineData("end throw", ViolationClass.Unhandled, "unhandled.FormatException")]
     [InlineData("end fail-fast", ViolationClass.Safety, "hosted.exit-code")]
-    [InlineData("end named-mutex", ViolationClass.Harness, "hosted.unsupported-call")]
     [InlineData("end device", ViolationClass.Harness, "hosted.unsupported-call")]
     [InlineData("unsupported", ViolationClass.Harness, "hosted.unsupported-call")]
     public void An_abnormal_exit_is_a_violation(string command, ViolationClass violation, string name)

@@ -40,9 +40,6 @@ internal static class ProcessLife
                 case "fail-fast":
                     Environment.FailFast("on purpose");
                     break;
-                case "named-mutex":
-                    new Mutex(initiallyOwned: false, "simgraph-test").Dispose();
-                    break;
                 case "device":
                     File.OpenHandle("/dev/urandom").Dispose();
                     break;
