@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Native;
+using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting;
 
@@ -31,6 +32,9 @@ internal static unsafe partial class SystemCalls
             new("stat stat64", "sp", static (a, ref real) => Describe(a, isPath: true, ref real)),
             new("lstat lstat64", "sp", static (a, ref real) => Describe(a, isPath: true, ref real, followsLink: false)),
             new("fstat fstat64", "fp", static (a, ref real) => Describe(a, isPath: false, ref real)),
+            new("statvfs statvfs64", "sp", static (a, ref _) => Path.Exists(a.Text(0)) ? DescribeDisk(a) : Fail(ErrorNumber.NoSuchFile)),
+            new("fstatvfs fstatvfs64", "fp", static (a, ref _) => DescribeDisk(a)),
+            new("truncate truncate64", "sl", Truncate),
 
             // Before version 2.33, glibc exported only these, whose first parameter is the version of the structure.
             new("__xstat __xstat64", "isp", static (a, ref real) => Describe(a.From(1), isPath: true, ref real)),
@@ -53,6 +57,30 @@ internal static unsafe partial class SystemCalls
             return a.Int(4) is not (0 or NoReplace) ? Fail(ErrorNumber.InvalidArgument)
                 : a.Int(4) == NoReplace && Path.Exists(a.Text(3)) ? Fail(ErrorNumber.FileExists)
                 : Rename(a.Bytes(1), a.Bytes(3), ref real);
+        }
+
+        private static long Truncate(NativeArguments a, ref bool real)
+        {
+            int descriptor = a[1] < 0 ? Fail(ErrorNumber.InvalidArgument) : LibcFiles.OpenFile(a.Bytes(0), WriteOnly, 0, ref real);
+            if (descriptor < 0 || real)
+            {
+                return descriptor;
+            }
+
+            int result = FTruncate(descriptor, a[1], ref real);
+            return Close(descriptor, ref real) | result;
+        }
+
+        /// <summary>Fills a <c>struct statvfs</c>. It always describes the simulated disk, which receives all writes.</summary>
+        private static int DescribeDisk(NativeArguments a)
+        {
+            const long Inodes = 1 << 20, NameLengthMax = 255;
+            DiskImage image = Caller!.Machine.Disk.Image;
+            long blocks = image.CapacityBytes / BlockBytes;
+            long free = image.IsFull ? 0 : Math.Max(0, blocks - (image.BytesUsed / BlockBytes));
+            long[] fields = [BlockBytes, BlockBytes, blocks, free, free, Inodes, Inodes, Inodes, 0, 0, NameLengthMax];
+            fields.CopyTo(new Span<long>(a.Bytes(1), fields.Length));
+            return 0;
         }
 
         private static long ResolvePath(NativeArguments a, ref bool real)

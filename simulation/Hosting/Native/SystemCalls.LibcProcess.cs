@@ -14,6 +14,7 @@ internal static unsafe partial class SystemCalls
         [
             new("getpid", "", static (_, ref real) => GetPid(ref real)),
             new("getppid", "", static (_, ref _) => 1),
+            new("umask", "i", static (_, ref _) => 0x12),
             new("gettid pthread_self", "", static (_, ref _) => ThreadId()),
             new("syscall", "iLLLLL", CallByNumber),
             new("exit _exit _Exit", "i", static (a, ref _) => Exit(a.Int(0))),

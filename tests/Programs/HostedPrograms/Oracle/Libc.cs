@@ -65,6 +65,12 @@ internal static unsafe partial class Libc
     [DllImport("libc", EntryPoint = "ftruncate", SetLastError = true)]
     public static extern int Truncate(int descriptor, long length);
 
+    [DllImport("libc", EntryPoint = "truncate", SetLastError = true)]
+    public static extern int Truncate(string path, long length);
+
+    [DllImport("libc", EntryPoint = "statvfs", SetLastError = true)]
+    public static extern int DescribeDisk(string path, [Out] long[] status);
+
     [DllImport("libc", EntryPoint = "posix_fallocate")]
     public static extern int Allocate(int descriptor, long offset, long length);
 

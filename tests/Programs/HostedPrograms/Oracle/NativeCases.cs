@@ -82,6 +82,9 @@ internal static class NativeCases
         File.WriteAllText(Path.Join(inner, "a"), "four");
         Print("rename", Rename(Path.Join(inner, "a"), Path.Join(inner, "b")));
         Print("old name", Access(Path.Join(inner, "a"), 0));
+        Print("statvfs", DescribeDisk(inner, status));
+        Console.WriteLine($"has free blocks: {status[4] > 0 && status[4] <= status[2]}");
+        Print("truncate", Truncate(Path.Join(inner, "b"), 3));
         Print("stat", Describe(Path.Join(inner, "b"), status) + status[SizeField]);
         Console.WriteLine($"realpath: {Path.GetFileName(Resolve(Path.Join(inner, "..", "inner", "b"), 0))}");
         Console.WriteLine($"missing: {Resolve(Path.Join(inner, "a"), 0) is null}, errno {Marshal.GetLastPInvokeError()}");
