@@ -10,10 +10,10 @@ internal static unsafe partial class SystemCalls
     /// <summary>The functions of the C library that open or use a descriptor. They share the handlers of the framework's calls.</summary>
     internal static class LibcFiles
     {
-        public const int ReadWrite = 2, Create = 0x40, Direct = 0x4000;
+        public const int Create = 0x40, Direct = 0x4000;
         public const int SectorBytes = 512;
         private const int Exclusive = 0x80, Truncate = 0x200, Append = 0x400, NonBlocking = 0x800, DataSync = 0x1000;
-        private const int Folder = 0x10000, CloseOnExecute = 0x80000, Unnamed = 0x400000;
+        private const int Folder = 0x10000, KeepsLink = 0x20000, CloseOnExecute = 0x80000, Unnamed = 0x400000;
         private const int NotATerminal = 25;
 
         public static NativeFunction[] Functions =>
@@ -36,7 +36,7 @@ internal static unsafe partial class SystemCalls
                 a[3] < 0 ? Invalid() : PWriteV(a.Int(0), (IOVector*)a[1], a.Int(2), a[3], ref real)),
             new("lseek lseek64", "fli", static (a, ref real) => LSeek(a.Int(0), a[1], a.Int(2), ref real)),
             new("fsync fdatasync", "f", static (a, ref real) => FlushDescriptor(a.Int(0), ref real)),
-            new("ftruncate ftruncate64", "fl", static (a, ref real) => a[1] < 0 ? Invalid() : FTruncate(a.Int(0), a[1], ref real)),
+            new("ftruncate ftruncate64", "fl", static (a, ref real) => FTruncate(a.Int(0), a[1], ref real)),
             new("fallocate fallocate64", "fill", static (a, ref real) => Allocate(a.Int(0), a.Int(1), a[2], a[3], ref real)),
             new("posix_fallocate posix_fallocate64", "fll", static (a, ref real) =>
                 Allocate(a.Int(0), 0, a[1], a[2], ref real) == 0 ? 0 : t_error),
@@ -73,27 +73,17 @@ internal static unsafe partial class SystemCalls
             }
 
             int converted = (flags & AccessMode) | ((flags & Create) != 0 ? Created : 0) | ((flags & Truncate) != 0 ? Truncated : 0)
-                | ((flags & (Create | Exclusive)) == (Create | Exclusive) ? CreatedNew : 0) | ((flags & DataSync) != 0 ? Synchronous : 0);
+                | ((flags & (Create | Exclusive)) == (Create | Exclusive) ? CreatedNew : 0) | ((flags & DataSync) != 0 ? Synchronous : 0)
+                | ((flags & KeepsLink) != 0 ? NoFollow : 0);
             int descriptor = (int)Open(path, converted, mode, ref real);
-
-            // Linux truncates even a file that is opened for reading.
-            if (real && (flags & Truncate) != 0 && !text.StartsWith("/dev/", StringComparison.Ordinal))
-            {
-                real = false;
-                return Fail(ErrorNumber.ReadOnlyFileSystem);
-            }
-
             Caller!.Descriptors.File(descriptor)?.LibcFlags = flags & ~(Create | Exclusive | Truncate);
             return descriptor;
         }
 
-        /// <summary>Applies the flags that only the C library can set to a read or write. Returns an errno, or 0.</summary>
+        /// <summary>Checks the alignment that O_DIRECT requires. Returns an errno, or 0.</summary>
         public static int CheckTransfer(HostedFile open, bool writes, byte* buffer, int count, long offset) =>
-            open.LibcFlags is not { } flags ? 0
-                : (flags & AccessMode) == (writes ? 0 : WriteOnly) ? ErrorNumber.BadDescriptor
-                : (flags & Direct) != 0 && (((long)buffer | (uint)count | offset) % SectorBytes) != 0
-                    && (writes || offset < open.File?.Length) ? ErrorNumber.InvalidArgument
-                : 0;
+            open.LibcFlags is { } flags && (flags & Direct) != 0 && (((long)buffer | (uint)count | offset) % SectorBytes) != 0
+                && (writes || offset < open.File?.Length) ? ErrorNumber.InvalidArgument : 0;
 
         /// <summary>Writes at the offset or, with O_APPEND, at the end of the file, where only one thread writes at a time.</summary>
         public static int Place(HostedFile open, long offset, Func<long, int> write)
@@ -139,8 +129,9 @@ internal static unsafe partial class SystemCalls
 
             // File systems need not support punching holes or zeroing ranges, so programs expect this error.
             return offset < 0 || length <= 0 ? Invalid()
-                : open.File is null ? Fail(ErrorNumber.BadDescriptor)
+                : open is not { File: not null, IsWritable: true } ? Fail(ErrorNumber.BadDescriptor)
                 : mode is not (0 or KeepsSize) ? Fail(ErrorNumber.NotSupported)
+                : FAllocate(descriptor, offset, length, ref real) != 0 ? -1
                 : mode == KeepsSize || offset + length <= open.File.Length ? 0
                 : FTruncate(descriptor, offset + length, ref real);
         }
@@ -169,7 +160,7 @@ internal static unsafe partial class SystemCalls
                 return 0;
             }
 
-            int flags = open.LibcFlags ?? (ReadWrite | CloseOnExecute);
+            int flags = open.LibcFlags ?? ((!open.IsWritable ? 0 : open.IsReadable ? ReadWrite : WriteOnly) | CloseOnExecute);
             switch (a.Int(1))
             {
                 case GetDescriptorFlags:

@@ -17,6 +17,7 @@ internal static unsafe partial class SystemCalls
             new("renameat", "dsds", static (a, ref real) => Rename(a.Bytes(1), a.Bytes(3), ref real)),
             new("renameat2", "dsdsi", RenameWithFlags),
             new("link", "ss", static (a, ref real) => Link(a.Bytes(0), a.Bytes(1), ref real)),
+            new("symlink", "ps", static (a, ref real) => SymLink(a.Bytes(0), a.Bytes(1), ref real)),
             new("unlink", "s", static (a, ref real) => Remove(a, isFolder: false, ref real)),
             new("unlinkat", "dsi", static (a, ref real) => Remove(a.From(1), isFolder: a.Int(2) != 0, ref real)),
             new("rmdir", "s", static (a, ref real) => Remove(a, isFolder: true, ref real)),
@@ -77,7 +78,7 @@ internal static unsafe partial class SystemCalls
             const long Inodes = 1 << 20, NameLengthMax = 255;
             DiskImage image = Caller!.Machine.Disk.Image;
             long blocks = image.CapacityBytes / BlockBytes;
-            long free = image.IsFull ? 0 : Math.Max(0, blocks - (image.BytesUsed / BlockBytes));
+            long free = image.BytesFree / BlockBytes;
             long[] fields = [BlockBytes, BlockBytes, blocks, free, free, Inodes, Inodes, Inodes, 0, 0, NameLengthMax];
             fields.CopyTo(new Span<long>(a.Bytes(1), fields.Length));
             return 0;

@@ -56,7 +56,7 @@ internal static unsafe partial class SystemCalls
             {
                 fixed (byte* name = PathOf(segment))
                 {
-                    int flags = LibcFiles.ReadWrite | LibcFiles.Create | (isDirect ? LibcFiles.Direct : 0);
+                    int flags = ReadWrite | LibcFiles.Create | (isDirect ? LibcFiles.Direct : 0);
                     int descriptor = LibcFiles.OpenFile(name, flags, OwnerMayReadAndWrite, ref real);
                     if (descriptor < 0)
                     {
