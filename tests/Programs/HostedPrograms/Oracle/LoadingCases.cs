@@ -87,7 +87,9 @@ internal static partial class LoadingCases
         var context = new AssemblyLoadContext("plug-in", isCollectible: true);
         context.Unloading += static unloaded => Console.WriteLine($"{unloaded.Name} unloads");
         Assembly[] copies =
-            [context.LoadFromAssemblyPath(Self.Location), Assembly.LoadFile(Self.Location), Assembly.Load(File.ReadAllBytes(Self.Location))];
+        [
+            context.LoadFromAssemblyPath(Self.Location), Assembly.LoadFile(Self.Location), Assembly.Load(File.ReadAllBytes(Self.Location)),
+        ];
         foreach (Assembly copy in copies)
         {
             MethodInfo describe = copy.GetType(typeof(LoadingCases).FullName!)!
