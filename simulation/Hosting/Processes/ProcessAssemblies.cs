@@ -74,8 +74,10 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
         return SystemCalls.Unsimulated(() => PathOf(assemblyName) is { } path ? LoadProgram(path) : null);
     }
 
+    // The framework keeps its own native libraries, also in a self-contained program.
     protected override nint LoadUnmanagedDll(string unmanagedDllName) =>
-        _resolver.ResolveUnmanagedDllToPath(unmanagedDllName) is { } path ? LoadUnmanagedDllFromPath(path) : 0;
+        !unmanagedDllName.StartsWith("libSystem.", StringComparison.Ordinal)
+        && _resolver.ResolveUnmanagedDllToPath(unmanagedDllName) is { } path ? LoadUnmanagedDllFromPath(path) : 0;
 
     private Assembly LoadProgram(string path) => LoadInto(this, path, WithoutLink(path));
 
@@ -108,7 +110,10 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 
         int order = Comparer<Version>.Default.Compare(
             AssemblyName.GetAssemblyName(path).Version, AssemblyName.GetAssemblyName(other).Version);
-        return order > 0 || (order == 0 && FileVersionOf(path) > FileVersionOf(other));
+
+        // A self-contained program may bring a later patch of the framework, in which the simulator intercepts nothing.
+        bool isSelfContained = File.Exists(Path.Join(Path.GetDirectoryName(path), $"{CoreName}.dll"));
+        return order > 0 || (order == 0 && !isSelfContained && FileVersionOf(path) > FileVersionOf(other));
     }
 
     private static Version FileVersionOf(string path)
