@@ -59,6 +59,6 @@ public sealed class HostedDeliveryTests(PatchingFixture fixture)
             Runtime = fixture.Runtime,
             Print = line => _lines.Add(line.Split("| ", 2)[^1]),
         };
-        return scenario.Run(new ScenarioRequest { Seed = 1, Profile = Profiles.Performance }).Result.Violation;
+        return scenario.Run(new ScenarioRequest { Seed = 2, Profile = Profiles.Performance }).Result.Violation;
     }
 }

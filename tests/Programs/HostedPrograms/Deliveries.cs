@@ -30,7 +30,11 @@ internal static class Deliveries
             Console.WriteLine($"lingered {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s");
         }
 
-        Thread.Sleep(how is "wait" or "linger" ? Timeout.Infinite : 0);
+        if (how is "wait" or "linger")
+        {
+            Thread.Sleep(Timeout.Infinite);
+        }
+
         return 0;
     }
 

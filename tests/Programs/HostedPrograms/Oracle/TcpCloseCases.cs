@@ -134,7 +134,7 @@ internal static class TcpCloseCases
         });
         WaitFor(full.Server, SelectMode.SelectRead);
         full.Server.Close();
-        Print("send fails", () => Task.WaitAny(sending) == 0 && sending.Exception?.InnerException is SocketException);
+        await PrintAsync("send", () => sending);
     }
 
     public static void DisposeEndsBlockedCalls()
