@@ -99,7 +99,9 @@ internal static partial class RunWatchdog
             {
                 if (raised.Exception is ThreadAbortException)
                 {
-                    ParentChannel.SendStuck(stuck with { Message = $"{stuck.Message}\n{SystemCalls.Unsimulated(StackText.OfCaller)}" });
+                    string stack = SystemCalls.Unsimulated(StackText.OfCaller);
+                    string[] frames = StackText.OwnFrames(stack) is [_, ..] own ? own : [stack];
+                    ParentChannel.SendStuck(stuck with { Message = string.Join('\n', frames.Prepend(stuck.Message)) });
                     Exit(1);
                 }
             };

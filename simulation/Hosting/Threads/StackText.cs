@@ -28,11 +28,26 @@ internal static class StackText
         List<string> lines = stack.ToString().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)
             .TakeWhile(static line => !line.Contains(" SimGraph.Simulation.", StringComparison.Ordinal))
             .Where(static line => !IsCallOfMain(line))
-            .SkipWhile(static line => line.Contains(" System.Threading.", StringComparison.Ordinal))
+            .SkipWhile(static line => line.Contains(" System.Threading.", StringComparison.Ordinal) && !IsTaskWait(line))
             .ToList();
 
         // The caller in the program matters even if many frames of the framework are above it.
         return string.Join(Environment.NewLine, lines.Take(FramesMax).Concat(lines.Skip(FramesMax).Where(IsOwnFrame).Take(FramesMax / 2)));
+    }
+
+    /// <summary>Whether a line of a stack trace is a synchronous wait for a task.</summary>
+    public static bool IsTaskWait(string line) =>
+        line.Split('(')[0].Split(" System.Threading.Tasks.Task.") is [_, var method] && method.Contains("Wait", StringComparison.Ordinal);
+
+    /// <summary>Reduces a stack to the frames of the program, and the call that the innermost of them has made.</summary>
+    public static string[] OwnFrames(string stack)
+    {
+        string[] frames = stack.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
+        int first = Array.FindIndex(frames, IsOwnFrame);
+
+        // The frame that calls Main has the same name, but no source line.
+        return first < 0 ? [] : [.. frames.Where((frame, i) =>
+            i == first - 1 || (IsOwnFrame(frame) && !(i > 0 && frames[i - 1].StartsWith($"{frame} in ", StringComparison.Ordinal))))];
     }
 
     /// <summary>Whether the name of a type or an assembly is one of .NET or ASP.NET Core.</summary>

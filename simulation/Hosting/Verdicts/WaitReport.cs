@@ -34,7 +34,7 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
             own.Length > 0 && AsyncStack.NameOf(own[^1].GetType()).EndsWith(".Main", StringComparison.Ordinal) ? (0, "Main")
             : Members.Read(connection, "RawTarget") is string target
                 ? (1, $"the request {$"{Members.Read(connection, "Method")}".ToUpperInvariant()} {target}")
-            : chain.BlocksThread ? (2, "a task that blocks a thread")
+            : chain.BlocksThread && chain.Find("WaitForShutdownAsync") is null ? (2, "a task that blocks a thread")
             : own.Length == 0 ? (0, null)
             : (3, chain.Find("TryExecuteBackgroundServiceAsync") is null ? "a task" : "a background service");
         if (subject is null)
@@ -70,14 +70,11 @@ internal sealed class WaitReport(HostedProcess process, ThreadControl threads, F
     // Omits the threads of the framework, and the main thread while it only waits for an async Main.
     private IEnumerable<string> LinesOf(HostedThread thread)
     {
-        string[] lines = threads.Describe(thread).Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
-        string[] frames = lines[1..];
-        bool IsOwn(string frame) => StackText.IsOwnFrame(frame) && !frame.Contains(".<Main>(", StringComparison.Ordinal);
-        return !frames.Any(IsOwn) ? [] :
-        [
-            $"On {process.Machine.Name}, {lines[0]} since {FaultLog.Seconds(thread.WaitingSince)}",
-            .. frames.Where((frame, index) => IsOwn(frame) || (index + 1 < frames.Length && index + 1 == Array.FindIndex(frames, IsOwn))),
-        ];
+        string stack = threads.Describe(thread).Split(Environment.NewLine, 2)[1];
+        string[] frames = StackText.OwnFrames(stack);
+        string what = StackText.IsTaskWait(stack) ? "a task" : thread.WaitsFor;
+        return frames.Where(StackText.IsOwnFrame).All(static frame => frame.Contains(".<Main>(", StringComparison.Ordinal)) ? []
+            : [$"On {process.Machine.Name}, {thread.Name} waits for {what} since {FaultLog.Seconds(thread.WaitingSince)}", .. frames];
     }
 
     private sealed record Wait(int Rank, string Subject, AwaitedOperation Operation, string Frames, TimeSpan Since);

@@ -5,6 +5,7 @@ using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
+using SimGraph.Tests.Soak;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -93,7 +94,8 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         HostedPlan plan = Plan("me=sleep 0") with { ChecksLeaks = true, IgnoredChecks = [HostedChecks.Leak] };
         plan = plan with { Machines = [$"service={BuiltPrograms.Hosted} leak timer", .. plan.Machines] };
         Assert.Null(Run(plan).Violation);
-        plan = Plan("me=hang") with { HasClockFaults = true, Calendar = RunCalendar.Of(start: null, TimeSpan.FromHours(1)) };
+        plan = Plan("me=hang") with { Calendar = RunCalendar.Of(start: null, TimeSpan.FromHours(1)) };
+        plan = plan with { Machines = [$"poller={BuiltPrograms.Hosted} leak task", .. plan.Machines] };
         AssertViolation(Run(plan), HostedChecks.Hang);
         AssertViolation(Run(plan with { IgnoredChecks = [HostedChecks.Hang] }), "liveness.time-limit", "waits for a SemaphoreSlim");
     }
@@ -103,6 +105,17 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     {
         var refusal = Assert.Throws<ArgumentException>(static () => new HostedWorld { IgnoredChecks = ["hosted.hangs"] });
         Assert.Contains("there is no check 'hosted.hangs'; there are: unhandled, ", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--ignore hosted.hangs", "--ignore: there is no check 'hosted.hangs'; there are: unhandled, hosted.exit-code, ")]
+    [InlineData("--allow-leak timer", "--allow-leak needs --leaks")]
+    [InlineData("--shipped --ignore hosted.hang", "--shipped cannot be combined with --ignore")]
+    public void The_command_refuses_exemptions_that_would_have_no_effect(string options, string error)
+    {
+        CommandRun run = CommandRun.Of([], ["host", "--machine", $"me={Services} sleep 0", .. options.Split(' ')]);
+        Assert.Equal(1, run.ExitCode);
+        Assert.Contains(error, run.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -120,14 +133,16 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     [Fact]
     public void A_hang_is_explained_by_its_awaits()
     {
-        RunResult result = Run(Plan("me=hang"));
+        RunResult result = Run(Plan("other=block", "me=hang"));
         string main = $"{Frame("WaitForEverythingAsync", "all")}\n   at Program.Main in ";
         AssertViolation(
             result, "liveness.deadlock",
-            $"On me, Main waits for a SemaphoreSlim since 4.000 s\n{Frame("TakeAsync", "semaphore")}\n{main}",
-            $"On me, Main waits for a channel since 1.000 s\n{Frame("ReadAsync", "channel")}\n{main}",
-            $"a TaskCompletionSource since 1.000 s\n{Frame("NumbersAsync", "source")}\n{Frame("IterateAsync", "loop")}\n{main}");
-        Assert.DoesNotContain("System.", result.Violation!.Message, StringComparison.Ordinal);
+            $"On me, Main waits for a SemaphoreSlim since 5.000 s\n{Frame("TakeAsync", "semaphore")}\n{main}",
+            $"On me, Main waits for a channel since 2.000 s\n{Frame("ReadAsync", "channel")}\n{main}",
+            $"a TaskCompletionSource since 2.000 s\n{Frame("NumbersAsync", "source")}\n{Frame("IterateAsync", "loop")}\n{main}",
+            $"On other, a task that blocks a thread waits for a channel since 0.000 s\n{Frame("ReadAsync", "channel")}",
+            "waits for a task since 0.000 s", "Hangs.BlockOnTask() in Hangs.cs:line");
+        Assert.DoesNotContain("main waits", result.Violation!.Message, StringComparison.Ordinal);
     }
 
     [Fact]

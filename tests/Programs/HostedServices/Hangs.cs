@@ -12,6 +12,10 @@ internal static class Hangs
         await Task.WhenAll(TakeAsync(gate), Task.Run(ReadAsync), IterateAsync()); // all
     }
 
+#pragma warning disable VSTHRD002 // The synchronous wait is what the report must explain.
+    public static void BlockOnTask() => ReadAsync().Wait();
+#pragma warning restore VSTHRD002
+
     public static async Task ComputeAsync()
     {
         await Task.Delay(7000);

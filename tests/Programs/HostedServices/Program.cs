@@ -12,6 +12,7 @@ await (args[0] switch
     "sleep" => Task.Delay(TimeSpan.FromSeconds(int.Parse(args[1], System.Globalization.CultureInfo.InvariantCulture))),
     "exit" => Task.Run(static () => Environment.Exit(3)),
     "hang" => Hangs.WaitForEverythingAsync(),
+    "block" => Task.Run(Hangs.BlockOnTask),
     "compute" => Hangs.ComputeAsync(),
     _ => throw new ArgumentException($"there is no program '{args[0]}'"),
 });
