@@ -6,7 +6,8 @@ namespace SimGraph.Hosting.Patching;
 
 /// <summary>
 /// Patches the methods of System.Private.CoreLib whose results depend on what the operating system process did earlier: ids, hash codes,
-/// pooled and uninitialized arrays, locks of shared objects, and type initialization. Each calls its own function pointer, once that is set.
+/// pooled and uninitialized arrays, locks of shared objects, type initialization and stack traces. Each calls its own function pointer,
+/// once that is set.
 /// </summary>
 internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
 {
@@ -18,6 +19,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     public const string UseType = "UseType";
     public const string UseModule = "UseModule";
     public const string OpenMutex = "OpenMutex";
+    public const string HidesFrame = "HidesFrame";
 
     private const string RuntimeHelpers = "System.Runtime.CompilerServices.RuntimeHelpers";
     private const string Thread = "System.Threading.Thread";
@@ -26,7 +28,8 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     private static readonly string[] Members =
         ["RuntimeMethodInfo", "RuntimeConstructorInfo", "RuntimeEventInfo", "RuntimePropertyInfo", "RtFieldInfo", "MdFieldInfo"];
 
-    public static IEnumerable<string> Pointers => [ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex];
+    public static IEnumerable<string> Pointers =>
+        [ThreadId, TaskId, HashCode, ArrayPool, LockObject, UseType, UseModule, OpenMutex, HidesFrame];
 
     /// <summary>Returns the first method that this version of the framework lacks, if any.</summary>
     public IReadOnlyList<string> Apply()
@@ -39,6 +42,7 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
             PatchLocks();
             PatchMutexes();
             PatchInitialization();
+            PatchStackTraces();
             return [];
         }
         catch (MissingMethodException missing)
@@ -107,14 +111,13 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
     private void PatchArrays()
     {
         MethodDefinition shared = Find("System.Buffers.ArrayPool`1", "get_Shared");
-        Answer(
-            shared,
-            ArrayPool,
-            [Instruction.Create(OpCodes.Ldtoken, shared.DeclaringType.GenericParameters[0]), .. Call(Find("System.Type", "GetTypeFromHandle"))]);
+        Instruction element = Instruction.Create(OpCodes.Ldtoken, shared.DeclaringType.GenericParameters[0]);
+        Answer(shared, ArrayPool, [element, .. Call(Find("System.Type", "GetTypeFromHandle"))]);
 
         // An uninitialized array would contain the remains of earlier runs.
         MethodDefinition uninitialized = Find("System.GC", "AllocateUninitializedArray");
-        var pinned = new GenericInstanceMethod(Find("System.GC", "AllocateArray")) { GenericArguments = { uninitialized.GenericParameters[0] } };
+        var pinned = new GenericInstanceMethod(Find("System.GC", "AllocateArray"));
+        pinned.GenericArguments.Add(uninitialized.GenericParameters[0]);
         Instruction unpinned = Instruction.Create(OpCodes.Newarr, uninitialized.GenericParameters[0]);
         uninitialized.Body = new MethodBody(uninitialized);
         Instruction[] body =
@@ -162,9 +165,16 @@ internal sealed class CoreStateStubs(ModuleDefinition core, HookType hook)
         Notify(Find("System.Reflection.RtFieldInfo", "SetValue"), UseType, This());
         foreach (string generator in (string[])["DynamicILGenerator", "RuntimeILGenerator"])
         {
-            Notify(Find($"System.Reflection.Emit.{generator}", "Emit", "OpCode", "FieldInfo"), UseType, [Instruction.Create(OpCodes.Ldarg_2)]);
+            MethodDefinition emit = Find($"System.Reflection.Emit.{generator}", "Emit", "OpCode", "FieldInfo");
+            Notify(emit, UseType, [Instruction.Create(OpCodes.Ldarg_2)]);
         }
     }
+
+    private void PatchStackTraces() => InsertFirst(Find("System.Diagnostics.StackTrace", "ShowInStackTrace"), first =>
+    [
+        .. Ask(HidesFrame, core.TypeSystem.Boolean, This(), first), Instruction.Create(OpCodes.Brfalse, first),
+        Instruction.Create(OpCodes.Ldc_I4_0), Instruction.Create(OpCodes.Ret),
+    ]);
 
     /// <summary>The method returns the simulator's result, unless that is zero or null.</summary>
     private void Answer(MethodDefinition method, string pointer, Instruction[] subject, int numbers = 0) => InsertFirst(method, first =>

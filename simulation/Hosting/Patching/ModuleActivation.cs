@@ -69,8 +69,9 @@ internal sealed class ModuleActivation(ModuleDefinition module, HookType hook)
     private MethodDefinition AddCheck(TypeReference ofModule)
     {
         TypeDefinition global = module.Types[0];
-        var uses = new FieldDefinition($"$uses{_checks.Count}", FieldAttributes.Private | FieldAttributes.Static, module.TypeSystem.Boolean);
-        var check = new MethodDefinition($"$Use{_checks.Count}", MethodAttributes.Assembly | MethodAttributes.Static, module.TypeSystem.Void);
+        int number = _checks.Count;
+        var uses = new FieldDefinition($"$uses{number}", FieldAttributes.Private | FieldAttributes.Static, module.TypeSystem.Boolean);
+        var check = new MethodDefinition($"$Use{number}", MethodAttributes.Assembly | MethodAttributes.Static, module.TypeSystem.Void);
         global.Fields.Add(uses);
         global.Methods.Add(check);
         ILProcessor il = check.Body.GetILProcessor();

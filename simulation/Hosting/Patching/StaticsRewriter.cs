@@ -63,10 +63,12 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
     public static void EmitUse(ILProcessor il, HookType hook, string pointer, TypeReference type)
     {
         ModuleDefinition module = il.Body.Method.Module;
+        var handle = new TypeReference("System", nameof(RuntimeTypeHandle), module, module.TypeSystem.CoreLibrary, valueType: true);
+        var site = new CallSite(module.TypeSystem.Boolean) { Parameters = { new ParameterDefinition(module.TypeSystem.Object) } };
         il.Emit(OpCodes.Ldtoken, type);
-        il.Emit(OpCodes.Box, new TypeReference("System", nameof(RuntimeTypeHandle), module, module.TypeSystem.CoreLibrary, valueType: true));
+        il.Emit(OpCodes.Box, handle);
         il.Emit(OpCodes.Ldsfld, hook.Pointer(pointer, module));
-        il.Emit(OpCodes.Calli, new CallSite(module.TypeSystem.Boolean) { Parameters = { new ParameterDefinition(module.TypeSystem.Object) } });
+        il.Emit(OpCodes.Calli, site);
     }
 
     private static bool IsState(FieldDefinition field) =>

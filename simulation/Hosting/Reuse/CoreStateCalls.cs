@@ -20,6 +20,7 @@ internal static unsafe class CoreStateCalls
         Set(CoreStateStubs.OpenMutex, (delegate*<object?, int, int, object?>)&NamedMutexes.Answer);
         Set(CoreStateStubs.UseType, (delegate*<object?, bool>)&UsedStatics.UseType);
         Set(CoreStateStubs.UseModule, (delegate*<object?, bool>)&UsedStatics.UseModule);
+        Set(CoreStateStubs.HidesFrame, (delegate*<object, bool>)&HidesFrame);
     }
 
     private static int HashCodeOf(object? subject) => subject is null ? 0 : ObjectHashes.Of(subject, SystemCalls.Caller?.Core);
@@ -33,6 +34,8 @@ internal static unsafe class CoreStateCalls
     // Types and string literals outlive a process, and so would a lock that it holds when it crashes.
     private static object? LockObjectOf(object? subject) =>
         subject is string or Type && SystemCalls.Caller is { } process ? process.Core.LockObjectOf(subject) : subject;
+
+    private static bool HidesFrame(object method) => SystemCalls.Caller is not null && !StableFrames.Contains((MethodBase)method);
 
     // Without a private runtime there is no such field, which SimulatorHook reports.
     private static void Set(string name, void* handler) =>

@@ -42,8 +42,11 @@ internal static class FirstDifference
     }
 
     /// <summary>Called in the child process while it records an event.</summary>
-    public static string StackOfProgram() => StackText.OfProgram(new StackTrace(new StackTrace(fNeedFileInfo: true).GetFrames().SkipWhile(
-        static frame => frame.GetMethod()?.Module is var module && (module == typeof(World).Module || module == typeof(StackText).Module))));
+    public static string StackOfProgram() =>
+        StackText.OfProgram(new StackTrace(new StackTrace(fNeedFileInfo: true).GetFrames().SkipWhile(IsOfSimulator)));
+
+    private static bool IsOfSimulator(StackFrame frame) =>
+        frame.GetMethod()?.Module is var module && (module == typeof(World).Module || module == typeof(StackText).Module);
 
     private static List<TraceRecord> Record(Runner runner, HostedRequest request, CancellationToken abort)
     {

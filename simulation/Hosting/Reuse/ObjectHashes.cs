@@ -40,7 +40,8 @@ internal static class ObjectHashes
 
     // The other types may have instances in static fields that are never reset.
     private static bool EndsWithProcess(Type type) => type == typeof(object)
-        || (StaticsRewriter.Applies(type.Assembly.FullName!.Split(',')[0]) && type.Name is not ("<>c" or ['<', '>', 'c', '_', '_', <= '9', ..]));
+        || (StaticsRewriter.Applies(type.Assembly.FullName!.Split(',')[0])
+            && type.Name is not ("<>c" or ['<', '>', 'c', '_', '_', <= '9', ..]));
 
     private static Entry? Named(object subject)
     {

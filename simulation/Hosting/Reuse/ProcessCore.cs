@@ -44,7 +44,7 @@ internal sealed class ProcessCore(Machine machine)
 
     public int NextTaskId() => ++_tasks;
 
-    /// <summary>Counts per type, so that code that fills a cache only in the first run of a warm process affects few other objects.</summary>
+    /// <summary>Counts per type, so that a cache that only the first run of a warm process fills affects few objects.</summary>
     public ulong NextHash(int typeHash, bool isSeeded) => StableHash.Combine(
         StableHash.Combine((ulong)typeHash, ++CollectionsMarshal.GetValueRefOrAddDefault(_hashedByType, typeHash, out _)),
         isSeeded ? _hashSeed + 1 : 0);

@@ -119,8 +119,9 @@ internal sealed unsafe class UsedStatics
         string name = owner is Type named ? named.IsNested ? named.Name : $"{named.Namespace}.{named.Name}".TrimStart('.') : "<Module>";
         return reset == 0 ? null : new Statics(copy, name, PointerOf(StaticsRewriter.Initialize), reset);
 
-        nint PointerOf(string method) => (owner is Type type ? type.GetMethod(method, Declared) : Array.Find(globals, one => one.Name == method))
-            ?.MethodHandle.GetFunctionPointer() ?? 0;
+        nint PointerOf(string method) =>
+            (owner is Type type ? type.GetMethod(method, Declared) : Array.Find(globals, one => one.Name == method))
+                ?.MethodHandle.GetFunctionPointer() ?? 0;
     }
 
     private static void Call(nint method)

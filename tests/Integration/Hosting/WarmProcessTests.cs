@@ -31,7 +31,7 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
         string[] ofEachProcess =
         [
             "threads: 1 4 4", "task: 1", "worker: 5", "class constructor", "reflection: Int32", "generated: Int64", "failing",
-            "module initializer 1", "registrations: 1", "rented: 131072 0 0", "locks: True True True",
+            "frames: PrintFrames", "module initializer 1", "registrations: 1", "rented: 131072 0 0", "locks: True True True",
         ];
         Assert.Equal([.. ofEachProcess, .. ofEachProcess], lines.Where(ofEachProcess.Contains));
         Assert.Single(lines.Where(static line => line.StartsWith("lasting:", StringComparison.Ordinal)).Distinct());
@@ -67,7 +67,8 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
 
     private static RunResult Run(HostedScenario scenario, ulong seed)
     {
-        RunResult result = scenario.Run(new ScenarioRequest { Seed = seed, Profile = Profiles.Lite, Choices = new SeededChoices(seed) }).Result;
+        var request = new ScenarioRequest { Seed = seed, Profile = Profiles.Lite, Choices = new SeededChoices(seed) };
+        RunResult result = scenario.Run(request).Result;
         Assert.Null(result.Violation);
         return result;
     }

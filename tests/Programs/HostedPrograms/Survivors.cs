@@ -18,6 +18,7 @@ internal static class Survivors
         await PrintIdsAsync();
         PrintHashCodes();
         PrintInitializers();
+        PrintFrames();
         Console.WriteLine("before the plugin");
         UsePlugin();
 
@@ -73,7 +74,8 @@ internal static class Survivors
             typeof(Survivors), typeof(List<int>), typeof(Survivors).Assembly, typeof(Survivors).GetMethod(nameof(PrintAsync))!, lambda,
             EqualityComparer<int>.Default, new Point(1, 2),
         ];
-        Console.WriteLine($"lasting: {RuntimeHelpers.GetHashCode(Literal)} {string.Join(' ', lasting.Select(static one => one.GetHashCode()))}");
+        IEnumerable<int> codes = lasting.Select(static one => one.GetHashCode()).Append(RuntimeHelpers.GetHashCode(Literal));
+        Console.WriteLine($"lasting: {string.Join(' ', codes)}");
         Console.WriteLine($"objects: {new object().GetHashCode()} {new Broken.Instance().GetHashCode()}");
     }
 
@@ -93,6 +95,19 @@ internal static class Survivors
             {
                 Console.WriteLine($"broken: {exception.TypeName} {exception.InnerException!.Message}");
             }
+        }
+    }
+
+    private static void PrintFrames()
+    {
+        try
+        {
+            _ = Enumerable.Empty<int>().First();
+        }
+        catch (InvalidOperationException exception)
+        {
+            string[] methods = [nameof(Enumerable.First), nameof(PrintFrames)];
+            Console.WriteLine($"frames: {string.Join(' ', methods.Where(exception.StackTrace!.Contains))}");
         }
     }
 
