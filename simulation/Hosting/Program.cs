@@ -12,10 +12,13 @@ const long MemoryBytesMax = 1L << 30;
 
 CoreStateCalls.Install();
 var parent = new ParentChannel();
+var timeZone = new RunTimeZone();
 ProgramLoader? loader = null;
 while (parent.ReadRequest() is { } request)
 {
     loader ??= new ProgramLoader(request.Plan.FindsRaces, request.IsWarm);
+
+    timeZone.Apply(request.Plan.Variables);
 
     // For one run only: between warm runs, the kernel can move this process to a free processor.
     using var pin = new ProcessorPin();

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Running;
@@ -61,7 +62,8 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
             info.Environment.Remove(proxy.ToUpperInvariant());
         }
 
-        foreach (string[] variable in request.Plan.Variables.Select(static text => text.Split('=', 2)))
+        foreach (string[] variable in request.Plan.Variables.Where(static text => !RunTimeZone.IsSetBy(text))
+            .Select(static text => text.Split('=', 2)))
         {
             info.Environment[variable[0]] = variable[1];
         }

@@ -13,6 +13,7 @@ internal sealed unsafe partial class NativeSemaphore
 
     private readonly void* _semaphore = NativeMemory.AllocZeroed(Bytes);
     private bool _endsWaiter;
+    private volatile bool _keepsWaiter;
 
     public NativeSemaphore() => _ = Initialize(_semaphore, 0, 0);
 
@@ -22,7 +23,7 @@ internal sealed unsafe partial class NativeSemaphore
     public void Wait()
     {
         // Retries when a signal interrupts the wait.
-        while (Wait(_semaphore) != 0)
+        while (Wait(_semaphore) != 0 || (_endsWaiter && (_keepsWaiter = Marshal.GetExceptionPointers() != 0)))
         {
         }
 
@@ -32,11 +33,17 @@ internal sealed unsafe partial class NativeSemaphore
         }
     }
 
-    /// <summary>Terminates the waiting thread. Unlike an exception, this runs none of the program's catch or finally blocks.</summary>
-    public void EndWaiter()
+    /// <summary>
+    /// Terminates the waiting thread. Unlike an exception, this runs none of the program's catch or finally blocks. A thread that is
+    /// handling an exception stays blocked instead: the runtime keeps that state on the stack, and would read it after the stack is freed.
+    /// </summary>
+    public void EndWaiter(Thread thread)
     {
         _endsWaiter = true;
         Pass();
+        while (!thread.Join(millisecondsTimeout: 1) && !_keepsWaiter)
+        {
+        }
     }
 
     [LibraryImport("libc", EntryPoint = "pthread_exit")]

@@ -31,6 +31,8 @@ internal static class Survivors
         Console.WriteLine($"encodings: {Encoding.GetEncodings().Any(static encoding => encoding.CodePage == 1252)}");
         Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
+        BlockInCatch();
+
         // The process ends while it holds these locks.
         Console.WriteLine($"locks: {Monitor.TryEnter(typeof(Survivors))} {Monitor.TryEnter(Literal)} {Monitor.IsEntered(Literal)}");
         return 0;
@@ -94,6 +96,27 @@ internal static class Survivors
             catch (TypeInitializationException exception)
             {
                 Console.WriteLine($"broken: {exception.TypeName} {exception.InnerException!.Message}");
+            }
+        }
+    }
+
+    // The C library does not keep a stack of this size for the next thread.
+    private static void BlockInCatch()
+    {
+        using var blocked = new ManualResetEventSlim();
+        new Thread(Block, maxStackSize: 64 << 20) { IsBackground = true }.Start();
+        blocked.Wait();
+
+        void Block()
+        {
+            try
+            {
+                throw new InvalidOperationException("on purpose");
+            }
+            catch (InvalidOperationException)
+            {
+                blocked.Set();
+                Thread.Sleep(Timeout.Infinite);
             }
         }
     }
