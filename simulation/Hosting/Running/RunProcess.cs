@@ -48,7 +48,7 @@ internal sealed class RunProcess : IDisposable
             switch (line)
             {
                 case [ParentChannel.Mark, ParentChannel.Result or ParentChannel.LastResult, .. var content, ParentChannel.Mark]:
-                    AcceptsMore = line[1] == ParentChannel.Result && kill.Unregister();
+                    AcceptsMore = line[1] == ParentChannel.Result && (kill.Unregister() || !caller.Abort.CanBeCanceled);
                     return RecordCodec.Decode<RunResult>(content);
                 case [ParentChannel.Mark, ParentChannel.Event, .. var content, ParentChannel.Mark]:
                     caller.TraceListener!(RecordCodec.Decode<TraceRecord>(content));
