@@ -1,5 +1,5 @@
-// The format is that of `dotnet publish -p:PublishSingleFile=true`, version 6: the executable contains a marker, preceded by the offset of a
-// manifest that lists the embedded files.
+// The format is that of `dotnet publish -p:PublishSingleFile=true`, version 6: the executable contains a marker, preceded by the offset of
+// a manifest that lists the embedded files.
 
 using System.Buffers.Binary;
 using System.IO.Compression;

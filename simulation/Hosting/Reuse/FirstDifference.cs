@@ -15,7 +15,7 @@ internal static class FirstDifference
     /// <summary>Executes a request in a process of one kind.</summary>
     public delegate RunResult Runner(HostedRequest request, Func<RunProcess, HostedRequest, RunResult> run);
 
-    /// <summary>Repeats the run twice in each kind of process: once to compare the events, and once up to the first different one.</summary>
+    /// <summary>Repeats the run twice in each kind of process: to compare the events, and up to the first different one.</summary>
     public static string Describe(HostedRequest request, Runner inWarm, Runner inNew, CancellationToken abort)
     {
         List<TraceRecord> warm = Record(inWarm, request, abort), fresh = Record(inNew, request, abort);

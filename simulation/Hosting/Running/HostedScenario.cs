@@ -181,7 +181,9 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     private RunCalendar DrawCalendar(PlanChoices choices, string profile)
     {
         _certificates ??= CertificateValidity.Of(
-            _programs.Resolve(plan.Machines, CancellationToken.None).Select(HostedCommandText.Parse), plan.Variables, DateTimeOffset.UtcNow);
+            _programs.Resolve(plan.Machines, CancellationToken.None).Select(HostedCommandText.Parse),
+            plan.Variables,
+            DateTimeOffset.UtcNow);
         return plan.Calendar.Draw(choices, profile, HostedRun.BetweenStarts * (plan.Machines.Count - 1), _certificates);
     }
 

@@ -175,7 +175,11 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
         var lines = new List<string>();
         plan = plan with { RunTimeout = RealTime.NoTimeout };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
-        Assert.Null(scenario.Run(new ScenarioRequest { Seed = Seed, Profile = profile, TraceListener = listener }).Result.Violation);
+        var request = new ScenarioRequest { Seed = Seed, Profile = profile, TraceListener = listener };
+
+        // These tests expect exact durations, so timers have no slack.
+        HostedPlan drawn = (HostedPlan)scenario.Plan(request) with { Scheduling = plan.Scheduling };
+        Assert.Null(scenario.Run(request, drawn).Result.Violation);
         return lines;
     }
 }

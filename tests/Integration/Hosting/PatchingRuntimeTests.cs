@@ -40,8 +40,9 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
         IEnumerable<string> handlers = Type.GetType("SimGraph.Hosting.SystemCalls, SimGraph.Hosting", throwOnError: true)!
             .GetMethods(BindingFlags.Public | BindingFlags.Static | BindingFlags.DeclaredOnly).Select(method => $"IntPtr {method.Name}");
         string[] fields = [.. core.GetType("System.SimulatorHook").Fields.Select(field => $"{field.FieldType.Name} {field.Name}")];
-        string[] others = ["Boolean IsActive", "Int32[] Processor", "IntPtr Threading", "IntPtr Refuse"];
-        Assert.Equal(others.Concat(handlers.Order(StringComparer.Ordinal)), fields);
+        string[] pointers = ["Threading", "Refuse", "ResolveNative", "Process", "MapPath", .. CoreStateStubs.Pointers];
+        string[] expected = ["Boolean IsActive", "Int32[] Processor", .. pointers.Select(static name => $"IntPtr {name}"), .. handlers];
+        Assert.Equal(expected.Order(StringComparer.Ordinal), fields.Order(StringComparer.Ordinal));
     }
 
     [Theory]

@@ -68,7 +68,8 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
         string copy = Path.Join(_folder, "New.dll");
         File.Copy(BuiltPrograms.Hosted, copy);
         Write(
-            "New.runtimeconfig.json", """{ "runtimeOptions": { "framework": { "name": "Microsoft.NETCore.App", "version": "99.0.0" } } }""");
+            "New.runtimeconfig.json",
+            """{ "runtimeOptions": { "framework": { "name": "Microsoft.NETCore.App", "version": "99.0.0" } } }""");
         Refused(copy, "needs Microsoft.NETCore.App 99.0.0");
 
         Write("A.csproj", Project);

@@ -2,6 +2,9 @@ using System.Diagnostics;
 
 namespace SimGraph.HostedPrograms;
 
+// These programs block on tasks on purpose, to show how the pool reacts.
+#pragma warning disable VSTHRD002
+
 /// <summary>Measures how the pool and the timers behave. Each result is a line with a name and a number.</summary>
 internal static class Scheduling
 {

@@ -59,7 +59,7 @@ internal static class Survivors
     private static async Task PrintIdsAsync()
     {
         int main = Environment.CurrentManagedThreadId, inside = 0;
-        var thread = new Thread(() => inside = Thread.CurrentThread.ManagedThreadId);
+        var thread = new Thread(() => inside = Environment.CurrentManagedThreadId);
         thread.Start();
         thread.Join();
         Task<int> pooled = Task.Run(static () => Environment.CurrentManagedThreadId);

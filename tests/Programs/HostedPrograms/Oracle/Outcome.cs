@@ -2,7 +2,7 @@ using System.Net.Sockets;
 
 namespace SimGraph.HostedPrograms.Oracle;
 
-/// <summary>Prints the result of a call, or the error that it throws. Messages are left out, because they contain paths and ports.</summary>
+/// <summary>Prints the result of a call, or its error. Messages are left out, because they contain paths and ports.</summary>
 internal static class Outcome
 {
     public static void Print(string what, Action call) => Print(what, () =>

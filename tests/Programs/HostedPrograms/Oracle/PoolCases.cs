@@ -1,5 +1,8 @@
 namespace SimGraph.HostedPrograms.Oracle;
 
+// These programs block on tasks on purpose, to show how the pool reacts.
+#pragma warning disable VSTHRD002
+
 internal static class PoolCases
 {
     public static Task Worker() => Task.Run(static () =>
