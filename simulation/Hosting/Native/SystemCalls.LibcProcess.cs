@@ -114,7 +114,7 @@ internal static unsafe partial class SystemCalls
 
         private static int FillRandomly(NativeArguments a, ref bool real)
         {
-            GetNonCryptographicallySecureRandomBytes(a.Bytes(0), a.Count(1), ref real);
+            FillRandomly(a.Bytes(0), a.Count(1), ref real);
             return a.Count(1);
         }
 

@@ -1,3 +1,7 @@
+using System.Diagnostics;
+using System.Reflection;
+using SimGraph.Hosting.Patching;
+
 namespace SimGraph.Hosting;
 
 internal static unsafe partial class SystemCalls
@@ -32,29 +36,42 @@ internal static unsafe partial class SystemCalls
         return real ? 0 : (ReadClock().GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks;
     }
 
+    /// <summary>Seeds a new <see cref="Random"/>.</summary>
     public static void GetNonCryptographicallySecureRandomBytes(byte* buffer, int length, ref bool real)
     {
-        if (Caller is { } process)
+        // A warm process runs some class constructors only in its first run, such as that of the cache of regular expressions. They must
+        // not consume the program's random numbers.
+        if (Caller is not null && Unsimulated(IsInInitializerThatRunsOnce))
         {
-            process.Randomness.NextBytes(new Span<byte>(buffer, length));
+            new Span<byte>(buffer, length).Fill(1);
             return;
         }
 
-        real = true;
+        FillRandomly(buffer, length, ref real);
     }
 
     public static int GetCryptographicallySecureRandomBytes(byte* buffer, int length, ref bool real)
     {
-        GetNonCryptographicallySecureRandomBytes(buffer, length, ref real);
+        FillRandomly(buffer, length, ref real);
         return 0;
     }
 
     /// <summary>A call of the cryptography library, which returns 1 on success.</summary>
     public static int GetRandomBytes(byte* buffer, int length, ref bool real)
     {
-        GetNonCryptographicallySecureRandomBytes(buffer, length, ref real);
+        FillRandomly(buffer, length, ref real);
         return 1;
     }
+
+    private static void FillRandomly(byte* buffer, int length, ref bool real)
+    {
+        real = Caller is null;
+        Caller?.Randomness.NextBytes(new Span<byte>(buffer, length));
+    }
+
+    private static bool IsInInitializerThatRunsOnce() =>
+        Array.Exists(new StackTrace().GetFrames(), static frame => frame.GetMethod() is ConstructorInfo { IsStatic: true } initializer
+            && !StaticsRewriter.Applies(initializer.Module.Assembly.GetName().Name!));
 
     // Each read costs virtual time, so that a loop that only polls the clock terminates.
     private static TimeProvider ReadClock()

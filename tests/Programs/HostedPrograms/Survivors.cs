@@ -4,6 +4,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
+using System.Text.RegularExpressions;
 using SimGraph.HostedLibrary;
 
 namespace SimGraph.HostedPrograms;
@@ -31,6 +32,8 @@ internal static class Survivors
         Console.WriteLine($"encodings: {Encoding.GetEncodings().Any(static encoding => encoding.CodePage == 1252)}");
         Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
+        // The cache of regular expressions creates a Random when it is first used.
+        Console.WriteLine($"after a match: {Regex.IsMatch(Literal, Literal[..3])} {Guid.NewGuid()}");
         BlockInCatch();
 
         // The process ends while it holds these locks.
