@@ -17,6 +17,10 @@ internal sealed record HostedPlan
     [KeptInShrinking]
     public IReadOnlyList<string> Machines { get; init; } = [];
 
+    /// <summary>The services that the machines belong to; null if the machines were listed one by one.</summary>
+    [KeptInShrinking]
+    public HostedSystem? System { get; init; }
+
     /// <summary>The CPU time that one step may take. See <see cref="RunLimits"/>.</summary>
     [KeptInShrinking]
     [JsonPropertyName("RunLimit")] // The name in recordings.

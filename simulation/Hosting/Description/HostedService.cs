@@ -1,0 +1,43 @@
+namespace SimGraph.Hosting;
+
+/// <summary>A service of a <see cref="HostedSystem"/>.</summary>
+/// <param name="Name">The host name of the service.</param>
+/// <param name="Program">The program that each replica runs.</param>
+public sealed record HostedService(string Name, HostedProgram Program)
+{
+    /// <summary>Several replicas are the machines <c>NAME-1</c>, <c>NAME-2</c> and so on. The name resolves to all of them.</summary>
+    public int Replicas { get; init; } = 1;
+
+    /// <summary>Further host names.</summary>
+    public IReadOnlyList<string> Aliases { get; init; } = [];
+
+    /// <summary>What must be the case before the service first starts.</summary>
+    public IReadOnlyList<ServiceDependency> DependsOn { get; init; } = [];
+
+    /// <summary>Whether the program starts again after it has ended by itself. After a fault, it always does.</summary>
+    public RestartPolicy Restart { get; init; }
+
+    /// <summary>Null if the service is healthy once it listens on a port, or has been running for a few seconds.</summary>
+    public HealthCheck? Health { get; init; }
+
+    /// <summary>The folders and files that do not belong to the program's image.</summary>
+    public IReadOnlyList<ServiceVolume> Volumes { get; init; } = [];
+
+    /// <summary>How long a graceful stop may take. Defaults to 30 seconds.</summary>
+    public TimeSpan StopTimeout { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>Whether random faults affect its machines, their disks and their clocks. The network may fail for every service.</summary>
+    public bool IsUnreliable { get; init; }
+
+    /// <summary>Another build, to which runs upgrade the replicas one after the other.</summary>
+    public HostedProgram? Upgrade { get; init; }
+
+    /// <summary>Whether only a <see cref="HostedScript"/> starts the service.</summary>
+    public bool StartsOnDemand { get; init; }
+
+    /// <summary>Exit codes that are no violation during the faults, because the program uses them to give up in an orderly way.</summary>
+    public IReadOnlyList<int> ToleratedExitCodes { get; init; } = [];
+
+    /// <summary>Whether the leak check leaves out this service.</summary>
+    public bool MayLeak { get; init; }
+}
