@@ -114,7 +114,7 @@ internal static unsafe partial class SystemCalls
 
         private static int FillRandomly(NativeArguments a, ref bool real)
         {
-            FillRandomly(a.Bytes(0), a.Count(1), ref real);
+            SystemCalls.FillRandomly(a.Bytes(0), a.Count(1), ref real);
             return a.Count(1);
         }
 
