@@ -24,6 +24,8 @@ internal sealed class DiskFaultRequests(int kinds)
 
     internal void SetAlways(DiskFaultKind kind) => _always[(int)kind] = true;
 
+    internal void Clear(DiskFaultKind kind) => (_next[(int)kind], _at[(int)kind], _always[(int)kind]) = (0, 0, false);
+
     /// <summary>Cancels all pending requests.</summary>
     internal void Clear()
     {

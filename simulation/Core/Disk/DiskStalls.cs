@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Kernel;
+
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>Tracks the end of stalls that affect an entire disk or one folder.</summary>
@@ -24,6 +26,17 @@ internal sealed class DiskStalls
     {
         _untilTicks = 0;
         _folderUntilTicks = 0;
+    }
+
+    /// <summary>Ends the stalls, and completes the calls at once, in their order.</summary>
+    public void End(IReadOnlyList<DiskOperation> calls, Scheduler scheduler)
+    {
+        Clear();
+        for (int i = 0; i < calls.Count; i++)
+        {
+            scheduler.Cancel(calls[i]);
+            scheduler.Schedule(calls[i], i + 1);
+        }
     }
 
     private bool IsInFolder(string path) =>

@@ -209,6 +209,11 @@ public sealed class SimulatedDisk : MachineDevice
         return bytes;
     }
 
+    internal void StopFailing(DiskFaultKind kind) => _requests.Clear(kind);
+
+    /// <summary>Ends all stalls early. Unlike <see cref="Heal"/>, this also completes the calls that are stalled already.</summary>
+    internal void EndStalls() => _stalls.End(_inFlight.InOrder(), _world.Scheduler);
+
     internal IDisk OpenFor(Incarnation process) => new ProcessDisk(this, process);
 
     internal DiskOperationWithAnswer<T> Begin<T>(Incarnation process, DiskOperationWithAnswer<T> operation, DiskLatency latency)

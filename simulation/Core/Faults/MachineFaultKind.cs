@@ -114,4 +114,10 @@ public enum MachineFaultKind
     /// events: at <c>send</c>, it loses the answer to a request that has been handled.
     /// </summary>
     LoseInFlight,
+
+    /// <summary>Writes to standard output and standard error block. Only for hosted services.</summary>
+    OutputStall,
+
+    /// <summary>A rolling upgrade to another build, which pauses for the duration after each replica. Only for hosted services.</summary>
+    Upgrade,
 }

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Processes;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;

@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Faults;
+
 namespace SimGraph.Hosting.Services;
 
 /// <summary>One step of a scripted incident.</summary>

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Faults;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Services;
 using SimGraph.Hosting.Sockets;
 using SimGraph.Runtime.Disk;
 

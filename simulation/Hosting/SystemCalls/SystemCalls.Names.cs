@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Runtime.InteropServices;
 using System.Text;
-using SimGraph.Hosting.Services;
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Sockets;
 
 namespace SimGraph.Hosting;

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Services;
 using static SimGraph.Soak.Tools.Shipped.ShippedPrograms;
 

@@ -34,7 +34,7 @@ public sealed class MachineFaultsTests
     {
         IEnumerable<MachineFaultKind> refused = Enum.GetValues<MachineFaultKind>().Where(static kind =>
             Play(kind).Violation?.Message.Contains($"cannot inject the fault {kind}", StringComparison.Ordinal) == true);
-        Assert.Equal([StartTwice, Clone, StatError, DeadAddress], refused);
+        Assert.Equal([StartTwice, Clone, StatError, DeadAddress, OutputStall, Upgrade], refused);
     }
 
     private static RunResult Play(MachineFaultKind kind) => new World(new WorldOptions { Seed = 1 }).Run(async (world, harness) =>

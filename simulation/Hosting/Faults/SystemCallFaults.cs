@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Sockets;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Services;
+namespace SimGraph.Hosting.Faults;
 
 /// <summary>The active <see cref="SystemCallFault"/>s of a run. They outlast restarts.</summary>
 /// <param name="healed">Wakes blocked calls.</param>
