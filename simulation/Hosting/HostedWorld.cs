@@ -4,8 +4,10 @@ using System.Globalization;
 using System.Text;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Programs;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Systems;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -13,11 +15,29 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting;
 
-/// <summary>Simulated machines that run unmodified .NET programs. A run ends when the program of the last added machine exits.</summary>
+/// <summary>
+/// Simulated machines that run unmodified .NET programs: the services of a <see cref="HostedSystem"/>, or machines that are added one by
+/// one. A run of added machines ends when the program of the last one exits.
+/// </summary>
 public sealed class HostedWorld
 {
     private readonly List<string> _machines = [];
     private readonly List<string> _unreliable = [];
+    private readonly HostedSystem[] _systems = [];
+    private readonly ProgramFiles _programs = new(Console.Error.WriteLine);
+
+    /// <summary>Creates a world without machines. See <see cref="Add"/>.</summary>
+    public HostedWorld()
+    {
+    }
+
+    /// <summary>Creates a world that runs a system. Of several systems, each seed picks one.</summary>
+    public HostedWorld(params HostedSystem[] systems)
+    {
+        ArgumentNullException.ThrowIfNull(systems);
+        Array.ForEach(systems, static system => ArgumentNullException.ThrowIfNull(system, nameof(systems)));
+        _systems = [.. systems];
+    }
 
     /// <summary>The faults to inject: one of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
@@ -95,8 +115,14 @@ public sealed class HostedWorld
     /// <param name="isUnreliable">
     /// Whether the machine may crash, lose power, be signaled to stop, hang or be partitioned at any time, and then recover.
     /// </param>
+    /// <exception cref="InvalidOperationException">The world runs a <see cref="HostedSystem"/>.</exception>
     public HostedWorld Add(string name, HostedProgram program, bool isUnreliable = false)
     {
+        if (_systems.Length > 0)
+        {
+            throw new InvalidOperationException("this world runs a system; add a service to that system instead of a machine");
+        }
+
         ArgumentNullException.ThrowIfNull(program);
         ArgumentException.ThrowIfNullOrEmpty(name);
         string text = HostedCommandText.Format(program.ToCommand(name));
@@ -115,11 +141,13 @@ public sealed class HostedWorld
     /// A program, a request handler or a background service threw, a program exited with a nonzero code, a server ended by itself, the
     /// run hung, or two runs of the same seed diverged.
     /// </exception>
+    /// <exception cref="FormatException">The system is invalid, or a project does not build.</exception>
     public async Task ExploreAsync(long seeds, ulong fromSeed = 1, CancellationToken cancellationToken = default)
     {
         int jobs = Jobs > 0 ? Jobs : Environment.ProcessorCount;
         using WarmPool? warm = ReusesProcesses ? WarmPool.ForCampaign(Console.Error.WriteLine, seeds, jobs) : null;
         HostedScenario scenario = CreateScenario(print: null, warm);
+        await Task.Run(() => scenario.Prepare(cancellationToken), cancellationToken);
         var campaign = new Explorer(scenario, new ExplorerOptions
         {
             Profile = Profile,
@@ -146,6 +174,7 @@ public sealed class HostedWorld
         var output = new StringBuilder();
         var summary = new EventSummary();
         HostedScenario scenario = CreateScenario(line => output.AppendLine(line));
+        await Task.Run(() => scenario.Prepare(cancellationToken), cancellationToken);
         var request = new ScenarioRequest { Seed = seed, Profile = Profile, TraceListener = summary.Add, Abort = cancellationToken };
         RunResult result = (await Task.Run(() => scenario.Run(request), cancellationToken)).Result;
         cancellationToken.ThrowIfCancellationRequested();
@@ -154,14 +183,15 @@ public sealed class HostedWorld
             : throw new HostedViolationException(violation, seed, summary.Lines(), output.ToString(), CommandOf(scenario, seed));
     }
 
-    private string CommandOf(HostedScenario scenario, ulong seed) =>
-        string.Create(CultureInfo.InvariantCulture, $"simgraph host --seed {seed} --profile {Profile} {scenario.ToOptions()}");
+    private string CommandOf(HostedScenario scenario, ulong seed) => _systems is [] or [{ Files: not [] }]
+        ? string.Create(CultureInfo.InvariantCulture, $"simgraph host --seed {seed} --profile {Profile} {scenario.ToOptions()}")
+        : string.Create(CultureInfo.InvariantCulture, $"await world.RunAsync({seed});");
 
     private HostedScenario CreateScenario(Action<string>? print, WarmPool? warm = null)
     {
-        if (_machines.Count == 0)
+        if (_machines.Count + _systems.Length == 0)
         {
-            throw new InvalidOperationException("a hosted world needs a machine");
+            throw new InvalidOperationException("a hosted world needs a machine or a system");
         }
 
         var plan = new HostedPlan
@@ -177,8 +207,9 @@ public sealed class HostedWorld
             AllowedCalls = [.. AllowedCalls],
             RunTimeout = RunLimit,
         };
-        return new HostedScenario(plan)
+        return new HostedScenario(_systems is [] ? [plan] : [.. _systems.Select(system => SystemPlan.Of(system, plan))])
         {
+            Programs = _programs,
             Runtime = Runtime,
             Print = print,
             Warm = warm,

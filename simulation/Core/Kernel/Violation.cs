@@ -6,4 +6,8 @@ namespace SimGraph.Simulation.Kernel;
 /// <param name="Message">The details of the failure.</param>
 /// <param name="Step">The scheduler's step.</param>
 /// <param name="At">Virtual time.</param>
-public sealed record Violation(ViolationClass Class, string Name, string Message, long Step, TimeSpan At);
+public sealed record Violation(ViolationClass Class, string Name, string Message, long Step, TimeSpan At)
+{
+    /// <summary>What distinguishes this defect from others that fail the same check, if the scenario knows. It is not recorded.</summary>
+    internal string? Detail { get; init; }
+}

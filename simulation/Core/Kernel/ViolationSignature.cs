@@ -10,7 +10,8 @@ internal static partial class ViolationSignature
 {
     public static bool AreSame(Violation first, Violation second) => first.Class == second.Class && Of(first) == Of(second);
 
-    public static string Of(Violation violation) => Of(violation.Name, violation.Message);
+    public static string Of(Violation violation) =>
+        violation.Detail is { } detail ? $"{violation.Name} ({detail})" : Of(violation.Name, violation.Message);
 
     /// <summary>Returns the check's name, plus the broken invariant or else the task, if the message has one. Numbers become N.</summary>
     public static string Of(string name, string message)

@@ -47,6 +47,17 @@ internal static class HostedCommandText
         return $"{command.Machine}={string.Join(' ', words.Select(Quote))}";
     }
 
+    /// <summary>Replaces the paths of the program and the working folder, which need not exist.</summary>
+    public static string WithPaths(string text, Func<string, string> program, Func<string, string> folder)
+    {
+        int start = text.IndexOf('=', StringComparison.Ordinal) + 1;
+        List<string> words = Split(text[start..]);
+        int variables = words.TakeWhile(IsAssignment).Count();
+        return text[..start] + string.Join(' ', words.Select((word, index) => Quote(
+            index == variables ? program(word)
+            : index < variables && IsFolder(word) ? FolderPrefix + folder(word[FolderPrefix.Length..]) : word)));
+    }
+
     /// <summary>Names may contain more than a shell allows, such as the colons and dots of configuration keys.</summary>
     public static bool IsVariableName(string name) => name.Length > 0 && name.AsSpan().IndexOfAny('=', '/', '\0') < 0;
 

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Running;
 
 namespace SimGraph.Hosting.Programs;
 
@@ -12,7 +13,8 @@ namespace SimGraph.Hosting.Programs;
 /// Each project is built once.
 /// </summary>
 /// <param name="progress">Receives a message before each build.</param>
-internal sealed class ProgramFiles(Action<string> progress)
+/// <param name="built">The <see cref="Built"/> programs of another instance, which are not built again.</param>
+internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<string, string>? built = null)
 {
     public const string Configuration = ".runtimeconfig.json";
 
@@ -20,7 +22,29 @@ internal sealed class ProgramFiles(Action<string> progress)
     private const long ExecutableBytesMax = 1L << 30;
 
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, string> _assemblies = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _assemblies = new(built ?? new Dictionary<string, string>(), StringComparer.Ordinal);
+
+    /// <summary>The assembly of each path that has been resolved.</summary>
+    public IReadOnlyDictionary<string, string> Built
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _assemblies.ToDictionary(StringComparer.Ordinal);
+            }
+        }
+    }
+
+    /// <summary>Replaces each program of a plan by its assembly, including those that upgrades and scripts start.</summary>
+    /// <exception cref="FormatException">A program cannot be hosted. The message says what to pass instead.</exception>
+    public HostedPlan Resolve(HostedPlan plan, CancellationToken cancellation)
+    {
+        lock (_gate)
+        {
+            return PlanPaths.Replace(plan, path => AssemblyOf(Path.GetFullPath(path), cancellation), Path.GetFullPath);
+        }
+    }
 
     /// <summary>Replaces the program in the text form of each command by its assembly.</summary>
     /// <exception cref="FormatException">A program cannot be hosted. The message says what to pass instead.</exception>
@@ -55,6 +79,11 @@ internal sealed class ProgramFiles(Action<string> progress)
         if (Directory.Exists(path))
         {
             return AssemblyOf(OnlyProgramIn(path), cancellation);
+        }
+
+        if (!File.Exists(path))
+        {
+            throw new FormatException($"there is no program {path}");
         }
 
         string extension = Path.GetExtension(path);

@@ -21,6 +21,10 @@ internal sealed record HostedPlan
     [KeptInShrinking]
     public HostedSystem? System { get; init; }
 
+    /// <summary>The current folder of the command that drew the plan. A replay in another folder moves the paths accordingly.</summary>
+    [KeptInShrinking]
+    public string? Folder { get; init; }
+
     /// <summary>The CPU time that one step may take. See <see cref="RunLimits"/>.</summary>
     [KeptInShrinking]
     [JsonPropertyName("RunLimit")] // The name in recordings.

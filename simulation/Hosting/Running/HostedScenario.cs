@@ -1,7 +1,6 @@
 // Hosted programs are an ordinary scenario, so they get the same campaigns, recordings, replays, shrinking, event logs and diagrams. The
 // only difference is that the world runs in a child process.
 
-using System.Globalization;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
@@ -17,8 +16,8 @@ using SimGraph.Simulation.Network;
 namespace SimGraph.Hosting.Running;
 
 /// <summary>The scenario that runs unmodified .NET programs.</summary>
-/// <param name="plan">The base configuration. The profile of each request sets the faults.</param>
-internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IPlannedScenario
+/// <param name="plans">The base configurations, of which the seed picks one. The profile of each request sets the faults.</param>
+internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedScenario<HostedPlan>, IPlannedScenario
 {
     public const string ScenarioName = "host";
 
@@ -26,9 +25,19 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     private const int PrintedMax = 20;
 
     private readonly Lock _gate = new();
-    private readonly ProgramFiles _programs = new(Console.Error.WriteLine);
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
+
+    public IReadOnlyList<HostedPlan> Plans => plans;
+
+    /// <summary>Builds the programs. Scenarios that share it build each project once.</summary>
+    public ProgramFiles Programs { get; init; } = new(Console.Error.WriteLine);
+
+    /// <summary>The <see cref="Name"/> in reports and recordings.</summary>
+    public string Label { get; init; } = ScenarioName;
+
+    /// <summary>The arguments of <c>simgraph host</c> that select these plans, if they come neither from files nor from machines.</summary>
+    public string? Arguments { get; init; }
 
     /// <summary>An existing private runtime; null to find or create one.</summary>
     public PrivateRuntime? Runtime { get; init; }
@@ -45,7 +54,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     /// </summary>
     public bool ForwardsChoices { get; set; }
 
-    public override string Name => ScenarioName;
+    public override string Name => Label;
 
     public override string Description => "programs as they were built";
 
@@ -53,7 +62,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
 
     bool IPlannedScenario.IsPlanRecorded => true;
 
-    BuildIdentity IScenario.Build => ProgramIdentity.Of(_programs.Resolve(plan.Machines, CancellationToken.None));
+    BuildIdentity IScenario.Build => ProgramIdentity.Of(BuildAll(CancellationToken.None));
 
     /// <summary>The machine whose output is passed to <see cref="Judge"/>, or null.</summary>
     protected virtual string? HistoryMachine => null;
@@ -72,20 +81,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     }
 
     /// <summary>Returns the <c>simgraph host</c> options that reproduce this plan.</summary>
-    public virtual string ToOptions() => string.Join(
-        ' ',
-        [
-            .. plan.Machines.Select(static machine => $"--machine {Quote(machine)}"),
-            .. plan.Unreliable.Select(static name => $"--unreliable {name}"),
-            .. plan.AllowedCalls.Select(static name => $"--allow '{name}'"),
-            .. plan.Calendar.Options(),
-            .. plan.ChecksLeaks ? ["--leaks"] : Array.Empty<string>(),
-            .. plan.AllowedLeaks.Select(static leak => $"--allow-leak {Quote(leak)}"),
-            .. plan.IgnoredChecks.Select(static check => $"--ignore {check}"),
-            .. plan.FindsRaces ? ["--races"] : Array.Empty<string>(),
-            .. plan.RunTimeout == new HostedPlan().RunTimeout ? Array.Empty<string>()
-                : [string.Create(CultureInfo.InvariantCulture, $"--run-limit {plan.RunTimeout.TotalSeconds:0}s")],
-        ]);
+    public virtual string ToOptions() => Arguments ?? PlanOptions.ToArguments(plans[0]);
 
     /// <summary>Builds the programs' projects, and creates the private runtime if there is none yet.</summary>
     /// <exception cref="PrivateRuntimeException">No private runtime can be created on this machine.</exception>
@@ -97,11 +93,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         var printed = new Queue<string>();
         var history = new List<string>();
         var answers = new List<uint>();
-        HostedPlan built = plan with
-        {
-            Machines = _programs.Resolve(plan.Machines, request.Abort),
-            Variables = [.. plan.Calendar.Variables(), .. plan.Variables],
-        };
+        HostedPlan built = Programs.Resolve(plan, request.Abort) with { Variables = [.. plan.Calendar.Variables(), .. plan.Variables] };
         var wanted = new HostedRequest(request.Seed, built)
         {
             StopAtStep = request.StopAtStep,
@@ -123,7 +115,7 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         }
 
         history.ForEach(line => request.HistoryListener?.Invoke(line));
-        return new ScenarioOutcome(result, PlanListing.Of(plan));
+        return new ScenarioOutcome(result, PlanListing.Of(Listed(plan)));
 
         RunResult RunIn(RunProcess process, HostedRequest run)
         {
@@ -154,11 +146,16 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
     /// <summary>Checks the output of <see cref="HistoryMachine"/> in a run that has passed so far.</summary>
     public virtual RunResult Judge(RunResult result, string[] history) => result;
 
-    protected override HostedPlan Draw(PlanChoices choices, string profile) => DrawFaults(choices, profile) with
+    protected override HostedPlan Draw(PlanChoices choices, string profile)
     {
-        Calendar = DrawCalendar(choices, profile),
-        Scheduling = Scheduling.Draw(choices, profile),
-    };
+        HostedPlan plan = plans[plans.Count == 1 ? 0 : choices.Draw("system", plans.Count)];
+        return DrawFaults(plan, choices, profile) with
+        {
+            Folder = plan.Folder ?? Environment.CurrentDirectory,
+            Calendar = DrawCalendar(plan, choices, profile),
+            Scheduling = Scheduling.Draw(choices, profile),
+        };
+    }
 
     protected static HostedPlan WithProfile(HostedPlan plan, string profile) => plan with
     {
@@ -171,29 +168,38 @@ internal class HostedScenario(HostedPlan plan) : PlannedScenario<HostedPlan>, IP
         },
     };
 
-    // Quotes an argument for a POSIX shell.
-    private static string Quote(string text) =>
-        $"\"{string.Concat(text.Select(static letter => letter is '"' or '\\' or '$' or '`' ? $"\\{letter}" : $"{letter}"))}\"";
+    // The description of a system is long, and its variables may be secret.
+    private static HostedPlan Listed(HostedPlan plan) =>
+        plan with { Folder = null, System = null, Machines = plan.System is null ? plan.Machines : [] };
 
-    private HostedPlan DrawFaults(PlanChoices choices, string profile) =>
+    private static HostedPlan DrawFaults(HostedPlan plan, PlanChoices choices, string profile) =>
         profile == Profiles.Swarm ? new FaultSwarm(choices).AddTo(plan) : WithProfile(plan, profile);
 
-    private RunCalendar DrawCalendar(PlanChoices choices, string profile)
+    private RunCalendar DrawCalendar(HostedPlan plan, PlanChoices choices, string profile)
     {
         _certificates ??= CertificateValidity.Of(
-            _programs.Resolve(plan.Machines, CancellationToken.None).Select(HostedCommandText.Parse),
-            plan.Variables,
+            BuildAll(CancellationToken.None).Select(HostedCommandText.Parse),
+            [.. plans.SelectMany(static one => one.Variables).Distinct()],
             DateTimeOffset.UtcNow);
         return plan.Calendar.Draw(choices, profile, HostedRun.BetweenStarts * (plan.Machines.Count - 1), _certificates);
     }
+
+    /// <summary>Returns every command that a run can start, with its assembly.</summary>
+    private string[] BuildAll(CancellationToken cancellation) =>
+        [.. plans.SelectMany(plan => PlanPaths.CommandsOf(Programs.Resolve(plan, cancellation))).Distinct()];
 
     private RunLauncher GetLauncher(CancellationToken cancellation)
     {
         lock (_gate)
         {
-            IReadOnlyList<string> machines = _programs.Resolve(plan.Machines, cancellation);
-            return _launcher ??= new RunLauncher(
-                Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation), machines, cancellation);
+            if (_launcher is null)
+            {
+                string[] commands = BuildAll(cancellation);
+                PrivateRuntime runtime = Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation);
+                _launcher = new RunLauncher(runtime, commands, cancellation);
+            }
+
+            return _launcher;
         }
     }
 }

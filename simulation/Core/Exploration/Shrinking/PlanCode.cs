@@ -58,8 +58,7 @@ internal sealed class PlanCode(TypeNames types)
         {
             object? value = property.GetValue(record);
             object? usual = plain is null ? null : property.GetValue(plain);
-            bool isEmpty = PlanLists.ItemsOf(value) is { Count: 0 } && PlanLists.ItemsOf(usual) is { Count: 0 };
-            if (plain is null || (!isEmpty && !Equals(value, usual)))
+            if (plain is null || !AreSame(value, usual))
             {
                 string code = Write(value, indent + IndentSize);
                 text.Append(
@@ -75,10 +74,22 @@ internal sealed class PlanCode(TypeNames types)
     private string WithArguments(object record, int indent)
     {
         ConstructorInfo constructor = record.GetType().GetConstructors().MaxBy(static candidate => candidate.GetParameters().Length)!;
-        IEnumerable<string> arguments = constructor.GetParameters()
-            .Select(parameter => Write(record.GetType().GetProperty(parameter.Name!)!.GetValue(record), indent));
-        return $"new {types.NameOf(record.GetType())}({string.Join(", ", arguments).Replace(" \n", "\n", StringComparison.Ordinal)})";
+        string[] names = [.. constructor.GetParameters().Select(static parameter => parameter.Name!)];
+        object?[] values = [.. names.Select(name => record.GetType().GetProperty(name)!.GetValue(record))];
+        string arguments = string.Join(", ", values.Select(value => Write(value, indent)));
+        object plain = constructor.Invoke(values);
+        string[] others =
+        [
+            .. PlanRecords.PropertiesOf(record.GetType())
+                .Where(property => !names.Contains(property.Name) && !AreSame(property.GetValue(record), property.GetValue(plain)))
+                .Select(property => $"{property.Name} = {Write(property.GetValue(record), indent)}"),
+        ];
+        string initializer = others.Length == 0 ? string.Empty : $" {{ {string.Join(", ", others)} }}";
+        return $"new {types.NameOf(record.GetType())}({arguments}){initializer}".Replace(" \n", "\n", StringComparison.Ordinal);
     }
+
+    private static bool AreSame(object? value, object? usual) =>
+        Equals(value, usual) || (PlanLists.ItemsOf(value) is { Count: 0 } && PlanLists.ItemsOf(usual) is { Count: 0 });
 
     private string List(IList items, int indent)
     {
