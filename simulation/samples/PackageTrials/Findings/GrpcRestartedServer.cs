@@ -13,7 +13,7 @@ internal static class GrpcRestartedServer
     public static async Task RunAsync(string server)
     {
         using GrpcChannel channel = GrpcChannel.ForAddress($"http://{server}");
-        for (int i = 0; i < 100; i++)
+        for (int i = 0; i < 1_000; i++)
         {
             using var stream = channel.CreateCallInvoker()
                 .AsyncDuplexStreamingCall(EchoService.Duplex, null, new CallOptions(deadline: DateTime.UtcNow.AddSeconds(10)));
@@ -28,7 +28,7 @@ internal static class GrpcRestartedServer
                 // The caller knows that the call has failed.
             }
 
-            await Task.Delay(300);
+            await Task.Delay(10);
         }
     }
 }
