@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Compose;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting;
@@ -62,4 +63,18 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
 
     /// <summary>The Compose files that this system was read from, for reports.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
+
+    /// <summary>Messages for the user about what the <see cref="Files"/> contain, but the simulator does differently.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Reads Compose files, of which later ones override earlier ones. Nothing is built yet.</summary>
+    /// <param name="files">
+    /// Files or folders. A folder stands for its <c>compose.yaml</c> and <c>compose.override.yaml</c>. The default is the working folder.
+    /// </param>
+    /// <exception cref="FormatException">A file is invalid, or a service cannot be simulated. The message has the file and line.</exception>
+    public static HostedSystem Load(params IReadOnlyList<string> files)
+    {
+        ArgumentNullException.ThrowIfNull(files);
+        return SystemReader.Read(files, System.Environment.GetEnvironmentVariable);
+    }
 }

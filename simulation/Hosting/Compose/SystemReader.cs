@@ -1,0 +1,132 @@
+using System.Globalization;
+using SimGraph.Hosting.Verdicts;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Compose;
+
+/// <summary>Turns Compose files and their <c>x-simgraph</c> into a <see cref="HostedSystem"/>.</summary>
+internal sealed class SystemReader
+{
+    private readonly ComposeInput _input = new();
+    private readonly string[] _files;
+    private readonly ComposeNode _project;
+    private readonly ComposeNode _settings;
+    private readonly ServiceSelection _selection;
+    private readonly ProgramReader _programs;
+
+    private SystemReader(IReadOnlyList<string> paths, Func<string, string?> variables)
+    {
+        _files = ComposeFiles.Find(paths);
+        var project = new ComposeProject(_input, Path.GetDirectoryName(_files[0])!, variables);
+        _project = project.Read(_files);
+        _settings = _project[ComposeKeys.Extension] ?? _project.Entry(ComposeKeys.Extension);
+        string[] profiles = project.Variables["COMPOSE_PROFILES"]?.Split(',', StringSplitOptions.TrimEntries) ?? [];
+        _selection = new ServiceSelection(_project, _settings["omit"]?.AsList() ?? [], profiles);
+        _programs = new ProgramReader(_input, project.Variables, _selection.Defined);
+    }
+
+    public static string[] HistoryModels => ["register", "kv", "set", "queue"];
+
+    /// <param name="paths">Files or folders.</param>
+    /// <param name="variables">The environment variables of the process.</param>
+    /// <exception cref="FormatException">The message has the file and the line.</exception>
+    public static HostedSystem Read(IReadOnlyList<string> paths, Func<string, string?> variables) => new SystemReader(paths, variables).Read();
+
+    private static DateTimeOffset StartOf(ComposeNode start) => start.AsText() == "now" ? DateTimeOffset.UtcNow
+        : DateTimeOffset.TryParseExact(
+            start.Text?.Replace(' ', 'T'),
+            ["yyyy-MM-ddK", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ss.FFFFFFFK"],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal,
+            out DateTimeOffset date) && date.UtcDateTime.Year is >= 1971 and <= 8999
+            ? date : throw start.Expected("'now' or a date from 1971 to 8999, such as 2028-02-28T23:59");
+
+    private HostedSystem Read()
+    {
+        string? workload = _settings["workload"] is { } name ? Use(name) : null;
+        string? check = _settings["check"] is { } checker ? Use(checker) : null;
+        string[] unreliable = [.. _settings["unreliable"]?.AsList().Select(Use) ?? []];
+        foreach (ComposeNode entry in ((string[])["replace", "upgrade"]).SelectMany(key => _settings[key]?.AsMapping() ?? []))
+        {
+            _selection.Use(entry.Key, entry);
+        }
+
+        HostedScript[] scripts = _settings["script"] is { } script
+            ? new ScriptReader(_selection, (service, program) => _programs.ReadOther(Replaced(service), program)).Read(script) : [];
+        HostedService[] services = ReadServices(unreliable, hasWorkload: workload is not null);
+        var system = new HostedSystem(services, workload ?? throw _settings.Error(
+            $"there is no workload; name the service whose end ends a run, in this file or in an override file:\n{Advice([], hasWorkload: false)}"));
+        return WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = _input.Notes };
+    }
+
+    private string Use(ComposeNode name) => _selection.Use(name.AsText(), name).Key;
+
+    private ComposeNode Replaced(ComposeNode service) =>
+        _settings["replace"]?[service.Key] is { } program ? _programs.WithProgram(service, program) : service;
+
+    private HostedService[] ReadServices(string[] unreliable, bool hasWorkload)
+    {
+        ComposeNode[] services = [.. _selection.Enabled.Select(Replaced)];
+        ServiceProgram[] programs = [.. services.Select(_programs.Read)];
+        string[] refused = [.. services.Where((_, index) => programs[index].Program is null).Select(static service => service.Key)];
+        if (refused.Length > 0)
+        {
+            throw new FormatException(string.Join('\n', (string[])
+            [
+                $"{(refused.Length == 1 ? "a service" : $"{refused.Length} services")} cannot be simulated, because only .NET programs run here:",
+                .. programs.Where(static one => one.Program is null).Select(static one => $"  {one.Refusal}"),
+                "Replace each by a .NET program or omit it, in the same file or in an override file:",
+                Advice(refused, hasWorkload),
+            ]));
+        }
+
+        var reader = new ServiceReader(_input, _project, _selection);
+        return
+        [
+            .. services.Zip(programs, (service, program) => reader.Read(service, program.Program!, program.Health) with
+            {
+                IsUnreliable = unreliable.Contains(service.Key),
+                Upgrade = _settings["upgrade"]?[service.Key] is { } upgrade ? _programs.ReadOther(service, upgrade) : null,
+            }),
+        ];
+    }
+
+    private static string Advice(string[] refused, bool hasWorkload) => string.Join('\n', (string[])
+    [
+        $"  {ComposeKeys.Extension}:",
+        .. hasWorkload ? (string[])[] : ["    workload: SERVICE"],
+        .. refused.Length == 0 ? (string[])[] :
+        [
+            $"    replace: {{ {refused[0]}: ./FOLDER }}  # a build context, a project or a program",
+            $"    omit: [{string.Join(", ", refused)}]  # or leave them out, with the dependencies on them",
+        ],
+    ]);
+
+    private HostedSystem WithOptions(HostedSystem system) => system with
+    {
+        CheckTimeout = Time("check-timeout") ?? system.CheckTimeout,
+        FaultTime = Time("fault-time"),
+        OutageMax = Time("outage-max"),
+        Duration = Time("duration"),
+        RandomFaults = _settings["faults"]?.AsList().Select(static kind => kind.AsEnum<MachineFaultKind>()).Distinct().ToArray(),
+        HistoryModel = _settings["history"]?.AsOneOf(HistoryModels),
+        ForbiddenOutput = Texts("forbidden-output"),
+        Environment = (_settings["environment"]?.AsMapping() ?? [])
+            .Where(static variable => variable.Text is not null).ToDictionary(static variable => variable.Key, static variable => variable.Text!),
+        Start = _settings["start"] is { } start ? StartOf(start) : null,
+        FindsRaces = _settings["races"]?.AsBoolean() ?? false,
+        IgnoredChecks = [.. _settings["ignore"]?.AsList().Select(static check => check.AsOneOf(HostedChecks.All)).Distinct() ?? []],
+        AllowedLeaks = Texts("allow-leak"),
+        AllowedCalls = Texts("allow"),
+    };
+
+    private TimeSpan? Time(string key) => _settings[key] is not { } node ? null
+        : node.AsDuration() is { Ticks: > 0 } time ? time : throw node.Expected("longer than 0");
+
+    private string[] Texts(string key) =>
+    [
+        .. _settings[key]?.AsList()
+            .Select(static item => string.IsNullOrWhiteSpace(item.AsText()) ? throw item.Error($"an item of '{item.Key}' is empty") : item.AsText())
+            .Distinct() ?? [],
+    ];
+}
