@@ -63,6 +63,10 @@ internal sealed class DiskCalls(HostedProcess process, ThreadControl threads)
             catch (DiskException failure)
             {
                 error = ErrorOf(failure.Error);
+                if (error is ErrorNumber.NoSpace or ErrorNumber.InputOutput)
+                {
+                    process.Activity.OnError(process.Machine.World.Now);
+                }
             }
 
             hasEnded = true;

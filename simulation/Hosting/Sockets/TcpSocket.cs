@@ -293,6 +293,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
 
     private void Break(int error)
     {
+        Process.Activity.OnError(Process.Machine.World.Now);
         Error = error;
         _isReset = true;
         RaiseEvents(SocketEvents.Read | SocketEvents.Write | SocketEvents.Error | SocketEvents.Close);

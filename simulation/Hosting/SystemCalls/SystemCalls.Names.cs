@@ -73,23 +73,26 @@ internal static unsafe partial class SystemCalls
 
         *entry = default;
         string hostName = Marshal.PtrToStringUTF8((nint)name)!;
-        if (MachineAddresses.Of(process.Machine.World, hostName) is not { } address)
+        uint[] addresses = process.Names?.Resolve(process.Machine, hostName)
+            ?? (MachineAddresses.Of(process.Machine.World, hostName) is { } address ? [address] : []);
+        if (addresses.Length == 0)
         {
+            process.Activity.OnError(process.Machine.World.Now);
             return HostNotFound;
         }
 
-        uint[] addresses = [address];
-        if (address != MachineAddresses.Loopback && address != MachineAddresses.Of(process.Machine))
+        if (addresses is not [var only] || !MachineAddresses.IsLocal(process.Machine, only))
         {
             process.WaitDuring(SystemCallFault.DnsStall);
             if (process.Faults.Strikes(process.Machine, SystemCallFault.DnsFailure))
             {
+                process.Activity.OnError(process.Machine.World.Now);
                 return TryAgain;
             }
 
             if (process.Faults.Strikes(process.Machine, SystemCallFault.DeadAddress))
             {
-                addresses = [MachineAddresses.Silent, address];
+                addresses = [MachineAddresses.Silent, .. addresses];
             }
         }
 

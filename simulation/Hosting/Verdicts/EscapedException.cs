@@ -67,7 +67,7 @@ internal sealed record EscapedException(string Check, string Source, Exception E
                 && exception.Source is "Grpc.AspNetCore.Server" or "Microsoft.AspNetCore.Server.Kestrel.Core" or "System.IO.Pipelines"),
     };
 
-    private static bool Fits(Exception? exception) => exception is AggregateException several
+    public static bool Fits(Exception? exception) => exception is AggregateException several
         ? several.InnerExceptions.Count > 0 && several.InnerExceptions.All(Fits)
         : exception is not null && (FaultTypes.Any(type => Members.Is(exception, type)) || Fits(exception.InnerException));
 

@@ -7,11 +7,11 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Verdicts;
 
-/// <summary>Detects that the program of the last machine makes no progress.</summary>
+/// <summary>Detects that the workload makes no progress.</summary>
 /// <param name="world">The world of the run.</param>
 /// <param name="processes">The processes of the run.</param>
-/// <param name="workload">The name of the last machine.</param>
-internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> processes, string workload)
+/// <param name="workload">The names of its machines. It hangs if all its running programs do.</param>
+internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> processes, IReadOnlyList<string> workload)
 {
     /// <summary>Longer than TCP takes to give up a connection.</summary>
     public static readonly TimeSpan HangTime = TimeSpan.FromMinutes(30);
@@ -35,6 +35,9 @@ internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> proces
     public bool IsStalled => _delays is not null;
 
     public bool IsHung => world.Now - _hopelessSince >= HangTime;
+
+    /// <summary>The name of a machine whose program hangs.</summary>
+    public string Subject => Running().FirstOrDefault()?.Machine.Name ?? workload[^1];
 
     /// <summary>Called between steps.</summary>
     public void Sample()
@@ -60,15 +63,21 @@ internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> proces
 
     private bool IsQuiet()
     {
-        if (processes.LastOrDefault(process => process.IsAlive && process.Machine.Name == workload) is not { } last)
+        HostedProcess[] running = [.. Running()];
+        if (running.Length == 0)
         {
             return false;
         }
 
-        HostedThread[] threads = [.. last.Waiting.Where(static thread => thread.Name != KestrelHeartbeat)];
+        HostedThread[] threads =
+            [.. running.SelectMany(static process => process.Waiting).Where(static thread => thread.Name != KestrelHeartbeat)];
         (long, TimeSpan) before = _seen;
-        _seen = (last.Activity.Resumptions, threads.Select(static thread => thread.WaitingSince).DefaultIfEmpty().Max());
-        return _seen == before && !last.Machine.IsPaused && !threads.Any(static thread => thread.HasTimeout)
-            && CoreLibrary.TimersOf(last.Processor).All(static timer => PooledConnections.IsMaintenance(timer.Callback));
+        _seen = (
+            running.Sum(static process => process.Activity.Resumptions),
+            threads.Select(static thread => thread.WaitingSince).DefaultIfEmpty().Max());
+        return _seen == before && !threads.Any(static thread => thread.HasTimeout) && running.All(static process => !process.Machine.IsPaused
+            && CoreLibrary.TimersOf(process.Processor).All(static timer => PooledConnections.IsMaintenance(timer.Callback)));
     }
+
+    private IEnumerable<HostedProcess> Running() => processes.Where(process => process.IsAlive && workload.Contains(process.Machine.Name));
 }

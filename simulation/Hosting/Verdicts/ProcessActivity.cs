@@ -11,9 +11,13 @@ internal sealed class ProcessActivity
 {
     private const int CompactionMin = 1024;
 
+    // The default time that a generic host may take to shut down.
+    private static readonly TimeSpan RecentTime = TimeSpan.FromSeconds(30);
+
     // The task of an async method, once for each time that it ran, in that order.
     private List<(Task Method, TimeSpan At)> _runs = [];
     private int _compactAt = CompactionMin;
+    private TimeSpan? _lastError;
     private bool _hasRunHost;
     private bool _observesRequests;
 
@@ -49,6 +53,11 @@ internal sealed class ProcessActivity
         HasListened = true;
         _observesRequests = _observesRequests || SystemCalls.Unsimulated(() => RequestObserver.TryAttach(process.Assemblies, Escaped));
     }
+
+    /// <summary>Notes that the program has seen an error or a timeout that a fault can cause.</summary>
+    public void OnError(TimeSpan now) => _lastError = now;
+
+    public bool HasRecentError(TimeSpan now) => now - _lastError <= RecentTime;
 
     public void OnResume(Task method, TimeSpan now)
     {

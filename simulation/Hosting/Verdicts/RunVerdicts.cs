@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Systems;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
@@ -15,7 +16,9 @@ internal sealed class RunVerdicts
     private readonly HostedPlan _plan;
     private readonly IReadOnlyList<HostedProcess> _processes;
     private readonly ThreadControl _threads;
-    private readonly string _workload;
+
+    // The machines whose programs are expected to end: the last one, or the workload and the check of a system.
+    private readonly string[] _workload;
     private readonly FaultLog _faults;
     private readonly HangWatch _hangs;
     private readonly RunWatchdog.Run? _limits;
@@ -30,13 +33,17 @@ internal sealed class RunVerdicts
         World world, HostedRequest request, IReadOnlyList<HostedProcess> processes, ThreadControl threads, ParentChannel parent)
     {
         (_world, _plan, _processes, _threads) = (world, request.Plan, processes, threads);
-        _workload = HostedCommandText.Parse(_plan.Machines[^1]).Machine;
+        _workload = _plan.System is not { } system ? [HostedCommandText.Parse(_plan.Machines[^1]).Machine]
+            : [.. system.Services.Where(service => SystemPlan.IsTest(system, service)).SelectMany(SystemPlan.MachinesOf)];
         world.Trace.Observer = _faults = new FaultLog(world, CheckProgress);
         _hangs = new HangWatch(world, processes, _workload);
         _limits = request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? null
             : RunWatchdog.Watch(world, threads, parent, _plan.RunTimeout);
         threads.Stepped = OnStep;
     }
+
+    /// <summary>Whether there has been a fault that can make an operation fail.</summary>
+    public bool HasFaults => _faults.HasFaults;
 
     /// <summary>
     /// Whether machine faults should pause, because the workload has been waiting without a timeout. A hang is then judged in a healthy
@@ -68,7 +75,7 @@ internal sealed class RunVerdicts
                 ViolationClass.Safety, HostedChecks.ExitCode,
                 string.Create(CultureInfo.InvariantCulture, $"the program of {name} ended with exit code {exit.Code}"));
         }
-        else if (!wasToldToStop && name != _workload && IsServiceCheckOn(HostedChecks.ServerExit) && process.Activity.IsServer)
+        else if (!wasToldToStop && !_workload.Contains(name) && IsServiceCheckOn(HostedChecks.ServerExit) && process.Activity.IsServer)
         {
             string cause = process.Activity.BackgroundFailure is { } escaped
                 ? $"\nBefore that, {escaped.Source} threw {StackText.Of(escaped.Exception)}" : string.Empty;
@@ -77,12 +84,24 @@ internal sealed class RunVerdicts
                 string.Create(CultureInfo.InvariantCulture, $"the server on {name} ended with exit code {exit.Code}")
                     + $" without being told to stop {HowToIgnore(HostedChecks.ServerExit)}{cause}");
         }
-        else if (IsOn(HostedChecks.Leak) && exit.Leftovers.Where(leak => !_plan.AllowedLeaks.Any(leak.Matches)).ToList() is [_, ..] leaks)
+    }
+
+    public void CheckLeaks(HostedProcess process, HostedExit exit)
+    {
+        string name = process.Machine.Name;
+        if (IsOn(HostedChecks.Leak) && exit.Leftovers.Where(leak => !_plan.AllowedLeaks.Any(leak.Matches)).ToList() is [_, ..] leaks)
         {
             _world.Fail(
                 ViolationClass.Leak, HostedChecks.Leak,
                 string.Join('\n', [$"the program of {name} has returned, and leaves:", .. leaks.Select(static one => one.Text)]));
         }
+    }
+
+    /// <summary>Counts an exception or an exit that is not a violation.</summary>
+    public void Tolerate(string kind)
+    {
+        bool isListed = _tolerated.Contains(kind) || (_tolerated.Count < ToleratedKindsMax && _tolerated.Add(kind));
+        _world.Count(HostedChecks.ToleratedPrefix + (isListed ? kind : "others"));
     }
 
     /// <summary>Adds what the programs wait for to a violation that says that they did not end.</summary>
@@ -96,7 +115,7 @@ internal sealed class RunVerdicts
         // After the semicolon, the kernel lists its own tasks, which mean nothing to the author of a hosted program.
         Violation violation = result.Violation;
         IEnumerable<string> waits = _processes.Where(static process => process.IsAlive)
-            .OrderBy(process => process.Machine.Name != _workload)
+            .OrderBy(process => !_workload.Contains(process.Machine.Name))
             .SelectMany(process => new WaitReport(process, _threads, _faults).Lines());
         return result with
         {
@@ -145,7 +164,7 @@ internal sealed class RunVerdicts
         {
             _world.Fail(
                 ViolationClass.Liveness, HostedChecks.Hang,
-                $"the program of {_workload} has made no progress for {HangWatch.HangTime.TotalMinutes:0} virtual minutes, "
+                $"the program of {_hangs.Subject} has made no progress for {HangWatch.HangTime.TotalMinutes:0} virtual minutes, "
                     + $"and has no timer {HowToIgnore(HostedChecks.Hang)}");
         }
         else if (_limits?.Overrun is { } overrun)
@@ -157,6 +176,11 @@ internal sealed class RunVerdicts
     private void JudgeExceptions(HostedProcess process)
     {
         ProcessActivity activity = process.Activity;
+        if (_plan.System is not null && activity.Rethrown.Exists(EscapedException.Fits))
+        {
+            activity.OnError(_world.Now);
+        }
+
         if (_plan.ChecksServices)
         {
             activity.Escaped.AddRange(activity.Rethrown.Select(EscapedException.OfRethrown).OfType<EscapedException>());
@@ -186,8 +210,6 @@ internal sealed class RunVerdicts
             process.Activity.BackgroundFailure = escaped;
         }
 
-        string kind = $"{escaped.Summarize()} on {process.Machine.Name}, {reason}";
-        bool isListed = _tolerated.Contains(kind) || (_tolerated.Count < ToleratedKindsMax && _tolerated.Add(kind));
-        _world.Count(HostedChecks.ToleratedPrefix + (isListed ? kind : "others"));
+        Tolerate($"{escaped.Summarize()} on {process.Machine.Name}, {reason}");
     }
 }

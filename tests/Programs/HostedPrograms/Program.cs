@@ -50,6 +50,7 @@ return args[0] switch
     "order" => Orders.Place(args[1], Number(2)),
     "echo" => await Echo.ServeAsync(),
     "leak" => await Leaks.ServeAsync(args[1]),
+    "supervised" => await Supervised.RunAsync(args[1..]),
     "caller" => await Echo.CallAsync(args[1]),
     _ => throw new ArgumentException($"there is no program '{args[0]}'"),
 };

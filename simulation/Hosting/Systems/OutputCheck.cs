@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Processes;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Services;
+namespace SimGraph.Hosting.Systems;
 
-/// <summary>Forwards output, and fails the run if it contains <see cref="ServicePlan.ForbiddenOutput"/>.</summary>
+/// <summary>Forwards output, and fails the run if it contains <see cref="HostedSystem.ForbiddenOutput"/>.</summary>
 internal sealed class OutputCheck(World world, IReadOnlyList<string> forbidden, IProgramOutput next) : IProgramOutput
 {
     public void Write(TimeSpan time, string machine, bool isError, string text)

@@ -1,0 +1,68 @@
+using System.Globalization;
+using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Verdicts;
+
+namespace SimGraph.Hosting.Systems;
+
+/// <summary>Decides which exits of a system's services are tolerated, because the service has given up after a fault.</summary>
+internal sealed class ExitRules(HostedSystem system, SystemMachines machines, RunVerdicts verdicts)
+{
+    // A service may still meet the effects of a fault after the healing, such as a dead connection.
+    private const int ExitsAfterHealingMax = 3;
+
+    /// <summary>Whether the exit is tolerated. It is then listed in the counters of the run.</summary>
+    public bool Tolerates(Replica replica, HostedProcess process, HostedExit exit)
+    {
+        if (ReasonFor(replica, process, exit) is not { } reason
+            || (machines.Phase >= RunPhase.Healing && ++replica.ExitsAfterHealing > ExitsAfterHealingMax))
+        {
+            return false;
+        }
+
+        string cause = exit.Failure is { } failure ? $" by {Describe(failure).Summarize()}"
+            : string.Create(CultureInfo.InvariantCulture, $" with code {exit.Code}");
+        verdicts.Tolerate($"exit of {replica.Service.Name}{cause}, {reason}");
+        return true;
+    }
+
+    private static EscapedException Describe(Exception failure) => new(HostedChecks.Unhandled, "the program", failure);
+
+    // An exit code does not say why the program has ended, so the program must have seen an error shortly before.
+    private static bool FitsFault(HostedProcess process, HostedExit exit) => exit.Failure is { } failure ? Describe(failure).FitsFault
+        : (exit.Code != 0 || process.Activity.IsServer) && !exit.IsAbort && process.Activity.HasRecentError(process.Machine.World.Now);
+
+    private string? ReasonFor(Replica replica, HostedProcess process, HostedExit exit)
+    {
+        HostedService service = replica.Service;
+        if (SystemPlan.IsTest(system, service))
+        {
+            return null;
+        }
+
+        // A service that lists its exit codes has declared how it gives up, so no other exit is tolerated.
+        if (service.ToleratedExitCodes.Count > 0)
+        {
+            return exit.Failure is null && service.ToleratedExitCodes.Contains(exit.Code) && machines.Phase >= RunPhase.Workload
+                ? "as declared" : null;
+        }
+
+        if (replica.IsCopy)
+        {
+            return exit.Failure is null || Describe(exit.Failure).FitsFault ? "as a second process" : null;
+        }
+
+        bool isStopping = replica.Machine.Process!.StopRequest.IsCancellationRequested;
+        bool hasStoppedCleanly = isStopping && exit is { Failure: null, Code: 0 or TerminationSignal.ExitCode };
+        if (hasStoppedCleanly || (isStopping && machines.Phase == RunPhase.Stop)
+            || !SystemPlan.Restarts(system, service, exit.Code) || !FitsFault(process, exit))
+        {
+            return null;
+        }
+
+        return verdicts.HasFaults ? "after a fault"
+            : machines.Phase == RunPhase.Start && service.DependsOn.Any(IsStarting) ? "while a dependency starts" : null;
+    }
+
+    private bool IsStarting(ServiceDependency dependency) =>
+        machines.Of(dependency.Service).Any(machine => !machines.ReplicaOf(machine).HasBeenHealthy);
+}

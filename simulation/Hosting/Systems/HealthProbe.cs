@@ -1,0 +1,81 @@
+using System.Globalization;
+using System.Text;
+using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Sockets;
+using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Systems;
+
+/// <summary>One execution of a <see cref="HealthCheck"/>. It is a kernel task of the checked process, and ends with that process.</summary>
+internal sealed class HealthProbe
+{
+    private const int FirstErrorStatus = 400;
+    private const int StatusEnd = 12;
+    private const int BufferBytes = 4096;
+
+    public HealthProbe(HostedProcess process, HealthCheck check)
+    {
+        Process = process;
+        process.Kernel.Run("health", _ => RunAsync(check));
+    }
+
+    public HostedProcess Process { get; }
+
+    public TimeSpan? EndedAt { get; private set; }
+
+    public bool HasEnded => EndedAt is not null;
+
+    /// <summary>What the address did wrong; null if the check has succeeded or not ended.</summary>
+    public string? Failure { get; private set; }
+
+    private static async Task<string?> GetAsync(IConnection connection, Uri address, CancellationToken cancellationToken)
+    {
+        string request = $"GET {address.PathAndQuery} HTTP/1.1\r\nHost: {address.Authority}\r\nConnection: close\r\n\r\n";
+        await connection.WriteAsync(Encoding.ASCII.GetBytes(request), cancellationToken);
+        byte[] answer = new byte[BufferBytes];
+        int length = 0;
+        while (length < StatusEnd && await connection.ReadAsync(answer.AsMemory(length), cancellationToken) is > 0 and var count)
+        {
+            length += count;
+        }
+
+        // The answer starts with "HTTP/1.1 200".
+        return length < StatusEnd || !answer.AsSpan().StartsWith("HTTP/"u8)
+            || !int.TryParse(answer.AsSpan(StatusEnd - 3, 3), CultureInfo.InvariantCulture, out int status) ? "does not answer with HTTP/1"
+            : status >= FirstErrorStatus ? string.Create(CultureInfo.InvariantCulture, $"answers with the status {status}") : null;
+    }
+
+    private async Task RunAsync(HealthCheck check)
+    {
+        var address = new Uri(check.Address);
+        using var timeout = new CancellationTokenSource(check.Timeout, Process.Platform.Clock);
+        try
+        {
+            await using IConnection connection = await ConnectAsync(address, timeout.Token);
+            Failure = address.Scheme == Uri.UriSchemeHttp ? await GetAsync(connection, address, timeout.Token) : null;
+        }
+        catch (NetworkException failure)
+        {
+            Failure = failure.Error == NetworkError.Refused ? "refuses the connection" : "breaks the connection";
+        }
+        catch (OperationCanceledException)
+        {
+            Failure = "does not answer in time";
+        }
+
+        EndedAt = Process.Machine.World.Now;
+    }
+
+    private ValueTask<IConnection> ConnectAsync(Uri address, CancellationToken cancellationToken)
+    {
+        Machine machine = Process.Machine;
+        uint target = address.Host == "[::1]" ? MachineAddresses.LoopbackV6
+            : address.IsLoopback || address.Host == "0.0.0.0" ? MachineAddresses.Loopback : MachineAddresses.Of(machine);
+        var place = new NetworkAddress(machine.Name, address.Port);
+        ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, place, place)!;
+        attempt.Route = new TcpRoute(machine, target, target);
+        return attempt.RunAsync(cancellationToken);
+    }
+}

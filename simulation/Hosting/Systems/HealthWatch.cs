@@ -1,0 +1,102 @@
+using System.Globalization;
+using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Verdicts;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Systems;
+
+/// <summary>One wait for a replica to become healthy. Health checks run only during such a wait.</summary>
+/// <param name="replica">The replica, whose program may restart during the wait.</param>
+/// <param name="clock">A clock that no fault affects.</param>
+/// <param name="phase">Returns the current phase of the run.</param>
+internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunPhase> phase)
+{
+    public const string Unhealthy = "hosted.unhealthy";
+
+    /// <summary>A program that has no health check and does not listen is healthy after it has run for this time.</summary>
+    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan DefaultStartTime = TimeSpan.FromMinutes(1);
+
+    // Longer than a connect takes to time out, which a service may be waiting for when the faults end.
+    private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan PollMin = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan PollMax = TimeSpan.FromSeconds(1);
+
+    private HealthProbe? _probe;
+    private string? _lastFailure;
+
+    private World World => replica.Machine.World;
+
+    public async Task WaitAsync(TimeSpan? timeout, CancellationToken cancellationToken)
+    {
+        HealthCheck? check = replica.Service.Health;
+        TimeSpan allowed = check is null ? DefaultStartTime : check.StartPeriod + (check.Retries * check.Interval);
+        TimeSpan began = World.Now;
+        TimeSpan deadline = began + (timeout ?? (phase() <= RunPhase.Start ? allowed : allowed + RecoveryTime));
+        while (FindProblem(check) is { } problem)
+        {
+            // Faults may keep a correct service unhealthy, so its time counts from their end.
+            if (timeout is null && phase() == RunPhase.Workload && World.Now - began < HangWatch.HangTime)
+            {
+                deadline = World.Now + allowed + RecoveryTime;
+            }
+
+            // The last check may still succeed within its own timeout.
+            if (World.Now > (_probe is { HasEnded: false } && timeout is null ? deadline + check!.Timeout : deadline))
+            {
+                World.Fail(
+                    ViolationClass.Liveness, Unhealthy,
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{replica.Machine.Name} is not healthy after {(World.Now - began).TotalSeconds:0} virtual seconds: {problem}"));
+            }
+
+            await clock.DelayAsync(
+                TimeSpan.FromTicks(Math.Clamp((World.Now - began).Ticks / 4, PollMin.Ticks, PollMax.Ticks)), cancellationToken);
+        }
+    }
+
+    private string? FindProblem(HealthCheck? check)
+    {
+        if (replica.HasEnded || replica.HasCompleted)
+        {
+            return null;
+        }
+
+        if (replica.Process is not { IsAlive: true } process)
+        {
+            _probe = null;
+            return replica.Exit is { } exit ? $"its program has ended with exit code {exit.Code}" : "its program is not running";
+        }
+
+        return replica.Machine.IsPaused ? "it is paused"
+            : check is not null ? Probe(check, process)
+            : process.Activity.HasListened || World.Now - replica.StartedAt >= SettleTime ? null : "its program has only just started";
+    }
+
+    private string? Probe(HealthCheck check, HostedProcess process)
+    {
+        if (!process.Activity.HasListened)
+        {
+            return $"it does not listen on any port, so {check.Address} fails";
+        }
+
+        if (_probe is { HasEnded: true } ended && ended.Process == process)
+        {
+            _lastFailure = ended.Failure;
+            if (_lastFailure is null)
+            {
+                return null;
+            }
+        }
+
+        if (_probe?.Process != process || (_probe.HasEnded && World.Now - _probe.EndedAt >= check.Interval))
+        {
+            _probe = new HealthProbe(process, check);
+        }
+
+        return $"{check.Address} {_lastFailure ?? "does not answer"}";
+    }
+}

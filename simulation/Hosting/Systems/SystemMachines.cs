@@ -1,0 +1,215 @@
+// A process ends in one of three ways. If it exits by itself, its restart policy applies. If a fault ends it, the fault decides when it
+// starts again, and the healing does so at the latest. If the supervisor or a script stops it, it stays off.
+
+using SimGraph.Hosting.Processes;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Systems;
+
+/// <summary>Starts, stops and restarts the programs of a <see cref="HostedSystem"/>, for its supervisor, scripts and faults.</summary>
+internal sealed class SystemMachines
+{
+    // Like CLOCK_MONOTONIC of Linux.
+    private static readonly MachineOptions Options = new() { ClockStopsWhileSuspended = true };
+
+    private readonly HostedSystem _system;
+    private readonly World _world;
+    private readonly TimeProvider _clock;
+    private readonly TaskScope _restarts;
+    private readonly Func<Machine, HostedCommand, Incarnation> _boot;
+    private readonly List<Replica> _replicas;
+    private TaskCompletionSource _changed = new();
+
+    /// <param name="system">A valid system whose programs are assemblies.</param>
+    /// <param name="world">Receives one machine for each replica.</param>
+    /// <param name="clock">A clock that no fault affects.</param>
+    /// <param name="restarts">Owns the delays before restarts.</param>
+    /// <param name="boot">Starts a command on a machine that is off.</param>
+    public SystemMachines(
+        HostedSystem system, World world, TimeProvider clock, TaskScope restarts, Func<Machine, HostedCommand, Incarnation> boot)
+    {
+        (_system, _world, _clock, _restarts, _boot) = (system, world, clock, restarts, boot);
+        _replicas =
+        [
+            .. SystemPlan.InMachineOrder(system)
+                .SelectMany(SystemPlan.MachinesOf, (service, name) => new Replica(service, world.AddMachine(name, Options))),
+        ];
+        All = [.. _replicas.Select(static replica => replica.Machine)];
+    }
+
+    /// <summary>The machines of all services, in the order of <see cref="Running.HostedPlan.Machines"/>.</summary>
+    public IReadOnlyList<Machine> All { get; }
+
+    /// <summary>Includes the copies.</summary>
+    public IReadOnlyList<Replica> Replicas => _replicas;
+
+    public RunPhase Phase { get; set; }
+
+    /// <summary>The machines that the name of a service or of a single replica stands for.</summary>
+    public IReadOnlyList<Machine> Of(string target) =>
+        [.. All.Where(machine => machine.Name == target || ServiceOf(machine).Name == target)];
+
+    public Replica ReplicaOf(Machine machine) => _replicas.First(replica => replica.Machine == machine);
+
+    public HostedService ServiceOf(Machine machine) => ReplicaOf(machine).Service;
+
+    /// <summary>
+    /// Kills the running program, if any, and starts a program that later restarts also use. A held machine starts when it is released.
+    /// </summary>
+    /// <param name="machine">A machine of the system.</param>
+    /// <param name="program">Null for the service's own program.</param>
+    public void Start(Machine machine, HostedProgram? program = null)
+    {
+        Replica replica = ReplicaOf(machine);
+        machine.Crash();
+        (replica.Program, replica.ShouldRun, replica.HasCompleted) = (program ?? replica.Service.Program, true, false);
+        replica.ResetRestartDelay();
+        Recover(machine);
+        Notify();
+    }
+
+    /// <summary>
+    /// Kills the running program, if any, and runs a program once. The caller judges the exit code, but an unhandled exception and a leak
+    /// are still violations. The machine stays off afterwards.
+    /// </summary>
+    /// <returns>The exit code; null if the program was killed.</returns>
+    public async Task<int?> RunAsync(Machine machine, HostedProgram? program, CancellationToken cancellationToken)
+    {
+        Replica replica = ReplicaOf(machine);
+        machine.Crash();
+        replica.ShouldRun = false;
+        Incarnation process = replica.Awaited = Boot(replica, program ?? replica.Service.Program);
+        ProcessExit exit = await process.Exited.WaitAsync(cancellationToken);
+        Notify();
+        return exit.Kind is ProcessExitKind.Returned or ProcessExitKind.Failed ? replica.Exit?.Code : null;
+    }
+
+    /// <summary>Stops the program gracefully. The machine stays off until <see cref="Start"/>.</summary>
+    /// <param name="machine">A machine of the system.</param>
+    /// <param name="timeout">Null for the service's own timeout.</param>
+    public async Task StopAsync(Machine machine, TimeSpan? timeout = null)
+    {
+        Replica replica = ReplicaOf(machine);
+        replica.ShouldRun = false;
+        await machine.StopAsync(timeout ?? replica.Service.StopTimeout);
+        Notify();
+    }
+
+    /// <summary>Starts the program again after a fault, unless it runs, is held, has completed, or was stopped or never started.</summary>
+    public void Recover(Machine machine)
+    {
+        if (ReplicaOf(machine) is { ShouldRun: true, Holds: [], Machine.IsOn: false } replica && Phase != RunPhase.Stop)
+        {
+            Boot(replica, replica.Program);
+        }
+    }
+
+    /// <summary>Prevents starts of a machine until the returned action or <see cref="RecoverAll"/> is called. Both then recover it.</summary>
+    public Action HoldOff(Machine machine)
+    {
+        List<object> holds = ReplicaOf(machine).Holds;
+        var hold = new object();
+        holds.Add(hold);
+        return () =>
+        {
+            if (holds.Remove(hold))
+            {
+                Recover(machine);
+            }
+        };
+    }
+
+    /// <summary>Releases all holds, kills all copies, and starts the programs that should be running.</summary>
+    public void RecoverAll()
+    {
+        _replicas.FindAll(static replica => replica.IsCopy).ForEach(static copy => copy.Machine.Crash());
+        foreach (Replica replica in _replicas)
+        {
+            replica.Holds.Clear();
+            replica.ResetRestartDelay();
+            Recover(replica.Machine);
+        }
+    }
+
+    /// <summary>Starts the program of a machine a second time, on a new machine with the same disk. The copy is never restarted.</summary>
+    public Machine StartCopy(Machine original)
+    {
+        Replica first = ReplicaOf(original);
+        string name = $"{original.Name}-copy{_replicas.Count - All.Count + 1}";
+        var copy = new Replica(first.Service, _world.AddMachine(name, Options with { SharesDiskOf = original })) { IsCopy = true };
+        _replicas.Add(copy);
+        Boot(copy, first.Program);
+        return copy.Machine;
+    }
+
+    /// <summary>Returns when the service on a machine is healthy or has ended. Fails the run if that takes too long.</summary>
+    /// <param name="machine">A machine of the system.</param>
+    /// <param name="timeout">Null for the time that its health check and the phase allow.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public async Task WaitUntilHealthyAsync(Machine machine, TimeSpan? timeout, CancellationToken cancellationToken)
+    {
+        Replica replica = ReplicaOf(machine);
+        await new HealthWatch(replica, _clock, () => Phase).WaitAsync(timeout, cancellationToken);
+        replica.HasBeenHealthy = true;
+        Notify();
+    }
+
+    /// <summary>Waits for a condition that depends only on starts, ends and health. Returns false after the timeout.</summary>
+    public async Task<bool> WaitUntilAsync(Func<bool> condition, TimeSpan? timeout = null)
+    {
+        TimeSpan? deadline = _world.Now + timeout;
+        await using ITimer? timer = timeout is { } due ? _clock.CreateTimer(_ => Notify(), null, due, Timeout.InfiniteTimeSpan) : null;
+        while (!condition() && !(_world.Now >= deadline))
+        {
+            await _changed.Task.WaitAsync(CancellationToken.None);
+        }
+
+        return condition();
+    }
+
+    /// <summary>Applies the restart policy to a process that is exiting.</summary>
+    /// <param name="replica">Its replica.</param>
+    /// <param name="exit">How it exits.</param>
+    /// <param name="isTolerated">Whether it has given up because of a fault.</param>
+    public void OnExit(Replica replica, HostedExit exit, bool isTolerated)
+    {
+        replica.Exit = exit;
+        if (replica.ShouldRun && !replica.Machine.Process!.StopRequest.IsCancellationRequested)
+        {
+            replica.HasCompleted |= exit.Code == 0 && !isTolerated;
+            replica.ShouldRun = isTolerated || SystemPlan.Restarts(_system, replica.Service, exit.Code);
+            if (replica.ShouldRun && Phase != RunPhase.Stop)
+            {
+                TimeSpan delay = replica.NextRestartDelay();
+                _restarts.Run(replica.Machine.Name, token => RestartAsync(replica, exit, delay, token));
+            }
+        }
+
+        Notify();
+    }
+
+    private async Task RestartAsync(Replica replica, HostedExit exit, TimeSpan delay, CancellationToken cancellationToken)
+    {
+        await _clock.DelayAsync(delay, cancellationToken);
+
+        // A fault or a script may have started it in the meantime.
+        if (ReferenceEquals(replica.Exit, exit))
+        {
+            _world.Count("restarts");
+            Recover(replica.Machine);
+        }
+    }
+
+    private Incarnation Boot(Replica replica, HostedProgram program) =>
+        _boot(replica.Machine, program.ToCommand(replica.IsCopy ? OriginalOf(replica).Name : replica.Machine.Name));
+
+    private Machine OriginalOf(Replica copy) => All.First(machine => machine.Disk == copy.Machine.Disk);
+
+    private void Notify()
+    {
+        (TaskCompletionSource changed, _changed) = (_changed, new TaskCompletionSource());
+        changed.SetResult();
+    }
+}

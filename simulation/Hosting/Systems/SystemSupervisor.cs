@@ -1,0 +1,243 @@
+using System.Globalization;
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Services;
+using SimGraph.Hosting.Verdicts;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Systems;
+
+/// <summary>Takes a <see cref="HostedSystem"/> through the phases of one run.</summary>
+internal sealed class SystemSupervisor : IAsyncDisposable
+{
+    public const string CheckTimeout = "hosted.check-timeout";
+    public const string Incomplete = "hosted.incomplete";
+
+    private readonly HostedPlan _plan;
+    private readonly HostedSystem _system;
+    private readonly World _world;
+    private readonly IPlatform _harness;
+    private readonly RunVerdicts _verdicts;
+    private readonly SystemCallFaults _calls;
+    private readonly TaskScope _restarts;
+    private readonly SystemMachines _machines;
+    private readonly ExitRules _exits;
+    private TimeSpan _phaseBegan;
+
+    public SystemSupervisor(
+        HostedPlan plan, World world, IPlatform harness, RunVerdicts verdicts, SystemCallFaults calls,
+        Func<Machine, HostedCommand, Incarnation> boot)
+    {
+        (_plan, _system, _world, _harness, _verdicts, _calls) = (plan, plan.System!, world, harness, verdicts, calls);
+        _restarts = new TaskScope(harness.Tasks, "restart");
+        _machines = new SystemMachines(_system, world, harness.Clock, _restarts, boot);
+        _exits = new ExitRules(_system, _machines, verdicts);
+        Names = new ServiceNames(_machines);
+    }
+
+    public ServiceNames Names { get; }
+
+    public async Task RunAsync()
+    {
+        _world.Network.FaultOptions = NetworkFaultOptions.None;
+        foreach (Machine machine in _machines.All)
+        {
+            machine.Disk.Faults = machine.Disk.Faults with { PowerLoss = _plan.PowerLoss };
+        }
+
+        await PlayAloneAsync(RunPhase.Setup, ScriptPhase.Setup, CancellationToken.None);
+        Enter(RunPhase.Start);
+        await Task.WhenAll(_system.Services.Where(service => !service.StartsOnDemand && !SystemPlan.IsTest(_system, service))
+            .Select(StartServiceAsync));
+        await RunWorkloadAsync();
+        if (_system.Check is { } check)
+        {
+            Enter(RunPhase.Check);
+            await RunCheckAsync(_system.Services.First(service => service.Name == check));
+        }
+
+        Enter(RunPhase.Stop);
+        foreach (HostedService service in SystemPlan.InStartOrder(_system).Reverse())
+        {
+            await Task.WhenAll(_machines.Of(service.Name).Select(machine => _machines.StopAsync(machine)));
+        }
+    }
+
+    public void OnStart(HostedProcess process) => _machines.ReplicaOf(process.Machine).OnStart(process);
+
+    /// <summary>Returns whether the way in which a process has ended is accepted, so that only its leaks remain to be judged.</summary>
+    public bool OnExit(HostedProcess process, HostedExit exit)
+    {
+        Replica replica = _machines.ReplicaOf(process.Machine);
+        bool isAwaited = replica.Awaited == process.Machine.Process;
+        bool isTolerated = !isAwaited && _exits.Tolerates(replica, process, exit);
+        _machines.OnExit(replica, exit, isTolerated);
+        return isTolerated || (isAwaited && exit.Failure is null);
+    }
+
+    /// <summary>Adds the phase to the message of a violation.</summary>
+    public RunResult Explain(RunResult result) => result.Violation is not { } violation ? result : result with
+    {
+        Violation = violation with
+        {
+            Message = $"{violation.Message}\nThe run was in its {NameOf(_machines.Phase)} phase, since {FaultLog.Seconds(_phaseBegan)}.",
+        },
+    };
+
+    public ValueTask DisposeAsync() => _restarts.DisposeAsync();
+
+    private static string NameOf(RunPhase phase) => phase.ToString().ToLowerInvariant();
+
+    private void Enter(RunPhase phase)
+    {
+        // A violation halts the run only after the current step.
+        if (_world.Violation is null)
+        {
+            (_machines.Phase, _phaseBegan) = (phase, _world.Now);
+            if (_world.Trace.IsRecording)
+            {
+                _world.Trace.Note(null, "phase", NameOf(phase));
+            }
+        }
+    }
+
+    private async Task PlayAloneAsync(RunPhase phase, ScriptPhase scripts, CancellationToken abandon)
+    {
+        if (_system.Scripts.Any(script => script.Phase == scripts))
+        {
+            Enter(phase);
+            await PlayScriptsAsync(scripts, abandon);
+        }
+    }
+
+    private async Task StartServiceAsync(HostedService service)
+    {
+        await _machines.WaitUntilAsync(() => service.DependsOn.All(IsMet));
+        StartReplicas(service.Name);
+        await Task.WhenAll(_machines.Of(service.Name).Select(async machine =>
+        {
+            Replica replica = _machines.ReplicaOf(machine);
+            if (!_system.Services.Any(other => other.Name != _system.Check && SystemPlan.AwaitsCompletion(other, service)))
+            {
+                await _machines.WaitUntilHealthyAsync(machine, timeout: null, CancellationToken.None);
+            }
+            else if (!await _machines.WaitUntilAsync(() => replica.HasCompleted, HangWatch.HangTime))
+            {
+                _world.Fail(
+                    ViolationClass.Liveness, Incomplete,
+                    $"other services wait for {machine.Name} to end with exit code 0, "
+                        + $"but it has not within {HangWatch.HangTime.TotalMinutes:0} virtual minutes");
+            }
+        }));
+    }
+
+    private async Task RunWorkloadAsync()
+    {
+        IReadOnlyList<Machine> workload = _machines.Of(_system.Workload);
+        using var abandon = new CancellationTokenSource();
+        StartReplicas(_system.Workload);
+        Task ended = AbandonAtEndAsync();
+        await PlayAloneAsync(RunPhase.Incident, ScriptPhase.Incident, abandon.Token);
+        Enter(RunPhase.Workload);
+        _world.Network.FaultOptions = _plan.Network;
+        Task scripts = PlayScriptsAsync(ScriptPhase.Faults, abandon.Token);
+        await using (var faults = new TaskScope(_harness.Tasks, "faults"))
+        {
+            StartRandomFaults(faults);
+            await _machines.WaitUntilAsync(() => HasEnded(_system.Workload), _system.FaultTime);
+            Enter(RunPhase.Healing);
+            abandon.Cancel();
+
+            // A fault that is stopping a program ends only with that program, which another fault may be blocking.
+            Task stopped = faults.StopAsync(HangWatch.HangTime);
+            HealFaults();
+            await stopped;
+        }
+
+        // A script may need a healthy system to finish, and may inject more faults until then.
+        _machines.RecoverAll();
+        await scripts;
+        HealFaults();
+        _machines.RecoverAll();
+        await Task.WhenAll(_machines.All.Except(workload)
+            .Select(machine => _machines.WaitUntilHealthyAsync(machine, timeout: null, CancellationToken.None)));
+        await Task.WhenAll(workload.Select(machine => _machines.StopAsync(machine)));
+        await ended;
+
+        async Task AbandonAtEndAsync()
+        {
+            await _machines.WaitUntilAsync(() => HasEnded(_system.Workload));
+            abandon.Cancel();
+        }
+    }
+
+    private async Task RunCheckAsync(HostedService check)
+    {
+        string limit = string.Create(CultureInfo.InvariantCulture, $"{_system.CheckTimeout.TotalSeconds:0.###} virtual seconds");
+        ServiceDependency[] dependencies = [.. check.DependsOn.Where(dependency => dependency.Service != _system.Workload)];
+        if (!await _machines.WaitUntilAsync(() => dependencies.All(IsMet), _system.CheckTimeout))
+        {
+            string missing = dependencies.First(dependency => !IsMet(dependency)).Service;
+            _world.Fail(ViolationClass.Liveness, Incomplete, $"the check {check.Name} has been waiting for {missing} for {limit}");
+            return;
+        }
+
+        StartReplicas(check.Name);
+        if (!await _machines.WaitUntilAsync(() => HasEnded(check.Name), _system.CheckTimeout))
+        {
+            _world.Fail(ViolationClass.Liveness, CheckTimeout, $"the check {check.Name} has not ended within {limit}");
+        }
+    }
+
+    // A setup script may have started a replica already.
+    private void StartReplicas(string service)
+    {
+        foreach (Machine machine in _machines.Of(service).Where(static machine => !machine.IsOn))
+        {
+            _machines.Start(machine);
+        }
+    }
+
+    private bool HasEnded(string service) => _machines.Of(service).All(machine => _machines.ReplicaOf(machine).HasEnded);
+
+    private bool IsMet(ServiceDependency dependency) => _machines.Of(dependency.Service).Select(_machines.ReplicaOf).All(replica =>
+        replica.HasCompleted || dependency.Condition switch
+        {
+            ServiceCondition.Started => replica.ShouldRun || replica.HasBeenHealthy,
+            ServiceCondition.Healthy => replica.HasBeenHealthy,
+            _ => false,
+        });
+
+    /// <summary>Plays the scripts of a phase at the same time.</summary>
+    /// <param name="phase">Selects the scripts.</param>
+    /// <param name="abandon">Ends the scripts that wait for an event, now or later.</param>
+    private Task PlayScriptsAsync(ScriptPhase phase, CancellationToken abandon) =>
+        _system.Scripts.Any(script => script.Phase == phase) && !abandon.IsCancellationRequested
+            ? throw new NotSupportedException("scripts cannot be played yet") : Task.CompletedTask;
+
+    private void StartRandomFaults(TaskScope scope)
+    {
+        List<Machine> unreliable =
+            [.. _machines.All.Where(machine => _plan.Unreliable.Contains(machine.Name) && _machines.ReplicaOf(machine).ShouldRun)];
+        new HostedFaultPlayer(_world, _harness.Clock, unreliable, HangWatch.HangTime) { IsSuspended = _verdicts.IsWorkloadStalled }
+            .Start(_plan.Faults, scope);
+        foreach (Machine machine in _plan.HasClockFaults ? unreliable : [])
+        {
+            ClockFaults.Skew(machine);
+            scope.Run($"clock of {machine.Name}", token => ClockFaults.JumpAsync(machine, _harness.Clock, token));
+        }
+    }
+
+    private void HealFaults()
+    {
+        _world.HealAll();
+        foreach (Replica replica in _machines.Replicas)
+        {
+            _calls.Heal(replica.Machine);
+        }
+    }
+}
