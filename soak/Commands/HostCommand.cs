@@ -13,8 +13,9 @@ internal static class HostCommand
     private const string Description =
         """
         Runs .NET programs, as they were built, on simulated machines: in virtual time, on a simulated network and disks, with
-        every thread under control (docs/hosting.md). A run ends with the program of the last machine. A program that throws, or
-        ends with another exit code than 0, is a violation.
+        every thread under control (docs/hosting.md). A Compose file describes the system (docs/compose.md). With --machine
+        instead, a run ends with the program of the last machine. A program that throws, or ends with another exit code than 0,
+        is a violation.
         """;
 
     private const string Shop =
@@ -22,6 +23,8 @@ internal static class HostCommand
 
     public static Example[] Examples { get; } =
     [
+        new("simgraph host compose.yaml --seeds 1000", "a thousand runs of the services of a Compose file"),
+        new("simgraph host compose.yaml simgraph.yaml", "the same system, with x-simgraph in an override file"),
         new(Shop + "--seeds 1000", "a thousand runs of a web shop and its client"),
         new(Shop + "--seed 42", "run seed 42 and see what the programs print"),
         new(Shop + "--seed 42 --picture 42.html", "what happened on each machine, as a picture"),
@@ -30,7 +33,7 @@ internal static class HostCommand
 
     public static Command Create(Terminal terminal)
     {
-        var programs = new HostedArguments();
+        var programs = new HostedArguments(terminal.Error);
         var seed = new Option<ulong?>("--seed")
         {
             Description = "Run this seed only, and print what the programs print.",

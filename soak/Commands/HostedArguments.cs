@@ -8,12 +8,19 @@ using SimGraph.Soak.Tools.Shipped;
 namespace SimGraph.Soak.Commands;
 
 /// <summary>The options that select the hosted programs and how they run.</summary>
-internal sealed class HostedArguments
+/// <param name="notes">Receives what the simulator does differently than a Compose file says.</param>
+internal sealed class HostedArguments(TextWriter notes)
 {
+    private readonly Argument<string[]> _files = new("COMPOSE")
+    {
+        Description = "A Compose file, or a folder with one. Later files override earlier ones.",
+        Arity = ArgumentArity.ZeroOrMore,
+    };
+
     private readonly Option<string[]> _machines = new("--machine")
     {
-        Description = "A machine, its program and arguments. The name is also its host name. The program is a .dll, a project, a .cs "
-            + "file, an apphost or a folder. Repeat it for each machine. "
+        Description = "Instead of a Compose file: a machine, its program and arguments. The name is also its host name. The program is a "
+            + ".dll, a project, a .cs file, an apphost or a folder. Repeat it for each machine. "
             + "VARIABLE=VALUE before the program sets an environment variable, and PWD=FOLDER the working folder.",
         HelpName = "NAME=PROGRAM ARGUMENT...",
         DefaultValueFactory = static _ => [],
@@ -27,8 +34,8 @@ internal sealed class HostedArguments
 
     private readonly Option<string[]> _unreliable = new("--unreliable")
     {
-        Description = "A machine that crashes, loses its power, is stopped, hangs or is cut off at any moment, and comes back. "
-            + "Repeat it for each.",
+        Description = "A machine or service that crashes, loses its power, is stopped, hangs or is cut off at any moment, and comes "
+            + "back. Repeat it for each.",
         HelpName = "NAME",
         DefaultValueFactory = static _ => [],
     };
@@ -36,7 +43,7 @@ internal sealed class HostedArguments
     private readonly Option<bool> _leaks = new("--leaks")
     {
         Description = "At the end, tell all programs to stop. It is a violation if one takes more than 30 s, or returns from Main and "
-            + "leaves a thread, timer, socket or file, or a task that waits for time.",
+            + "leaves a thread, timer, socket or file, or a task that waits for time. Always on for a Compose file.",
     };
 
     private readonly Option<string[]> _allowedLeaks = new("--allow-leak")
@@ -87,6 +94,7 @@ internal sealed class HostedArguments
 
     public void AddTo(Command command)
     {
+        command.Arguments.Add(_files);
         Option[] options = [_machines, _shipped, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _allowed, _limit, _start, _duration];
         foreach (Option option in options)
         {
@@ -96,12 +104,20 @@ internal sealed class HostedArguments
 
     public HostedScenario Of(ParseResult parsed, Action<string>? print, WarmPool? warm)
     {
+        string[] files = parsed.GetValue(_files) ?? [];
+
+        // The parser takes an unknown option for a file.
+        if (Array.Find(files, static file => file.StartsWith('-')) is { } unknown)
+        {
+            throw new UsageException($"unrecognized command or argument '{unknown}' (see simgraph {HostCommand.Name} --help)");
+        }
+
         var plan = new HostedPlan
         {
             Machines = parsed.GetRequiredValue(_machines),
             Calendar = RunCalendar.Of(parsed.GetValue(_start), parsed.GetValue(_duration)),
             Unreliable = parsed.GetRequiredValue(_unreliable),
-            ChecksLeaks = parsed.GetValue(_leaks),
+            ChecksLeaks = parsed.GetValue(_leaks) || files.Length > 0,
             AllowedLeaks = parsed.GetRequiredValue(_allowedLeaks),
             ChecksServices = true,
             IgnoredChecks = parsed.GetRequiredValue(_ignored),
@@ -110,6 +126,13 @@ internal sealed class HostedArguments
             RunTimeout = parsed.GetValue(_limit) ?? new HostedPlan().RunTimeout,
         };
         CheckExemptions(plan, parsed.GetValue(_shipped));
+        if (files.Length > 0)
+        {
+            return plan.Machines.Count > 0 || parsed.GetValue(_shipped)
+                ? throw new UsageException($"the Compose file '{files[0]}' cannot be combined with --machine or --shipped")
+                : new HostedScenario(HostedPrograms.Load(files, plan, notes)) { Print = print, Warm = warm };
+        }
+
         if (parsed.GetValue(_shipped))
         {
             return plan is { Machines: [], Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false }
@@ -141,7 +164,7 @@ internal sealed class HostedArguments
     {
         if (plan.Machines.Count == 0)
         {
-            throw new UsageException("--machine or --shipped is required");
+            throw new UsageException("a Compose file, --machine or --shipped is required");
         }
 
         try

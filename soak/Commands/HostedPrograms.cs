@@ -1,6 +1,8 @@
+using SimGraph.Hosting;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Systems;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Tools.Shipped;
@@ -31,6 +33,29 @@ internal static class HostedPrograms
         }
     }
 
+    /// <summary>Reads Compose files, and applies the options of a command to their system.</summary>
+    /// <exception cref="UsageException">A file is invalid, or an option names an unknown service.</exception>
+    public static HostedPlan Load(string[] files, HostedPlan options, TextWriter notes)
+    {
+        try
+        {
+            HostedSystem system = HostedSystem.Load(files);
+            foreach (string note in system.Notes)
+            {
+                notes.WriteLine(note);
+            }
+
+            string[] names = [.. system.Services.Select(static service => service.Name)];
+            return options.Unreliable.Except(names).FirstOrDefault() is { } unknown
+                ? throw new UsageException($"--unreliable: there is no service '{unknown}'; there are: {string.Join(", ", names)}")
+                : SystemPlan.Of(system, options);
+        }
+        catch (FormatException exception)
+        {
+            throw new UsageException(exception.Message);
+        }
+    }
+
     /// <exception cref="UsageException">The current folder is not in a built checkout.</exception>
     public static HostedScenario Shipped(TimeSpan runTimeout, Action<string>? print, WarmPool? warm)
     {
@@ -39,8 +64,8 @@ internal static class HostedPrograms
         return new ShippedScenario(new ShippedCluster(checkout.Root, "Release"), runTimeout) { Print = print, Warm = warm };
     }
 
-    /// <summary>Creates the private runtime if it does not exist yet.</summary>
-    /// <exception cref="UsageException">The runtime cannot be created here, or the programs cannot share one.</exception>
+    /// <summary>Builds the programs, and creates the private runtime if it does not exist yet.</summary>
+    /// <exception cref="UsageException">A project does not build, or the programs cannot run here.</exception>
     public static HostedScenario Prepare(HostedScenario scenario, CancellationToken cancellation)
     {
         try
@@ -50,6 +75,8 @@ internal static class HostedPrograms
         }
         catch (Exception exception) when (exception is PrivateRuntimeException or FormatException)
         {
+            // Ctrl-C in a terminal also reaches the build, which then fails.
+            cancellation.ThrowIfCancellationRequested();
             throw new UsageException(exception.Message);
         }
     }

@@ -51,7 +51,8 @@ internal static class RunCommand
 
         using FileStream? summary = Parsing.Create("--summary", summaryPath);
         var campaign = new BackgroundCampaign(new Explorer(scenario, options), terminal.Interrupted);
-        var heading = new CampaignHeading(scenario.Name, options) { KnowsCpuTime = scenario is not HostedScenario };
+        bool isHosted = scenario is HostedScenario;
+        var heading = new CampaignHeading(scenario.Name, options) { KnowsCpuTime = !isHosted, CountsCommits = !isHosted };
         if (terminal.IsInteractive)
         {
             LiveView.Watch(campaign, heading, terminal.Console);

@@ -9,6 +9,9 @@ internal sealed class CampaignHeading(string scenario, ExplorerOptions options)
     /// <summary>False if the runs are in other processes, whose CPU time is not counted.</summary>
     public bool KnowsCpuTime { get; init; } = true;
 
+    /// <summary>False for a system other than the database.</summary>
+    public bool CountsCommits { get; init; } = true;
+
     public string Title => string.Create(
         CultureInfo.InvariantCulture,
         $"{scenario}, profile {options.Profile}, seeds from {options.FromSeed}, {options.Jobs} {(options.Jobs == 1 ? "job" : "jobs")}");

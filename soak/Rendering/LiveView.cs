@@ -34,7 +34,11 @@ internal static class LiveView
         Row(
             grid, "virtual time", Quantity.Time(progress.VirtualTime),
             $"{Quantity.About(progress.VirtualTime.TotalSeconds / seconds)} times real time");
-        Row(grid, "commits", Quantity.Count(progress.Counters.GetValueOrDefault(Counters.Commits)), string.Empty);
+        if (heading.CountsCommits)
+        {
+            Row(grid, "commits", Quantity.Count(progress.Counters.GetValueOrDefault(Counters.Commits)), string.Empty);
+        }
+
         Row(grid, "faults", Quantity.Count(progress.Faults), string.Empty);
         Row(grid, "violations", Quantity.Count(progress.Violations), string.Empty, progress.Violations > 0 ? "red bold" : "green");
         return new Rows(

@@ -15,10 +15,11 @@ internal static class PlainProgress
         {
             CampaignProgress progress = campaign.Progress;
             double seconds = Math.Max(0.001, progress.Elapsed.TotalSeconds);
+            string commits = !heading.CountsCommits ? string.Empty
+                : $"{Quantity.Count(progress.Counters.GetValueOrDefault(Counters.Commits))} commits, ";
             output.WriteLine(
                 $"{heading.Limit(progress)}: {Quantity.Count(progress.Runs)} runs, {Quantity.About(progress.Steps / seconds)} steps/s, "
-                + $"{Quantity.Time(progress.VirtualTime)} virtual, "
-                + $"{Quantity.Count(progress.Counters.GetValueOrDefault(Counters.Commits))} commits, "
+                + $"{Quantity.Time(progress.VirtualTime)} virtual, {commits}"
                 + $"{Quantity.Count(progress.Faults)} faults, {Quantity.Count(progress.Violations)} violations");
             output.Flush();
         }
