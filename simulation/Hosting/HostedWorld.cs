@@ -11,6 +11,7 @@ using SimGraph.Hosting.Systems;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting;
@@ -103,6 +104,15 @@ public sealed class HostedWorld
     /// <summary>The virtual time after which a run that has not ended is a violation. Defaults to ten years.</summary>
     public TimeSpan? Duration { get; init; }
 
+    /// <summary>Like <see cref="HostedSystem.HistoryModel"/>, and also for added machines. It takes precedence.</summary>
+    public string? HistoryModel { get; init; }
+
+    /// <summary>The names of the <c>Sometimes</c> and <c>Reachable</c> checks that held in no run of the latest exploration.</summary>
+    public IReadOnlyList<string> MissedProbes { get; private set; } = [];
+
+    /// <summary>The number of runs of the latest exploration whose history was not decided within the limits.</summary>
+    public long UndecidedHistories { get; private set; }
+
     /// <summary>The number of concurrent runs; 0 means one per core.</summary>
     public int Jobs { get; init; }
 
@@ -139,7 +149,7 @@ public sealed class HostedWorld
     /// <summary>Runs seeds until one fails.</summary>
     /// <exception cref="HostedViolationException">
     /// A program, a request handler or a background service threw, a program exited with a nonzero code, a server ended by itself, the
-    /// run hung, or two runs of the same seed diverged.
+    /// run hung, a check or the history failed, two runs of the same seed diverged, or the runs prove nothing.
     /// </exception>
     /// <exception cref="FormatException">The system is invalid, or a project does not build.</exception>
     public async Task ExploreAsync(long seeds, ulong fromSeed = 1, CancellationToken cancellationToken = default)
@@ -159,6 +169,14 @@ public sealed class HostedWorld
         CampaignReport report = await Task.Run(() => campaign.Run(cancellationToken), cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
         ToleratedExceptions = HostedChecks.ToleratedIn(report.Counters);
+        MissedProbes = [.. report.RequiredProbesMissed.Union(report.Probes.Keys.Where(name => report.Probes[name].Hits == 0))];
+        UndecidedHistories = report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter);
+        if (report is { Runs: > 0, Violations: [], Shortcoming: { } shortcoming })
+        {
+            var inconclusive = new Violation(ViolationClass.Harness, "hosted.inconclusive", shortcoming, 0, TimeSpan.Zero);
+            throw new HostedViolationException(inconclusive, fromSeed, [], string.Empty, CommandOf(scenario, fromSeed));
+        }
+
         if (report.Violations is [var found, ..])
         {
             // Reruns the seed to collect its events. A violation that does not recur is reported as it was first found.
@@ -205,6 +223,7 @@ public sealed class HostedWorld
             IgnoredChecks = [.. IgnoredChecks],
             FindsRaces = FindsRaces,
             AllowedCalls = [.. AllowedCalls],
+            HistoryModel = HistoryModel,
             RunTimeout = RunLimit,
         };
         return new HostedScenario(_systems is [] ? [plan] : [.. _systems.Select(system => SystemPlan.Of(system, plan))])

@@ -67,6 +67,12 @@ internal sealed class HostedArguments(TextWriter notes)
             + "programs and their packages. In assemblies with a .pdb file, also report unsynchronized use of a collection.",
     };
 
+    private readonly Option<string?> _history = new("--history")
+    {
+        Description = "Judge the operations that the programs print as JSON lines (docs/histories.md) as register, kv, set or queue.",
+        HelpName = "MODEL",
+    };
+
     private readonly Option<string[]> _allowed = new("--allow")
     {
         Description = "A native library or an unsupported call that may reach the real system. Its effects are real, and a seed may no "
@@ -96,7 +102,7 @@ internal sealed class HostedArguments(TextWriter notes)
     {
         command.Arguments.Add(_files);
         Option[] options = [_machines, _shipped, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _allowed, _limit, _start, _duration];
-        foreach (Option option in options)
+        foreach (Option option in options.Append(_history))
         {
             command.Options.Add(option);
         }
@@ -123,6 +129,7 @@ internal sealed class HostedArguments(TextWriter notes)
             IgnoredChecks = parsed.GetRequiredValue(_ignored),
             FindsRaces = parsed.GetValue(_races),
             AllowedCalls = parsed.GetRequiredValue(_allowed),
+            HistoryModel = parsed.GetValue(_history),
             RunTimeout = parsed.GetValue(_limit) ?? new HostedPlan().RunTimeout,
         };
         CheckExemptions(plan, parsed.GetValue(_shipped));
@@ -135,7 +142,7 @@ internal sealed class HostedArguments(TextWriter notes)
 
         if (parsed.GetValue(_shipped))
         {
-            return plan is { Machines: [], Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false }
+            return plan is { Machines: [], Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false, HistoryModel: null }
                 && plan.Calendar == new RunCalendar()
                 ? HostedPrograms.Shipped(parsed.GetValue(_limit) ?? ShippedScenario.DefaultRunTimeout, print, warm)
                 : throw new UsageException("--shipped cannot be combined with options that describe machines or their runs");

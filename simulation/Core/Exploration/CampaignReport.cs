@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Simulation.Exploration;
 
@@ -74,13 +75,18 @@ public sealed record CampaignReport
     public long RunsForProbes { get; init; } = DefaultRunsForProbes;
 
     /// <summary>
-    /// The reason why a campaign without violations is still inconclusive; null if there is none. Either no run completed, or a required
-    /// probe was not hit in <see cref="RunsForProbes"/> runs with the <see cref="Profiles.Swarm"/> profile. The other profiles omit some
-    /// situations on purpose.
+    /// The reason why a campaign without violations is still inconclusive; null if there is none. Either no run completed, or no history
+    /// of hosted programs could have failed, or a required probe was not hit in <see cref="RunsForProbes"/> runs with the
+    /// <see cref="Profiles.Swarm"/> profile. The other profiles omit some situations on purpose.
     /// </summary>
     public string? Shortcoming => this switch
     {
         { Runs: 0 } => "no run was completed: this proves nothing",
+        _ when Counters.GetValueOrDefault(WorkloadModels.ObservationsCounter, -1) == 0 =>
+            "no history has a successful read: this proves nothing",
+        _ when Counters.ContainsKey(WorkloadModels.ObservationsCounter)
+            && Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter) == Runs =>
+            "no history was decided within the limits: this proves nothing",
         { Profile: Profiles.Swarm, RequiredProbesMissed.Count: > 0 } when Runs >= RunsForProbes =>
             $"required, and never hit: {string.Join(", ", RequiredProbesMissed)}. These situations were not tested",
         _ => null,

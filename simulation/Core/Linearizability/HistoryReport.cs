@@ -7,4 +7,8 @@ namespace SimGraph.Simulation.Linearizability;
 /// <param name="States">The number of configurations that the searches visited.</param>
 /// <param name="Explanation">A multi-line explanation if the history is not linearizable; otherwise null.</param>
 /// <param name="Picture">The explanation as an HTML page; null if there is none.</param>
-internal sealed record HistoryReport(Verdict Verdict, int Operations, int Partitions, long States, string? Explanation, string? Picture);
+internal sealed record HistoryReport(Verdict Verdict, int Operations, int Partitions, long States, string? Explanation, string? Picture)
+{
+    /// <summary>The number of successful operations that reveal something about the state. Counted only for histories in JSON.</summary>
+    public int Observations { get; init; }
+}

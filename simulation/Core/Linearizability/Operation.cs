@@ -19,4 +19,7 @@ internal sealed record Operation<TAction>(int Client, TAction Action, long Calle
 
     /// <summary>True if the outcome is unknown.</summary>
     public bool IsPending => ReturnedAt == Never;
+
+    /// <summary>Returns the same call in the terms of another model.</summary>
+    public Operation<TOther> With<TOther>(TOther action) => new(Client, action, CalledAt, ReturnedAt);
 }

@@ -62,6 +62,10 @@ internal sealed record HostedPlan
     [KeptInShrinking]
     public IReadOnlyList<string> IgnoredChecks { get; init; } = [];
 
+    /// <summary>The model that judges the history of each run; null for that of the <see cref="System"/>, if any.</summary>
+    [KeptInShrinking]
+    public string? HistoryModel { get; init; }
+
     /// <summary>Additional environment variables of all programs, as <c>NAME=VALUE</c>.</summary>
     [KeptInShrinking]
     public IReadOnlyList<string> Variables { get; init; } = [];

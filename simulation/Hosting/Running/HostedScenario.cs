@@ -1,12 +1,14 @@
 // Hosted programs are an ordinary scenario, so they get the same campaigns, recordings, replays, shrinking, event logs and diagrams. The
 // only difference is that the world runs in a child process.
 
+using SimGraph.Hosting.Checks;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Programs;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Threads;
+using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -27,6 +29,7 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
     private readonly Lock _gate = new();
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
+    private IReadOnlyList<string>? _probes;
 
     public IReadOnlyList<HostedPlan> Plans => plans;
 
@@ -58,7 +61,11 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
 
     public override string Description => "programs as they were built";
 
-    public override IReadOnlyList<string> RequiredProbes => [];
+    public override IReadOnlyList<string> RequiredProbes =>
+        _probes ??= DeclaredProbes.In(BuildAll(CancellationToken.None).Select(static command => HostedCommandText.Parse(command).Program));
+
+    public override long RunsForProbes =>
+        plans.Any(static plan => plan.IgnoredChecks.Contains(HostedChecks.MissedProbe)) ? long.MaxValue : base.RunsForProbes;
 
     bool IPlannedScenario.IsPlanRecorded => true;
 
@@ -92,6 +99,7 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
     {
         var printed = new Queue<string>();
         var history = new List<string>();
+        RunHistory? events = null;
         var answers = new List<uint>();
         HostedPlan built = Programs.Resolve(plan, request.Abort) with { Variables = [.. plan.Calendar.Variables(), .. plan.Variables] };
         var wanted = new HostedRequest(request.Seed, built)
@@ -114,6 +122,7 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
             result = result with { Violation = violation with { Message = message } };
         }
 
+        history.AddRange(events!.Lines);
         history.ForEach(line => request.HistoryListener?.Invoke(line));
         return new ScenarioOutcome(result, PlanListing.Of(Listed(plan)));
 
@@ -122,7 +131,8 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
             printed.Clear();
             history.Clear();
             ScenarioRequest caller = isVariant ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
-            RunResult ended = process.Run(run, caller, Keep);
+            events = new RunHistory(RunHistory.ModelOf(plan), Keep);
+            RunResult ended = events.Judge(process.Run(run, caller, events.Add));
             return ended is { Violation: null, Stopped: false } ? Judge(ended, [.. history]) : ended;
         }
 
@@ -194,6 +204,7 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
         {
             if (_launcher is null)
             {
+                RunHistory.CheckModels(plans);
                 string[] commands = BuildAll(cancellation);
                 PrivateRuntime runtime = Runtime ?? PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation);
                 _launcher = new RunLauncher(runtime, commands, cancellation);

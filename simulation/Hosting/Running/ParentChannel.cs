@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
+using SimGraph.Hosting.Checks;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Simulation.Choices;
@@ -21,11 +22,16 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     public const char Result = 'r';
     public const char LastResult = 'l';
     public const char Stuck = 's';
+
+    /// <summary>Encloses the boot number that precedes a line of standard output which may belong to the history.</summary>
+    public const char MayBeEvent = '\u0002';
+
     private const int BlockLength = 1 << 14;
 
     private readonly StringBuilder _unsent = new();
     private readonly byte[] _received = new byte[BlockLength];
     private bool _buffersOutput;
+    private bool _hasHistory;
     private long _stackAtEvent;
     private volatile bool _isWaiting;
 
@@ -42,6 +48,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
 
         // Buffering loses the last lines of a killed run. That is acceptable for a warm run, which is then repeated anyway.
         _buffersOutput = request is { IsWarm: true };
+        _hasHistory = request is not null && RunHistory.ModelOf(request.Plan) is not null;
         _stackAtEvent = request?.StackAtEvent ?? 0;
         return request;
     }
@@ -51,6 +58,13 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
         string seconds = time.TotalSeconds.ToString("0.0000", CultureInfo.InvariantCulture).PadLeft(9);
         foreach (string line in text.Split('\n'))
         {
+            // The parent parses the line: here, that would load assemblies on the thread of a program.
+            if (_hasHistory && !isError && line.AsSpan().TrimStart('\uFEFF').TrimStart() is ['{', ..])
+            {
+                string? boot = SystemCalls.Caller?.Machine.Process!.Number.ToString(CultureInfo.InvariantCulture);
+                _unsent.Append(MayBeEvent).Append(boot).Append(MayBeEvent);
+            }
+
             _unsent.Append(seconds).Append(' ').Append(machine).Append(" | ").Append(line.Replace(Mark, '\uFFFD')).Append('\n');
         }
 

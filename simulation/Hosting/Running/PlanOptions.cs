@@ -31,6 +31,7 @@ internal static class PlanOptions
             AllowedLeaks = [.. plan.AllowedLeaks.Except(system.AllowedLeaks)],
             IgnoredChecks = [.. plan.IgnoredChecks.Except(system.IgnoredChecks)],
             FindsRaces = plan.FindsRaces && !system.FindsRaces,
+            HistoryModel = plan.HistoryModel,
             RunTimeout = plan.RunTimeout,
         };
     }
@@ -50,6 +51,7 @@ internal static class PlanOptions
                 .. options.ChecksLeaks ? ["--leaks"] : Array.Empty<string>(),
                 .. options.AllowedLeaks.Select(static leak => $"--allow-leak {Quote(leak)}"),
                 .. options.IgnoredChecks.Select(static check => $"--ignore {check}"),
+                .. options.HistoryModel is { } model ? [$"--history {model}"] : Array.Empty<string>(),
                 .. options.FindsRaces ? ["--races"] : Array.Empty<string>(),
                 .. options.RunTimeout == new HostedPlan().RunTimeout ? Array.Empty<string>()
                     : [string.Create(CultureInfo.InvariantCulture, $"--run-limit {options.RunTimeout.TotalSeconds:0}s")],

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Checks;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
@@ -26,6 +27,8 @@ internal static class SimulatorHook
         {
             return threads;
         }
+
+        ProgramChecks.Install();
 
         // These types draw process-wide seeds, which are constant only until the handlers are installed. Initialized later, they would
         // consume random numbers of the first program that needs a hash code, and only in the first run of a warm process.

@@ -11,12 +11,13 @@ internal static class HostedChecks
     public const string Hang = "hosted.hang";
     public const string Leak = "hosted.leak";
     public const string CollectionRace = "hosted.collection-race";
+    public const string MissedProbe = "hosted.missed-probe";
 
     /// <summary>Starts the names of the counters of exceptions that were not violations. The rest describes the exception.</summary>
     public const string ToleratedPrefix = "tolerated ";
 
     public static IReadOnlyList<string> All { get; } =
-        [Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak, CollectionRace];
+        [Unhandled, ExitCode, ServerExit, HandlerException, BackgroundException, Hang, Leak, CollectionRace, MissedProbe];
 
     /// <summary>Returns the error message for the first unknown name, or null.</summary>
     public static string? FindUnknown(IEnumerable<string> names) => names.Except(All)

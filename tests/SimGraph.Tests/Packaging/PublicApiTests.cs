@@ -13,6 +13,7 @@ public sealed class PublicApiTests
     [Theory]
     [InlineData("SimGraph.Runtime", "system/Runtime")]
     [InlineData("SimGraph.Simulation", "simulation/Core")]
+    [InlineData("SimGraph.Checks", "simulation/Checks")]
     [InlineData("SimGraph.Hosting", "simulation/Hosting")]
     public void The_public_api_matches_the_accepted_one(string package, string folder)
     {

@@ -3,7 +3,8 @@ using System.Globalization;
 namespace SimGraph.Simulation.Linearizability.Models;
 
 /// <summary>Registers with read, write and compare-and-set. Each is a partition.</summary>
-internal sealed class RegisterModel : ISequentialModel<RegisterState, RegisterAction>
+/// <param name="values">The text of each value, if the numbers in the history only stand for values.</param>
+internal sealed class RegisterModel(IReadOnlyList<string>? values = null) : ISequentialModel<RegisterState, RegisterAction>
 {
     public IReadOnlyList<Partition<RegisterState, RegisterAction>> Split(IReadOnlyList<Operation<RegisterAction>> history) =>
     [
@@ -65,5 +66,6 @@ internal sealed class RegisterModel : ISequentialModel<RegisterState, RegisterAc
 
     public string DescribeState(RegisterState state) => Text(state.Value);
 
-    private static string Text(long? value) => value?.ToString(CultureInfo.InvariantCulture) ?? "nil";
+    private string Text(long? value) => values is null ? value?.ToString(CultureInfo.InvariantCulture) ?? "nil"
+        : value is null ? "null" : values[(int)value];
 }
