@@ -74,26 +74,10 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
         return step["fault"] is { } fault ? WithFault(result, fault) : result;
     }
 
-    private static HostedStep WithFault(HostedStep step, ComposeNode fault)
-    {
-        if (fault.AsOneOf(FaultNames) != DropAnswer)
-        {
-            return step with
-            {
-                Fault = fault.AsEnum<MachineFaultKind>(),
-                Targets = step is { Targets: [], After: { } trigger } ? [trigger.Service] : step.Targets,
-            };
-        }
-
-        HostedEvent answer = step switch
-        {
-            { Targets: [], After: { Name: "answer" } own } => own,
-            { Targets: [], After: { Name: "request", To: { } server } request } =>
-                new HostedEvent("answer", server) { To = request.Service, Number = request.Number },
-            _ => throw fault.Error($"'{DropAnswer}' needs 'after: {{ request: NUMBER, from: CLIENT, to: SERVER }}', and no 'on'"),
-        };
-        return step with { Fault = MachineFaultKind.LoseInFlight, After = answer, Targets = [answer.Service] };
-    }
+    private static HostedStep WithFault(HostedStep step, ComposeNode fault) =>
+        fault.AsOneOf(FaultNames) != DropAnswer ? step with { Fault = fault.AsEnum<MachineFaultKind>() }
+        : step is { Targets: [], After.Name: "request" or "answer" } ? step with { Fault = MachineFaultKind.LoseInFlight }
+        : throw fault.Error($"'{DropAnswer}' needs 'after: {{ request: NUMBER, from: CLIENT, to: SERVER }}', and no 'on'");
 
     private HostedEvent ReadEvent(ComposeNode after)
     {

@@ -4,7 +4,9 @@ namespace SimGraph.Hosting;
 
 /// <summary>One step of a <see cref="HostedScript"/>. It waits for its time, then for its event, and then acts.</summary>
 /// <param name="Action">What the step does.</param>
-/// <param name="Targets">The names of the affected services or single replicas.</param>
+/// <param name="Targets">
+/// The names of the affected services or single replicas. A fault without targets affects the machine of its event.
+/// </param>
 public sealed record HostedStep(StepAction Action, params IReadOnlyList<string> Targets)
 {
     /// <summary>The time to wait after the previous step.</summary>
@@ -13,10 +15,10 @@ public sealed record HostedStep(StepAction Action, params IReadOnlyList<string> 
     /// <summary>The event to wait for, if any.</summary>
     public HostedEvent? After { get; init; }
 
-    /// <summary>The kind of a <see cref="StepAction.Fault"/>.</summary>
+    /// <summary>The kind of a <see cref="StepAction.Fault"/>, or the only kind that a <see cref="StepAction.Heal"/> ends.</summary>
     public MachineFaultKind? Fault { get; init; }
 
-    /// <summary>The other side of a fault of links; if empty, all other machines.</summary>
+    /// <summary>The other side of a fault of links; if empty, all other machines. A one-way cut blocks what is sent to them.</summary>
     public IReadOnlyList<string> Others { get; init; } = [];
 
     /// <summary>
@@ -25,7 +27,7 @@ public sealed record HostedStep(StepAction Action, params IReadOnlyList<string> 
     /// </summary>
     public TimeSpan? Duration { get; init; }
 
-    /// <summary>The amount of a fault that has one.</summary>
+    /// <summary>Milliseconds of a clock jump or a clog, parts per million of a drift, or bytes per second of a slow link.</summary>
     public int Amount { get; init; }
 
     /// <summary>The program to start instead of the service's own.</summary>

@@ -6,10 +6,16 @@ namespace SimGraph.Hosting.Faults;
 
 /// <summary>One fault of a plan. It begins at a time, or at an event of its machine after that time.</summary>
 /// <param name="Kind">The kind of fault; null for one of <see cref="RandomMachineFaults.Kinds"/>, chosen when the fault begins.</param>
-/// <param name="Machine">The name of the affected machine.</param>
+/// <param name="Machine">
+/// The name of the affected machine. In a system, it can also name a service, whose replica with the event is affected, or several machines
+/// that form one side of a split.
+/// </param>
 /// <param name="Duration">How long the fault lasts.</param>
 internal sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeSpan Duration)
 {
+    /// <summary>Separates the names in <see cref="Machine"/>.</summary>
+    public const char Separator = ',';
+
     /// <summary>The longest duration of a drawn fault. A client that retries for a few seconds outlasts it.</summary>
     public static readonly TimeSpan DurationMax = TimeSpan.FromSeconds(3);
 

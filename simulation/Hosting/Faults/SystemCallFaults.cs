@@ -10,6 +10,9 @@ internal sealed class SystemCallFaults(Action healed)
     private readonly List<(Machine Machine, SystemCallFault Fault)> _active = [];
     private readonly Dictionary<Machine, IReadOnlyList<string>> _damagedFiles = [];
 
+    /// <summary>The connection whose request or answer is being reported as an event; null at all other times.</summary>
+    public ConnectionTurns? Sending { get; set; }
+
     public void Inject(Machine machine, SystemCallFault fault)
     {
         if (fault == SystemCallFault.DeadAddress)
@@ -27,6 +30,13 @@ internal sealed class SystemCallFaults(Action healed)
     public void Heal(Machine machine)
     {
         _active.RemoveAll(active => active.Machine == machine);
+        healed();
+    }
+
+    /// <summary>Ends one injection. The fault remains active if it was injected more often.</summary>
+    public void End(Machine machine, SystemCallFault fault)
+    {
+        _active.Remove((machine, fault));
         healed();
     }
 

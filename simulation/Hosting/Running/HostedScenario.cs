@@ -183,7 +183,8 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
         plan with { Folder = null, System = null, Machines = plan.System is null ? plan.Machines : [] };
 
     private static HostedPlan DrawFaults(HostedPlan plan, PlanChoices choices, string profile) =>
-        profile == Profiles.Swarm ? new FaultSwarm(choices).AddTo(plan) : WithProfile(plan, profile);
+        plan.System is not null ? new SystemSwarm(plan, choices, profile).Draw()
+        : profile == Profiles.Swarm ? new FaultSwarm(choices).AddTo(plan) : WithProfile(plan, profile);
 
     private RunCalendar DrawCalendar(HostedPlan plan, PlanChoices choices, string profile)
     {

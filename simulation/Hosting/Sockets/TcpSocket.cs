@@ -1,6 +1,7 @@
 // A send puts its bytes on a connection of the simulated network at once, so they arrive even if the process ends next. The connection
 // calls back when something arrives. Every network fault reaches the program as the corresponding Linux error.
 
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Processes;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
@@ -19,6 +20,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
     private readonly ReceivedBytes _received = new();
     private readonly Queue<TcpSocket> _backlog = new();
     private SimulatedConnection? _connection;
+    private ConnectionTurns? _turns;
     private RestArrival? _rest;
     private Action? _cancelConnect;
     private int? _backlogLimit;
@@ -81,6 +83,7 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
             ReceiveTimeout = ReceiveTimeout,
             SendTimeout = SendTimeout,
             _isInBacklog = true,
+            _turns = route.Turns,
         };
         foreach ((SocketOption option, int value) in Options)
         {
@@ -122,6 +125,11 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
     {
         using var spared = new SparedFaults(this);
         int sent = _connection!.Send(bytes);
+        if (sent > 0)
+        {
+            _turns?.OnSent(_connection, Process.Faults);
+        }
+
         _isBlocked = _connection.IsWriteWaiting;
         return sent;
     }
@@ -264,7 +272,8 @@ internal sealed class TcpSocket(HostedProcess process, bool isV6) : StreamSocket
         using var spared = new SparedFaults(this);
         Machine machine = Process.Machine;
         ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, target, target, LocalPort)!;
-        attempt.Route = new TcpRoute(machine, LocalAddress, RemoteAddress);
+        _turns = new ConnectionTurns(machine, machine.World.Machines.First(server => server.Name == target.Host));
+        attempt.Route = new TcpRoute(machine, LocalAddress, RemoteAddress, _turns);
         return attempt;
     }
 

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Running;
 
@@ -67,6 +68,7 @@ internal static class SystemPlan
     public static HostedPlan Of(HostedSystem system, HostedPlan options)
     {
         SystemValidation.Check(system);
+        FaultValidation.Check(system);
         HostedService[] services = [.. InMachineOrder(system)];
         RunCalendar calendar = RunCalendar.Of(system.Start, system.Duration);
         HostedPlan plan = options with

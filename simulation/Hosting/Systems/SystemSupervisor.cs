@@ -2,7 +2,6 @@ using System.Globalization;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Services;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -20,22 +19,22 @@ internal sealed class SystemSupervisor : IAsyncDisposable
     private readonly HostedPlan _plan;
     private readonly HostedSystem _system;
     private readonly World _world;
-    private readonly IPlatform _harness;
-    private readonly RunVerdicts _verdicts;
-    private readonly SystemCallFaults _calls;
+    private readonly IProgramOutput _output;
+    private readonly SystemFaultPlayer _faults;
     private readonly TaskScope _restarts;
     private readonly SystemMachines _machines;
     private readonly ExitRules _exits;
     private TimeSpan _phaseBegan;
 
     public SystemSupervisor(
-        HostedPlan plan, World world, IPlatform harness, RunVerdicts verdicts, SystemCallFaults calls,
+        HostedPlan plan, World world, IPlatform harness, RunVerdicts verdicts, SystemCallFaults calls, IProgramOutput output,
         Func<Machine, HostedCommand, Incarnation> boot)
     {
-        (_plan, _system, _world, _harness, _verdicts, _calls) = (plan, plan.System!, world, harness, verdicts, calls);
+        (_plan, _system, _world, _output) = (plan, plan.System!, world, output);
         _restarts = new TaskScope(harness.Tasks, "restart");
         _machines = new SystemMachines(_system, world, harness.Clock, _restarts, boot);
         _exits = new ExitRules(_system, _machines, verdicts);
+        _faults = new SystemFaultPlayer(plan, world, harness.Clock, _machines, calls);
         Names = new ServiceNames(_machines);
     }
 
@@ -88,7 +87,11 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         },
     };
 
-    public ValueTask DisposeAsync() => _restarts.DisposeAsync();
+    public ValueTask DisposeAsync()
+    {
+        _faults.Dispose();
+        return _restarts.DisposeAsync();
+    }
 
     private static string NameOf(RunPhase phase) => phase.ToString().ToLowerInvariant();
 
@@ -110,7 +113,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         if (_system.Scripts.Any(script => script.Phase == scripts))
         {
             Enter(phase);
-            await PlayScriptsAsync(scripts, abandon);
+            await _faults.PlayScriptsAsync(scripts, abandon);
         }
     }
 
@@ -144,25 +147,17 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         await PlayAloneAsync(RunPhase.Incident, ScriptPhase.Incident, abandon.Token);
         Enter(RunPhase.Workload);
         _world.Network.FaultOptions = _plan.Network;
-        Task scripts = PlayScriptsAsync(ScriptPhase.Faults, abandon.Token);
-        await using (var faults = new TaskScope(_harness.Tasks, "faults"))
-        {
-            StartRandomFaults(faults);
-            await _machines.WaitUntilAsync(() => HasEnded(_system.Workload), _system.FaultTime);
-            Enter(RunPhase.Healing);
-            abandon.Cancel();
-
-            // A fault that is stopping a program ends only with that program, which another fault may be blocking.
-            Task stopped = faults.StopAsync(HangWatch.HangTime);
-            HealFaults();
-            await stopped;
-        }
-
-        // A script may need a healthy system to finish, and may inject more faults until then.
+        Task faults = Task.WhenAll(_faults.PlayScriptsAsync(ScriptPhase.Faults, abandon.Token), _faults.PlayDrawnFaultsAsync());
+        await _machines.WaitUntilAsync(() => HasEnded(_system.Workload), _system.FaultTime);
+        Enter(RunPhase.Healing);
+        abandon.Cancel();
+        _faults.Heal();
+        _world.HealAll();
         _machines.RecoverAll();
-        await scripts;
-        HealFaults();
-        _machines.RecoverAll();
+
+        // Upgrades and the jobs of scripts may need a healthy system to finish.
+        await faults;
+        _faults.ReportSkippedSteps(_output);
         await Task.WhenAll(_machines.All.Except(workload)
             .Select(machine => _machines.WaitUntilHealthyAsync(machine, timeout: null, CancellationToken.None)));
         await Task.WhenAll(workload.Select(machine => _machines.StopAsync(machine)));
@@ -211,33 +206,4 @@ internal sealed class SystemSupervisor : IAsyncDisposable
             ServiceCondition.Healthy => replica.HasBeenHealthy,
             _ => false,
         });
-
-    /// <summary>Plays the scripts of a phase at the same time.</summary>
-    /// <param name="phase">Selects the scripts.</param>
-    /// <param name="abandon">Ends the scripts that wait for an event, now or later.</param>
-    private Task PlayScriptsAsync(ScriptPhase phase, CancellationToken abandon) =>
-        _system.Scripts.Any(script => script.Phase == phase) && !abandon.IsCancellationRequested
-            ? throw new NotSupportedException("scripts cannot be played yet") : Task.CompletedTask;
-
-    private void StartRandomFaults(TaskScope scope)
-    {
-        List<Machine> unreliable =
-            [.. _machines.All.Where(machine => _plan.Unreliable.Contains(machine.Name) && _machines.ReplicaOf(machine).ShouldRun)];
-        new HostedFaultPlayer(_world, _harness.Clock, unreliable, HangWatch.HangTime) { IsSuspended = _verdicts.IsWorkloadStalled }
-            .Start(_plan.Faults, scope);
-        foreach (Machine machine in _plan.HasClockFaults ? unreliable : [])
-        {
-            ClockFaults.Skew(machine);
-            scope.Run($"clock of {machine.Name}", token => ClockFaults.JumpAsync(machine, _harness.Clock, token));
-        }
-    }
-
-    private void HealFaults()
-    {
-        _world.HealAll();
-        foreach (Replica replica in _machines.Replicas)
-        {
-            _calls.Heal(replica.Machine);
-        }
-    }
 }

@@ -46,6 +46,8 @@ return args[0] switch
     "disposed-event" => Threads.DisposeDuringWait(),
     "clock" => await Clocks.WaitAsync(),
     "package" => Packages.Locate(),
+    "polled" => await Polling.ServeAsync(args[1][0]),
+    "poll" => await Polling.PollAsync(Number(1), args[2..]),
     "orders" => Orders.Serve(args[1]),
     "order" => Orders.Place(args[1], Number(2)),
     "echo" => await Echo.ServeAsync(),

@@ -1,0 +1,38 @@
+using SimGraph.Simulation.Faults;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
+
+namespace SimGraph.Hosting.Faults;
+
+/// <summary>Classifies the kinds of faults of a <see cref="HostedSystem"/>.</summary>
+internal static class FaultKinds
+{
+    /// <summary>Returns the name in Compose files, event logs and fault counts.</summary>
+    public static string NameOf(MachineFaultKind kind) =>
+        string.Concat(kind.ToString().Select(static letter => char.IsUpper(letter) ? $"-{char.ToLowerInvariant(letter)}" : $"{letter}"))
+            .TrimStart('-');
+
+    /// <summary>The other kinds need a scenario's own programs, or are sequences that a script expresses as several steps.</summary>
+    public static bool IsSupported(MachineFaultKind kind) =>
+        Enum.IsDefined(kind) && kind is not (Clone or FailedDiskCall or SlowDiskCall or StopOnHungDisk or StopWhileStarting);
+
+    /// <summary>Whether the machine is off while the fault lasts.</summary>
+    public static bool KeepsOff(MachineFaultKind kind) => kind is Crash or PowerLoss or PowerLossOfAll or Stop or Wipe;
+
+    public static bool EndsProcess(MachineFaultKind kind) => KeepsOff(kind) || kind is StorageOutage or StartTwice;
+
+    /// <summary>Whether the kind affects all its machines together, and needs no targets.</summary>
+    public static bool AffectsAll(MachineFaultKind kind) => kind is PowerLossOfAll or StorageOutage;
+
+    /// <summary>Whether the kind affects the links between two groups of machines.</summary>
+    public static bool HasOtherSide(MachineFaultKind kind) => kind is Partition or Split or OneWayCut or Slow or Clog;
+
+    public static bool IsOfNetwork(MachineFaultKind kind) => HasOtherSide(kind)
+        || kind is CutOff or CutFromPeers or ResetConnections or LoseInFlight or DnsFailure or DnsStall or DeadAddress;
+
+    /// <summary>Whether calls to the disk return errors, on which a correct program may exit.</summary>
+    public static bool IsDiskError(MachineFaultKind kind) =>
+        kind is DiskFull or ReadError or WriteError or FailedFlush or FailingDevice or StorageOutage or StatError;
+
+    /// <summary>Whether the fault is over as soon as it has been injected.</summary>
+    public static bool IsInstant(MachineFaultKind kind) => kind is ResetConnections or LoseInFlight;
+}

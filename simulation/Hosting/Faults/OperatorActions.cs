@@ -1,0 +1,112 @@
+using System.Globalization;
+using SimGraph.Hosting.Systems;
+using SimGraph.Hosting.Verdicts;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Faults;
+
+/// <summary>Executes the steps that an operator would: starts, jobs, stops and rolling upgrades.</summary>
+internal sealed class OperatorActions(World world, TimeProvider clock, SystemMachines machines, SystemFaults faults)
+{
+    public const string NotRefused = "hosted.not-refused";
+    public const string JobTimeout = "hosted.job-timeout";
+
+    private const int FailuresWithoutFaultsMax = 3;
+    private static readonly TimeSpan RepeatDelay = TimeSpan.FromSeconds(2);
+
+    public static bool Includes(HostedStep step) =>
+        step.Action is StepAction.Start or StepAction.Run or StepAction.Stop or StepAction.Upgrade;
+
+    public Task ExecuteAsync(HostedStep step, IReadOnlyList<Machine> targets) => step.Action switch
+    {
+        StepAction.Start => Task.WhenAll(targets.Select(machine => StartAsync(step, machine))),
+        StepAction.Run => Task.WhenAll(targets.Select(machine => RunAsync(step, machine))),
+        StepAction.Stop => Task.WhenAll(targets.Select(machine => machines.StopAsync(machine, step.Duration))),
+        _ => UpgradeAsync(step, targets, static () => Task.CompletedTask),
+    };
+
+    /// <summary>Upgrades one replica after the other. An upgrade that has begun is completed, even after the faults have ended.</summary>
+    /// <param name="step">The step.</param>
+    /// <param name="targets">The replicas.</param>
+    /// <param name="pause">Waits between two replicas.</param>
+    public async Task UpgradeAsync(HostedStep step, IReadOnlyList<Machine> targets, Func<Task> pause)
+    {
+        foreach (Machine machine in targets)
+        {
+            if (machine != targets[0])
+            {
+                await pause();
+            }
+
+            Replica replica = machines.ReplicaOf(machine);
+            SystemFaults.Report(step, MachineFaultKind.Upgrade, machine);
+            Action release = machines.HoldOff(machine);
+            await SystemFaults.StopOrKillAsync(machine, replica.Service.StopTimeout, clock);
+            machines.Start(machine, step.Program ?? replica.Service.Upgrade);
+            release();
+            await machines.WaitUntilHealthyAsync(machine, step.Duration, CancellationToken.None);
+        }
+    }
+
+    private async Task StartAsync(HostedStep step, Machine machine)
+    {
+        machines.Start(machine, step.Program);
+        faults.HealScripted((kind, affected) => affected == machine && FaultKinds.KeepsOff(kind));
+        if (step.Duration is { } timeout)
+        {
+            await machines.WaitUntilHealthyAsync(machine, timeout, CancellationToken.None);
+        }
+    }
+
+    private async Task RunAsync(HostedStep step, Machine machine)
+    {
+        IReadOnlyList<int> tolerated = machines.ServiceOf(machine).ToleratedExitCodes;
+        for (int failures = 0; world.Violation is null; await clock.DelayAsync(RepeatDelay, CancellationToken.None))
+        {
+            // A job that a fault has killed runs again.
+            if (await RunOnceAsync(step, machine) is not { } code)
+            {
+                continue;
+            }
+
+            world.Count(code == 0 ? "jobs.succeeded" : "jobs.failed");
+            bool isTolerated = tolerated.Contains(code);
+            failures += machines.Phase == RunPhase.Workload ? 0 : 1;
+            if (code != step.ExitCode && isTolerated && step.Repeats && failures <= FailuresWithoutFaultsMax)
+            {
+                continue;
+            }
+
+            if (!(step.ExitCode is { } expected ? code == expected : code == 0 || isTolerated))
+            {
+                Fail(step, machine, ViolationClass.Safety, HostedChecks.ExitCode, $"ended with exit code {code}");
+            }
+
+            return;
+        }
+    }
+
+    private async Task<int?> RunOnceAsync(HostedStep step, Machine machine)
+    {
+        TimeSpan timeout = step.Duration ?? HangWatch.HangTime;
+        await using ITimer timer = clock.CreateTimer(
+            _ => Fail(step, machine, ViolationClass.Liveness, JobTimeout, $"has not ended within {timeout.TotalSeconds:0.###} virtual seconds"),
+            null, timeout, Timeout.InfiniteTimeSpan);
+        return await machines.RunAsync(machine, step.Program, CancellationToken.None);
+    }
+
+    private void Fail(HostedStep step, Machine machine, ViolationClass violationClass, string name, FormattableString outcome)
+    {
+        string arguments = string.Join(' ', (step.Program ?? machines.ServiceOf(machine).Program).Arguments);
+        string message = $"the program of {machine.Name} {outcome.ToString(CultureInfo.InvariantCulture)}";
+        if (step.ExitCode is { } code and not 0)
+        {
+            (violationClass, name) = (ViolationClass.Safety, NotRefused);
+            message += string.Create(CultureInfo.InvariantCulture, $", but should have refused to work with exit code {code}");
+        }
+
+        world.Fail(violationClass, name, $"{message}\nA script has run it with the arguments: {arguments}");
+    }
+}

@@ -1,0 +1,105 @@
+using SimGraph.Hosting;
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Systems;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+using Xunit;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>The effects of scripted and drawn faults on a system, as a client sees them that polls once per second.</summary>
+public sealed class HostedScriptTests(PatchingFixture fixture)
+{
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    [Fact]
+    public void Each_kind_of_fault_affects_its_target_for_its_duration()
+    {
+        (HostedStep Step, char Outcome)[] faults =
+        [
+            (Fault(Crash, "db-1"), 'r'), (Fault(PowerLoss, "db-1"), 'r'), (Fault(Stop, "db-1"), 'r'), (Fault(Wipe, "db-1"), 'r'),
+            (Fault(Pause, "db-1"), 't'), (Fault(Suspend, "db-1"), 't'), (Fault(CutOff, "db-1"), 't'), (Fault(CutFromPeers, "db-1"), '1'),
+            (Fault(Partition, "db-1") with { Others = ["m"] }, 't'), (Fault(OneWayCut, "db-1"), 't'), (Fault(Clog, "db-1"), 't'),
+            (Fault(DiskFull, "db-1"), 'e'), (Fault(DiskStall, "db-1"), 't'), (Fault(WriteError, "db-1"), 'e'),
+            (Fault(ClockJump, "db-1") with { Amount = -60_000 }, 'c'),
+
+            // FileStream does not report a failed flush.
+            (Fault(FailingDevice, "db-1"), '1'), (Fault(StorageOutage, "db-1"), '1'),
+        ];
+        HostedStep[] steps = [.. faults.Select(static fault => fault.Step), Fault(DnsFailure, "m"), Fault(PowerLossOfAll)];
+        (RunResult result, List<string> lines) = Run(Polled(
+            2 * steps.Length,
+            new HostedScript([.. steps.Select(static (step, i) => step with { Delay = i == 0 ? Second / 2 : Second, Duration = Second })])));
+        Assert.Null(result.Violation);
+        Assert.Equal(
+            [
+                $"db-1 {string.Concat(faults.Select(static fault => $"{fault.Outcome}1"))}n1r1",
+                $"db-2 {new string('1', 2 * faults.Length)}n1r1",
+            ],
+            lines);
+        Assert.All(steps, step => Assert.Contains(FaultKinds.NameOf(step.Fault!.Value), result.Faults));
+        Assert.Equal(2, result.Faults["disk.failed-flush"]);
+    }
+
+    [Fact]
+    public void Steps_wait_for_events_and_faults_last_until_they_are_healed()
+    {
+        HostedSystem system = Polled(
+            8,
+            new HostedScript(
+                Fault(LoseInFlight) with { After = new HostedEvent("request", "m") { To = "db-1", Number = 2 } },
+                Fault(Partition, "db-2") with { After = new HostedEvent("answer", "db-2") { Number = 1 }, Delay = Second * 1.5 },
+                new HostedStep(StepAction.Heal) { Delay = Second * 2.5 },
+                Fault(Crash) with { After = new HostedEvent("flush", "db-1") },
+                Fault(Crash, "db") with { After = new HostedEvent("never", "db") }));
+
+        // The end of this fault must not heal the scripted partition of the same link.
+        var drawn = new HostedFault(Partition, "db-2", Second / 10) { Other = "m", From = Second * 4.5 };
+        (RunResult result, List<string> lines) = Run(system, drawn);
+        Assert.Null(result.Violation);
+        const string Skipped = "step 5 of the script: crash of db after 'never' number 1 of db";
+        Assert.Equal(["db-1 1r1111rr", "db-2 111ttt11", $"not executed: {Skipped}"], lines);
+        Assert.Equal([Skipped], result.Probes.Where(static probe => probe.Value.Hits == 0).Select(static probe => probe.Key));
+        Assert.Equal(1, result.Faults["network.lost-in-flight"]);
+    }
+
+    [Fact]
+    public void An_upgrade_mixes_versions_and_the_jobs_of_a_script_outlast_the_workload()
+    {
+        var refused = new HostedStep(StepAction.Run, "job") { ExitCode = 6 };
+        HostedSystem system = Polled(
+            5,
+            new HostedScript(refused, refused with { ExitCode = null }) { Phase = ScriptPhase.Setup },
+            new HostedScript(
+                Fault(Crash, "db") with { Delay = Second * 10 },
+                refused with { ExitCode = 0, Repeats = true }));
+        (RunResult result, List<string> lines) = Run(system, new HostedFault(Upgrade, "db", 2 * Second) { From = Second * 1.5 });
+        Assert.Equal(["db-1 12222", "db-2 11122", "not executed: step 1 of script 2: crash of db"], lines);
+        Assert.Equal(2, result.Faults["upgrade"]);
+        Assert.DoesNotContain("crash", result.Faults);
+        Assert.Equal(2 + 4, result.Counters["jobs.failed"]);
+        Assert.StartsWith("the program of job ended with exit code 6", result.Violation!.Message, StringComparison.Ordinal);
+    }
+
+    private static HostedStep Fault(MachineFaultKind kind, params string[] targets) => new(StepAction.Fault, targets) { Fault = kind };
+
+    private static HostedSystem Polled(int rounds, params HostedScript[] scripts) => new(
+        [
+            new("db", new(BuiltPrograms.Hosted, "polled", "1")) { Replicas = 2, Upgrade = new(BuiltPrograms.Hosted, "polled", "2") },
+            new("job", new(BuiltPrograms.Hosted, "exit", "6")) { StartsOnDemand = true, ToleratedExitCodes = [6] },
+            new("m", new(BuiltPrograms.Hosted, "poll", $"{rounds}", "db-1", "db-2")),
+        ],
+        "m")
+    { Scripts = scripts };
+
+    private (RunResult Result, List<string> Lines) Run(HostedSystem system, params HostedFault[] drawn)
+    {
+        var lines = new List<string>();
+        HostedPlan plan = SystemPlan.Of(system, new HostedPlan { RunTimeout = RealTime.NoTimeout }) with { Faults = drawn };
+        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
+        return (scenario.Run(new ScenarioRequest { Seed = 1 }, plan).Result, lines);
+    }
+}
