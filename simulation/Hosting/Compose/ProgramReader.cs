@@ -115,7 +115,10 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         }
 
         environment = environment.SetItems(start.Variables.Select(static text => text.Split('=', 2)).Select(static pair => KeyValuePair.Create(pair[0], pair[1])));
-        return new ServiceProgram(new HostedProgram(path, [.. start.Arguments]) { Environment = environment.Remove("PWD") }, Health: image.Health);
+        return new ServiceProgram(new HostedProgram(path, [.. start.Arguments]) { Environment = environment.Remove("PWD") }, Health: image.Health)
+        {
+            Folder = image.WorkingFolder == "/" ? ContainerImage.ProgramFolder : image.WorkingFolder,
+        };
     }
 
     private ImmutableSortedDictionary<string, string> EnvironmentOf(ComposeNode service, ContainerImage image)

@@ -85,6 +85,7 @@ internal sealed class SystemReader
         [
             .. services.Zip(programs, (service, program) => reader.Read(service, program.Program!, program.Health) with
             {
+                ImageFolder = program.Folder,
                 IsUnreliable = unreliable.Contains(service.Key),
                 Upgrade = _settings["upgrade"]?[service.Key] is { } upgrade ? _programs.ReadOther(service, upgrade) : null,
             }),

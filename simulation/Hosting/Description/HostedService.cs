@@ -23,6 +23,12 @@ public sealed record HostedService(string Name, HostedProgram Program)
     /// <summary>The folders and files that do not belong to the program's image.</summary>
     public IReadOnlyList<ServiceVolume> Volumes { get; init; } = [];
 
+    /// <summary>
+    /// The folder of the program in its container. <see cref="Volumes"/> below it also appear next to the program, and in the folder in
+    /// which it starts. Defaults to <c>/app</c>.
+    /// </summary>
+    public string ImageFolder { get; init; } = "/app";
+
     /// <summary>How long a graceful stop may take. Defaults to 30 seconds.</summary>
     public TimeSpan StopTimeout { get; init; } = TimeSpan.FromSeconds(30);
 

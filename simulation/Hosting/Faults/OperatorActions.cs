@@ -44,7 +44,7 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
             SystemFaults.Report(step, MachineFaultKind.Upgrade, machine);
             Action release = machines.HoldOff(machine);
             await SystemFaults.StopOrKillAsync(machine, replica.Service.StopTimeout, clock);
-            machines.Start(machine, step.Program ?? replica.Service.Upgrade);
+            machines.Replace(machine, step.Program ?? replica.Service.Upgrade);
             release();
             await machines.WaitUntilHealthyAsync(machine, step.Duration, CancellationToken.None);
         }

@@ -192,7 +192,10 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
             BuildAll(CancellationToken.None).Select(HostedCommandText.Parse),
             [.. plans.SelectMany(static one => one.Variables).Distinct()],
             DateTimeOffset.UtcNow);
-        return plan.Calendar.Draw(choices, profile, HostedRun.BetweenStarts * (plan.Machines.Count - 1), _certificates);
+
+        // Most systems are healthy within milliseconds.
+        TimeSpan workloadStart = plan.System is null ? HostedRun.BetweenStarts * (plan.Machines.Count - 1) : TimeSpan.Zero;
+        return plan.Calendar.Draw(choices, profile, workloadStart, _certificates);
     }
 
     /// <summary>Returns every command that a run can start, with its assembly.</summary>

@@ -16,6 +16,13 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     // Each hosted process needs its own processor, and the first is reserved for the simulator.
     private const int SpareProcessors = 9;
 
+    // The variables that the simulator and the runtime need in order to work on this machine. A container inherits no others.
+    private static readonly string[] MachineVariables =
+    [
+        "PATH", "HOME", "TMPDIR", "XDG_CACHE_HOME", "LD_LIBRARY_PATH", "TZDIR", "SSL_CERT_DIR", "SSL_CERT_FILE",
+        "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT",
+    ];
+
     private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
     private readonly string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
 
@@ -41,6 +48,11 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
+        foreach (string name in request.Plan.System is null ? [] : info.Environment.Keys.Except(MachineVariables).ToArray())
+        {
+            info.Environment.Remove(name);
+        }
+
         info.Environment["DOTNET_PROCESSOR_COUNT"] =
             (request.Plan.Machines.Count + SpareProcessors).ToString(CultureInfo.InvariantCulture);
 

@@ -134,6 +134,11 @@ internal static unsafe partial class SystemCalls
 
     private static int ChangeAttributes(DiskNode node, string place, Action<DiskNode> change)
     {
+        if (IsReadOnly(place))
+        {
+            return Fail(ErrorNumber.ReadOnlyFileSystem);
+        }
+
         change(node);
         node.ChangedAt = Caller!.Machine.Clock.WallTime;
         Notify(place, FileChanges.Attributes | (node is DiskDirectory ? FileChanges.IsFolder : FileChanges.None));

@@ -70,6 +70,7 @@ internal static unsafe partial class SystemCalls
         // The disk also creates the parents that exist only in the real file system.
         int error = Exists(place) ? ErrorNumber.FileExists
             : !Exists(DiskPath.DirectoryOf(place)) ? ErrorNumber.NoSuchFile
+            : IsReadOnly(place) ? ErrorNumber.ReadOnlyFileSystem
             : Caller!.Disk.Wait((disk, token) => disk.CreateDirectoryAsync(place, token));
         if (error != 0)
         {
@@ -90,6 +91,7 @@ internal static unsafe partial class SystemCalls
 
         int error = MachineFiles.IsFolder(Caller!.Machine, place) ? ErrorNumber.IsDirectory
             : MachineFiles.Find(Caller.Machine, place) is null ? MissingPathError(place)
+            : IsReadOnly(place) ? ErrorNumber.ReadOnlyFileSystem
             : Caller.Disk.Wait((disk, token) => disk.DeleteAsync(place, token));
         if (error != 0)
         {
@@ -113,6 +115,7 @@ internal static unsafe partial class SystemCalls
             : !isFolder && (target.Length == 0 || MachineFiles.IsFolder(Caller.Machine, target)) ? ErrorNumber.IsDirectory
             : isFolder && MachineFiles.Find(Caller.Machine, target) is not null ? ErrorNumber.NotDirectory
             : target.StartsWith($"{source}/", StringComparison.Ordinal) ? ErrorNumber.InvalidArgument
+            : IsReadOnly(source) || IsReadOnly(target) ? ErrorNumber.ReadOnlyFileSystem
             : Move(source, target, isFolder);
         if (error != 0)
         {
@@ -206,6 +209,8 @@ internal static unsafe partial class SystemCalls
         var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
         return Directory.Exists(folder) ? [.. new DirectoryInfo(folder).GetFileSystemInfos("*", all).Select(entry => entry.Name)] : [];
     });
+
+    private static bool IsReadOnly(string place) => Caller!.Volumes?.IsReadOnly(place) == true;
 
     private static bool Exists(string place) => MachineFiles.Exists(Caller!.Machine, place) || IsReal($"/{place}");
 

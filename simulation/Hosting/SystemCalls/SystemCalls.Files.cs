@@ -57,6 +57,11 @@ internal static unsafe partial class SystemCalls
             return Fail((flags & CreatedNew) != 0 ? ErrorNumber.FileExists : ErrorNumber.TooManyLinks);
         }
 
+        if ((!isHere || (flags & (AccessMode | Truncated)) != 0) && IsReadOnly(place))
+        {
+            return Fail(ErrorNumber.ReadOnlyFileSystem);
+        }
+
         if (MachineFiles.IsFolder(process.Machine, place))
         {
             return (flags & AccessMode) == 0 ? process.Descriptors.Add(new HostedFile(place, null, null)) : Fail(ErrorNumber.IsDirectory);

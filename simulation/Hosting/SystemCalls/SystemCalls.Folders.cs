@@ -13,7 +13,7 @@ internal static unsafe partial class SystemCalls
         }
 
         int error = MachineFiles.Find(Caller!.Machine, place) is not null ? ErrorNumber.NotDirectory
-            : IsReal($"/{place}") ? ErrorNumber.ReadOnlyFileSystem
+            : IsReal($"/{place}") || IsReadOnly(place) ? ErrorNumber.ReadOnlyFileSystem
             : Caller.Disk.MoveFolder(place, target: null);
         if (error != 0)
         {

@@ -20,6 +20,8 @@ internal sealed class Replica(HostedService service, Machine machine)
     /// <summary>Whether this is a second process on the disk of another replica.</summary>
     public bool IsCopy { get; init; }
 
+    public MachineVolumes Volumes { get; init; } = new(service, machine.Disk);
+
     /// <summary>The program that the next start runs.</summary>
     public HostedProgram Program { get; set; } = service.Program;
 

@@ -70,6 +70,14 @@ internal sealed class SystemMachines
         Notify();
     }
 
+    /// <summary>Like <see cref="Start"/>, but in a new container: only the files in volumes remain.</summary>
+    public void Replace(Machine machine, HostedProgram? program)
+    {
+        _replicas.FindAll(replica => replica.Machine.Disk == machine.Disk).ForEach(static replica => replica.Machine.Crash());
+        ReplicaOf(machine).Volumes.DiscardOtherFiles();
+        Start(machine, program);
+    }
+
     /// <summary>
     /// Kills the running program, if any, and runs a program once. The caller judges the exit code, but an unhandled exception and a leak
     /// are still violations. The machine stays off afterwards.
@@ -138,7 +146,11 @@ internal sealed class SystemMachines
     {
         Replica first = ReplicaOf(original);
         string name = $"{original.Name}-copy{_replicas.Count - All.Count + 1}";
-        var copy = new Replica(first.Service, _world.AddMachine(name, Options with { SharesDiskOf = original })) { IsCopy = true };
+        var copy = new Replica(first.Service, _world.AddMachine(name, Options with { SharesDiskOf = original }))
+        {
+            IsCopy = true,
+            Volumes = first.Volumes,
+        };
         _replicas.Add(copy);
         Boot(copy, first.Program);
         return copy.Machine;
@@ -202,10 +214,15 @@ internal sealed class SystemMachines
         }
     }
 
-    private Incarnation Boot(Replica replica, HostedProgram program) =>
-        _boot(replica.Machine, program.ToCommand(replica.IsCopy ? OriginalOf(replica).Name : replica.Machine.Name));
+    private Incarnation Boot(Replica replica, HostedProgram program)
+    {
+        replica.Volumes.Mount(program);
 
-    private Machine OriginalOf(Replica copy) => All.First(machine => machine.Disk == copy.Machine.Disk);
+        // A copy has the settings of its original.
+        string name = All.First(machine => machine.Disk == replica.Machine.Disk).Name;
+        HostedCommand command = program.ToCommand(name);
+        return _boot(replica.Machine, command with { Variables = [$"HOSTNAME={name}", .. command.Variables] });
+    }
 
     private void Notify()
     {

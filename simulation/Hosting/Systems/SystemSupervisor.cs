@@ -66,6 +66,8 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         }
     }
 
+    public MachineVolumes VolumesOf(Machine machine) => _machines.ReplicaOf(machine).Volumes;
+
     public void OnStart(HostedProcess process) => _machines.ReplicaOf(process.Machine).OnStart(process);
 
     /// <summary>Returns whether the way in which a process has ended is accepted, so that only its leaks remain to be judged.</summary>

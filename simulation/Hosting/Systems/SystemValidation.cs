@@ -66,19 +66,42 @@ internal static class SystemValidation
         Require(
             !service.ToleratedExitCodes.Contains(0), name, nameof(service.ToleratedExitCodes),
             $"the tolerated exit codes of '{name}' include 0, which means success");
+        Require(IsFullPath(service.ImageFolder), name, nameof(service.ImageFolder), $"the image folder of '{name}' is not a full path");
         foreach (ServiceVolume volume in service.Volumes)
         {
-            Require(
-                volume.Target.StartsWith('/') && Path.GetFullPath(volume.Target) != "/", name, nameof(service.Volumes),
-                $"the volume target '{volume.Target}' of '{name}' is not a full path below /");
-            Require(
-                volume.Source is null || Path.Exists(volume.Source), name, nameof(service.Volumes),
-                $"the volume source {volume.Source} of '{name}' does not exist");
+            CheckVolume(name, volume);
         }
 
         if (service.Health is { } health)
         {
             CheckHealth(name, health);
+        }
+    }
+
+    private static bool IsFullPath(string path) => path.StartsWith('/') && !path.Contains('\0', StringComparison.Ordinal);
+
+    private static void CheckVolume(string service, ServiceVolume volume)
+    {
+        const string Member = nameof(HostedService.Volumes);
+        Require(
+            IsFullPath(volume.Target) && Path.GetFullPath(volume.Target) != "/", service, Member,
+            $"the volume target '{volume.Target}' of '{service}' is not a full path below /");
+        if (volume.Source is not { } source)
+        {
+            return;
+        }
+
+        string subject = $"the volume source {source} of '{service}'";
+        Require(Path.Exists(source), service, Member, $"{subject} does not exist");
+        try
+        {
+            Require(
+                VolumeContent.Fits(source), service, Member,
+                $"{subject} has more than {VolumeContent.BytesMax >> 20} MiB or {VolumeContent.EntriesMax} entries");
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new InvalidSystemException($"{subject} cannot be read: {failure.Message}", service, Member);
         }
     }
 

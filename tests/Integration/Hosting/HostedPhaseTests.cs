@@ -6,6 +6,7 @@ using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -76,6 +77,36 @@ public sealed class HostedPhaseTests(PatchingFixture fixture)
 
         // The delays double from 0.1 s, so six starts fit into the outage.
         Assert.All(tolerated, static exit => Assert.Equal(6, exit.Value));
+    }
+
+    [Fact]
+    public void Volumes_start_with_their_source_outlast_an_upgrade_and_never_change_it()
+    {
+        using var source = new TemporaryFolder();
+        string file = Path.Join(Directory.CreateDirectory(Path.Join(source.Path, "inner")).FullName, "a.txt");
+        File.WriteAllText(file, "real");
+        File.CreateSymbolicLink(Path.Join(source.Path, "link"), "inner/a.txt");
+        HostedService db = Service("db", "volumes") with
+        {
+            Volumes =
+            [
+                new("/simgraph/fixed/scratch"), new("/simgraph/data", source.Path), new("/app/settings/one.txt", file),
+                new("/simgraph/fixed", source.Path) { IsReadOnly = true },
+            ],
+        };
+        TimeSpan second = TimeSpan.FromSeconds(1);
+        var script = new HostedScript(
+            new HostedStep(StepAction.Start, "db") { Delay = second },
+            new HostedStep(StepAction.Upgrade, "db") { Delay = second, Program = db.Program },
+            new HostedStep(StepAction.Fault, "db") { Delay = second, Fault = MachineFaultKind.Wipe, Duration = second });
+        (RunResult result, List<string> lines) = Run(new HostedSystem([db, Service("client", "end", "9", "0")], "client") { Scripts = [script] });
+        Assert.Null(result.Violation);
+        Assert.Equal(
+            ["db: real+ + real real real", "db: real++ ++ real real real", "db: real+++ + real real real", "db: real+ + real real real"],
+            lines.Where(static line => line.StartsWith("db: real", StringComparison.Ordinal)));
+        Assert.Equal(4, lines.Count(static line => line == "db: refused refused refused refused refused refused refused done"));
+        Assert.Contains("db: db unset", lines);
+        Assert.Equal(["real", "real"], [File.ReadAllText(file), File.ReadAllText(Path.Join(source.Path, "link"))]);
     }
 
     [Theory]

@@ -22,6 +22,9 @@ internal static class Supervised
                 return Resolve(args[1..]);
             case "call":
                 return await CallUntilFailureAsync(args[1], rethrows: args[2] == "throw");
+            case "volumes":
+                UseVolumes();
+                return await ServeAsync(TimeSpan.Zero);
             case "hang":
                 return await new TaskCompletionSource<int>().Task;
             default:
@@ -80,6 +83,43 @@ internal static class Supervised
         }
 
         return 0;
+    }
+
+    private static void UseVolumes()
+    {
+        Console.WriteLine($"{Environment.GetEnvironmentVariable("HOSTNAME")} {Environment.GetEnvironmentVariable("PWD") ?? "unset"}");
+        File.AppendAllText("/simgraph/data/inner/a.txt", "+");
+        File.AppendAllText("/simgraph/other.txt", "+");
+        string[] files =
+        [
+            "/simgraph/data/inner/a.txt", "/simgraph/other.txt", "/simgraph/fixed/inner/a.txt", "settings/one.txt",
+            Path.Join(AppContext.BaseDirectory, "settings/one.txt"),
+        ];
+        Console.WriteLine(string.Join(' ', files.Select(File.ReadAllText)));
+        File.Delete("/simgraph/data/link");
+        Action[] changes =
+        [
+            static () => File.WriteAllText("/simgraph/fixed/link", "new"),
+            static () => File.WriteAllText("/simgraph/fixed/new", "new"),
+            static () => File.Delete("/simgraph/fixed/inner/a.txt"),
+            static () => File.Move("/simgraph/fixed/inner/a.txt", "/simgraph/fixed/b.txt"),
+            static () => File.SetLastWriteTimeUtc("/simgraph/fixed/inner/a.txt", DateTime.UnixEpoch),
+            static () => Directory.CreateDirectory("/simgraph/fixed/folder"),
+            static () => Directory.Move("/simgraph/fixed/inner", "/simgraph/moved"),
+            static () => File.WriteAllText("/simgraph/fixed/scratch/new", "new"),
+        ];
+        Console.WriteLine(string.Join(' ', changes.Select(static change =>
+        {
+            try
+            {
+                change();
+                return "done";
+            }
+            catch (IOException failure) when (failure.Message.Contains("Read-only", StringComparison.Ordinal))
+            {
+                return "refused";
+            }
+        })));
     }
 
     private static async Task<int> CallUntilFailureAsync(string host, bool rethrows)

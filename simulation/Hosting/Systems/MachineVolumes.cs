@@ -1,0 +1,138 @@
+// The content of a volume is copied to the machine's simulated disk, where it is durable from the start. The program can then change,
+// rename and delete it, and all disk faults apply to it, while the real source is only ever read.
+
+using SimGraph.Hosting.Files;
+using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Disk;
+
+namespace SimGraph.Hosting.Systems;
+
+/// <summary>The volumes of a service on the disk of one machine.</summary>
+internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
+{
+    // Each volume comes after those that contain it.
+    private readonly (string Place, ServiceVolume Volume)[] _volumes =
+    [
+        .. service.Volumes.Select(static volume => (Place: MachineFiles.PathOf(volume.Target), volume))
+            .OrderBy(static mount => mount.Place.Length),
+    ];
+
+    private DiskImage? _filled;
+
+    private DiskImage Image => disk.Image;
+
+    /// <summary>Whether a path of the simulated disk is in a read-only volume.</summary>
+    public bool IsReadOnly(string place) => _volumes.LastOrDefault(mount => IsWithin(place, mount.Place)).Volume is { IsReadOnly: true };
+
+    /// <summary>Fills the volumes if the disk is new or wiped, and links them into the folders of a program that is about to start.</summary>
+    public void Mount(HostedProgram program)
+    {
+        if (_volumes.Length == 0)
+        {
+            return;
+        }
+
+        bool isFull = Image.IsFull;
+        Image.IsFull = false;
+        if (_filled != Image)
+        {
+            _filled = Image;
+            Array.ForEach(_volumes, mount => Fill(mount.Place, mount.Volume.Source));
+        }
+
+        // In a container, the program and its relative paths are in the image's folder. Here it runs where it was built.
+        string imageFolder = $"{MachineFiles.PathOf(service.ImageFolder)}/";
+        foreach (string folder in (string[])[Path.GetDirectoryName(program.Path)!, program.WorkingFolder ?? Environment.CurrentDirectory])
+        {
+            foreach ((string place, _) in _volumes.Where(mount => mount.Place.StartsWith(imageFolder, StringComparison.Ordinal)))
+            {
+                string link = DiskPath.Join(MachineFiles.PathOf(folder), place[imageFolder.Length..]);
+                if (!IsInFile(link) && Image.FindDirectory(link) is null && !IsWithin(MachineFiles.PathOf(program.Path), link))
+                {
+                    Create(link, []).LinkTarget = MachineFiles.Decode($"/{place}");
+                }
+            }
+        }
+
+        Image.IsFull = isFull;
+    }
+
+    /// <summary>Deletes everything outside the volumes, as replacing a container does. No process may be using the disk.</summary>
+    public void DiscardOtherFiles() => Discard(string.Empty);
+
+    private static bool IsWithin(string path, string folder) =>
+        path.StartsWith(folder, StringComparison.Ordinal) && (path.Length == folder.Length || path[folder.Length] == '/');
+
+    private bool IsInFile(string place) => place.Length > 0 && (Image.Find(place) is not null || IsInFile(DiskPath.DirectoryOf(place)));
+
+    private void Fill(string target, string? source)
+    {
+        // A volume hides what an enclosing volume has at its place.
+        for (string above = target; above.Length > 0; above = DiskPath.DirectoryOf(above))
+        {
+            Remove(above, isRecursive: above == target);
+        }
+
+        if (source is null)
+        {
+            Image.CreateDirectory(target);
+            return;
+        }
+
+        foreach ((string path, FileSystemInfo entry) in VolumeContent.Of(source))
+        {
+            string place = MachineFiles.PathOf($"/{target}{path}");
+            if (entry is DirectoryInfo { LinkTarget: null })
+            {
+                Image.CreateDirectory(place);
+            }
+            else
+            {
+                Create(place, VolumeContent.LengthOf(entry) > 0 ? File.ReadAllBytes(entry.FullName) : []).LinkTarget = entry.LinkTarget;
+            }
+        }
+    }
+
+    private DiskInode Create(string place, byte[] bytes)
+    {
+        string folder = DiskPath.DirectoryOf(place);
+        Image.CreateDirectory(folder);
+        DiskInode file = Image.Open(place, FileOpenMode.CreateNew);
+        Image.Write(file, place, 0, bytes);
+        file.Flush(file.Mark);
+        Image.Close(file);
+        Image.FindDirectory(folder)!.Flush(Image.NamesMark);
+        return file;
+    }
+
+    private void Discard(string folder)
+    {
+        foreach (string place in EntriesOf(folder).Where(place => !_volumes.Any(mount => mount.Place == place)))
+        {
+            if (Image.FindDirectory(place) is not null && _volumes.Any(mount => IsWithin(mount.Place, place)))
+            {
+                Discard(place);
+            }
+            else
+            {
+                Remove(place, isRecursive: true);
+            }
+        }
+    }
+
+    private void Remove(string place, bool isRecursive)
+    {
+        if (Image.Find(place) is not null)
+        {
+            Image.Delete(place);
+            Image.FindDirectory(DiskPath.DirectoryOf(place))!.Flush(Image.NamesMark);
+        }
+        else if (isRecursive && Image.FindDirectory(place) is not null)
+        {
+            Array.ForEach(EntriesOf(place), inner => Remove(inner, isRecursive: true));
+            Image.MoveDirectory(place, target: null);
+        }
+    }
+
+    private string[] EntriesOf(string folder) => [.. Image.FindDirectory(folder)!.Visible.Keys.Select(name => DiskPath.Join(folder, name))];
+}
