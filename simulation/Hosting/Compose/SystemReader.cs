@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Hosting.Compose;
 
@@ -25,7 +26,7 @@ internal sealed class SystemReader
         _programs = new ProgramReader(_input, project.Variables, _selection.Defined);
     }
 
-    public static string[] HistoryModels => ["register", "kv", "set", "queue"];
+    public static string[] HistoryModels => [.. WorkloadModels.All.Select(static model => model.Name)];
 
     /// <param name="paths">Files or folders.</param>
     /// <param name="variables">The environment variables of the process.</param>

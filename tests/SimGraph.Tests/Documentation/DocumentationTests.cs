@@ -13,6 +13,7 @@ public sealed class DocumentationTests
         "README.md",
         "CONTRIBUTING.md",
         "properties/README.md",
+        "simulation/Checks/README.md",
         "simulation/Core/README.md",
         "simulation/Hosting/README.md",
         "simulation/samples/LockService/README.md",
