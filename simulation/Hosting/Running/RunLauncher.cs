@@ -32,7 +32,8 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         using RunProcess process = Start(request);
 
         // Services restart often, and compiling their code again would take half of the run.
-        return run(process, request with { IsWarm = request.IsWarm || request.Plan.System is not null || request.Plan.Services is not null });
+        bool restartsServices = request.Plan.System is not null || request.Plan.Services is not null;
+        return run(process, request with { IsWarm = request.IsWarm || restartsServices });
     }
 
     public RunProcess Start(HostedRequest request) => new(StartInfoOf(request));

@@ -24,7 +24,7 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
     /// <summary>Whether a path of the simulated disk is in a read-only volume.</summary>
     public bool IsReadOnly(string place) => _volumes.LastOrDefault(mount => IsWithin(place, mount.Place)).Volume is { IsReadOnly: true };
 
-    /// <summary>Fills the volumes if the disk is new or wiped, and links them into the folders of a program that is about to start.</summary>
+    /// <summary>Fills the volumes if the disk is new or wiped, and links them into the folders of the next program.</summary>
     public void Mount(HostedProgram program)
     {
         if (_volumes.Length == 0)

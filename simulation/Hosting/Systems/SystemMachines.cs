@@ -114,7 +114,7 @@ internal sealed class SystemMachines
         }
     }
 
-    /// <summary>Prevents starts of a machine until the returned action or <see cref="RecoverAll"/> is called. Both then recover it.</summary>
+    /// <summary>Prevents starts of a machine until the returned action or <see cref="RecoverAll"/> recovers it.</summary>
     public Action HoldOff(Machine machine)
     {
         List<object> holds = ReplicaOf(machine).Holds;

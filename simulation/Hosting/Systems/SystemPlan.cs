@@ -52,7 +52,8 @@ internal static class SystemPlan
     }
 
     /// <summary>Whether the service is the workload or the check.</summary>
-    public static bool IsTest(HostedSystem system, HostedService service) => service.Name == system.Workload || service.Name == system.Check;
+    public static bool IsTest(HostedSystem system, HostedService service) =>
+        service.Name == system.Workload || service.Name == system.Check;
 
     public static bool AwaitsCompletion(HostedService dependent, HostedService service) =>
         dependent.DependsOn.Any(dependency => dependency.Service == service.Name && dependency.Condition == ServiceCondition.Completed);

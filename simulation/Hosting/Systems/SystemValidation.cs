@@ -20,7 +20,8 @@ internal static class SystemValidation
 
         long machines = system.Services.Sum(static service => (long)service.Replicas);
         Require(
-            machines <= MachinesMax, null, nameof(system.Services), $"the system has {machines} machines, but at most {MachinesMax} can run");
+            machines <= MachinesMax, null, nameof(system.Services),
+            $"the system has {machines} machines, but at most {MachinesMax} can run");
         CheckNames(system);
         CheckRole(system, system.Workload, nameof(system.Workload), "workload");
         if (system.Check is { } check)
@@ -54,7 +55,8 @@ internal static class SystemValidation
         {
             string member = host == name ? nameof(service.Name) : nameof(service.Aliases);
             Require(
-                host is { Length: > 0 and <= NameLengthMax } && host.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.'),
+                host is { Length: > 0 and <= NameLengthMax }
+                    && host.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.'),
                 name, member, $"'{host}' is not a valid host name: use letters, digits, '-', '_' and '.'");
             Require(!ReservedNames.Contains(host, StringComparer.OrdinalIgnoreCase), name, member, $"the name '{host}' is reserved");
         }
@@ -109,7 +111,8 @@ internal static class SystemValidation
     {
         const string Member = nameof(HostedService.Health);
         Require(
-            Uri.TryCreate(health.Address, UriKind.Absolute, out Uri? address) && address is { Scheme: "http" or "https" or "tcp", Port: > 0 },
+            Uri.TryCreate(health.Address, UriKind.Absolute, out Uri? address)
+                && address is { Scheme: "http" or "https" or "tcp", Port: > 0 },
             service, Member, $"the health check '{health.Address}' of '{service}' is neither an HTTP address nor tcp://localhost:PORT");
         CheckTime(health.Interval, service, Member, $"the interval of the health check of '{service}'");
         CheckTime(health.Timeout, service, Member, $"the timeout of the health check of '{service}'");
@@ -118,7 +121,8 @@ internal static class SystemValidation
             CheckTime(health.StartPeriod, service, Member, $"the start period of the health check of '{service}'");
         }
 
-        Require(health.Retries is > 0 and <= RetriesMax, service, Member, $"the health check of '{service}' needs 1 to {RetriesMax} retries");
+        Require(
+            health.Retries is > 0 and <= RetriesMax, service, Member, $"the health check of '{service}' needs 1 to {RetriesMax} retries");
     }
 
     // Several services may share an alias, but a machine needs a name of its own.

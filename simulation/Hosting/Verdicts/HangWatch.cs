@@ -75,8 +75,9 @@ internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> proces
         _seen = (
             running.Sum(static process => process.Activity.Resumptions),
             threads.Select(static thread => thread.WaitingSince).DefaultIfEmpty().Max());
-        return _seen == before && !threads.Any(static thread => thread.HasTimeout) && running.All(static process => !process.Machine.IsPaused
-            && CoreLibrary.TimersOf(process.Processor).All(static timer => PooledConnections.IsMaintenance(timer.Callback)));
+        return _seen == before && !threads.Any(static thread => thread.HasTimeout)
+            && running.All(static process => !process.Machine.IsPaused
+                && CoreLibrary.TimersOf(process.Processor).All(static timer => PooledConnections.IsMaintenance(timer.Callback)));
     }
 
     private IEnumerable<HostedProcess> Running() => processes.Where(process => process.IsAlive && workload.Contains(process.Machine.Name));

@@ -29,7 +29,11 @@ public sealed class HostedPhaseTests(PatchingFixture fixture)
                 Aliases = ["api.example"],
                 DependsOn = [new("migration", ServiceCondition.Completed)],
             },
-            Service("migration", "end", "8", "0") with { DependsOn = [new("db", ServiceCondition.Healthy)], Restart = RestartPolicy.Always },
+            Service("migration", "end", "8", "0") with
+            {
+                DependsOn = [new("db", ServiceCondition.Healthy)],
+                Restart = RestartPolicy.Always,
+            },
             Service("db", "serve", "1.5") with { Health = Http },
         ];
         (RunResult result, List<string> lines) = Run(new HostedSystem(services, "client") { Check = "check" });
@@ -99,7 +103,8 @@ public sealed class HostedPhaseTests(PatchingFixture fixture)
             new HostedStep(StepAction.Start, "db") { Delay = second },
             new HostedStep(StepAction.Upgrade, "db") { Delay = second, Program = db.Program },
             new HostedStep(StepAction.Fault, "db") { Delay = second, Fault = MachineFaultKind.Wipe, Duration = second });
-        (RunResult result, List<string> lines) = Run(new HostedSystem([db, Service("client", "end", "9", "0")], "client") { Scripts = [script] });
+        (RunResult result, List<string> lines) =
+            Run(new HostedSystem([db, Service("client", "end", "9", "0")], "client") { Scripts = [script] });
         Assert.Null(result.Violation);
         Assert.Equal(
             ["db: real+ + real real real", "db: real++ ++ real real real", "db: real+++ + real real real", "db: real+ + real real real"],
@@ -116,7 +121,7 @@ public sealed class HostedPhaseTests(PatchingFixture fixture)
     [InlineData("endless exits", "hosted.exit-code", "check", "the program of db ended with exit code 3")]
     [InlineData("slow check", "hosted.check-timeout", "check", "the check check has not ended within 300 virtual seconds")]
     [InlineData("hang", "hosted.hang", "workload", "has made no progress for 30 virtual minutes")]
-    [InlineData("forbidden", "hosted.forbidden-output", "stop", "other reports a defect: stops")]
+    [InlineData("forbidden", "hosted.forbidden-output", "stop", "db reports a defect: stops")]
     public void A_violation_names_its_phase(string defect, string name, string phase, string text)
     {
         HostedService db = defect switch
@@ -125,13 +130,13 @@ public sealed class HostedPhaseTests(PatchingFixture fixture)
             "no fault" => Service("db", "end", "7", "throw") with { Restart = RestartPolicy.Always },
             "unrelated fault" => Service("db", "end", "7", "3") with { Restart = RestartPolicy.Always },
             "endless exits" => Service("db", "end", "7", "3") with { ToleratedExitCodes = [3] },
-            "hang" => Service("db", "end", "60", "0") with { Restart = RestartPolicy.Always },
-            _ => Service("db", "end", "0", "0"),
+            "hang" => Service("db", "end", "600", "0") with { Restart = RestartPolicy.Always },
+            _ => Service("db", "serve", "0"),
         };
         HostedService[] services =
         [
             db,
-            Service("other", "serve", "0") with { IsUnreliable = true },
+            .. defect == "unrelated fault" ? [Service("other", "hang") with { IsUnreliable = true }] : Array.Empty<HostedService>(),
             defect == "hang" ? Service("client", "hang") with { Replicas = 2 } : Service("client", "end", "10", "0"),
             Service("check", "end", defect == "slow check" ? "301" : "100", "0"),
         ];
