@@ -8,7 +8,7 @@ internal static class ComposeFiles
     private static readonly string[] OverrideNames =
         ["compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml"];
 
-    /// <summary>Returns full paths. A folder stands for its file of a default name and its override file, and no path for the working folder.</summary>
+    /// <summary>Returns full paths. A folder stands for its files of the default names. The default is the working folder.</summary>
     public static string[] Find(IReadOnlyList<string> paths) => [.. (paths.Count == 0 ? ["."] : paths).SelectMany(FilesOf)];
 
     private static string[] FilesOf(string path)

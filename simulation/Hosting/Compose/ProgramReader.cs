@@ -8,26 +8,27 @@ namespace SimGraph.Hosting.Compose;
 /// <param name="services">All services of the project.</param>
 internal sealed class ProgramReader(ComposeInput input, Interpolation variables, IReadOnlyList<ComposeNode> services)
 {
+    private const int CandidatesShownMax = 5;
+
     private readonly Dictionary<string, BuildContext> _contexts = new(StringComparer.Ordinal);
 
     /// <summary>Applies a value of <c>replace</c>, <c>upgrade</c> or <c>program</c> to a service, like an override file.</summary>
     public ComposeNode WithProgram(ComposeNode service, ComposeNode program)
     {
         ComposeNode changes = new LongForms(variables).OfService(LongForms.Wrap(program, "build"));
-        if (changes.IsNull)
-        {
-            throw program.Expected("a build context, a project or a program");
-        }
 
         // An entry point names a file of the previous image.
-        bool isOtherImage = changes["build"] is not null;
-        return service.WithEntries(service.AsMapping().Where(entry => !isOtherImage || entry.Key is not ("build" or "entrypoint")))
+        string[] dropped = changes["build"] is null ? [] : ["build", "entrypoint"];
+        return service.WithEntries(service.AsMapping().Where(entry => !dropped.Contains(entry.Key)))
             .MergedWith(changes with { Overrides = false });
     }
 
-    /// <summary>Returns the program of a service that has been changed by <see cref="WithProgram"/>.</summary>
-    public HostedProgram ReadOther(ComposeNode service, ComposeNode program) =>
-        Read(WithProgram(service, program)) is var result && result.Program is { } found ? found : throw new FormatException(result.Refusal);
+    /// <summary>Returns the program of a service after <see cref="WithProgram"/>.</summary>
+    public HostedProgram ReadOther(ComposeNode service, ComposeNode program)
+    {
+        ServiceProgram result = Read(WithProgram(service, program));
+        return result.Program ?? throw new FormatException(result.Refusal);
+    }
 
     public ServiceProgram Read(ComposeNode service)
     {
@@ -38,25 +39,21 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
 
         ComposeNode place = build["context"] ?? build.Entry("context", ".");
         string context = place.AsPath();
-        if (File.Exists(context))
-        {
-            return Start(service, place, new ContainerImage(null), _ => [context]);
-        }
-
         string dockerfile = (place.Line with { Folder = context }).FullPathOf(build["dockerfile"]?.AsText() ?? "Dockerfile");
-        if (!Directory.Exists(context) || (build["dockerfile"] is not null && !File.Exists(dockerfile)))
+        if (!Path.Exists(context) || (build["dockerfile"] is not null && !File.Exists(dockerfile)))
         {
-            return Refuse(service, place, place.Text!.Contains("://", StringComparison.Ordinal) || place.Text.StartsWith("git@", StringComparison.Ordinal)
+            return Refuse(service, place, place.Text!.Contains("://", StringComparison.Ordinal) || place.Text is ['g', 'i', 't', '@', ..]
                 ? $"is built from the remote context {place.Text}"
-                : $"is built from {SourceLine.Shorten(Directory.Exists(context) ? dockerfile : context)}, which does not exist");
+                : $"is built from {SourceLine.Shorten(Path.Exists(context) ? dockerfile : context)}, which does not exist");
         }
 
-        BuildContext files = _contexts.GetValueOrDefault(context) ?? (_contexts[context] = new BuildContext(context, input, place.Line));
+        var reader = new Dockerfile(input, build);
         ContainerImage image = build["dockerfile_inline"] is { } inline
-            ? new Dockerfile(input, build).Read(inline.AsText(), inline.Line with { Number = inline.Line.Number + 1 })
-            : File.Exists(dockerfile) ? new Dockerfile(input, build).Read(input.Read(dockerfile, place.Line), new SourceLine(dockerfile, context))
+            ? reader.Read(inline.AsText(), inline.Line with { Number = inline.Line.Number + 1 })
+            : File.Exists(dockerfile) ? reader.Read(input.Read(dockerfile, place.Line), new SourceLine(dockerfile, context))
             : new ContainerImage(null);
-        return Start(service, place, image, start => Find(start, image, files, dockerfile));
+        _contexts.TryAdd(context, new BuildContext(context, input, place.Line));
+        return Start(service, place, image with { Dockerfile = dockerfile }, _contexts[context]);
     }
 
     /// <summary>The one place that decides what stands in for an image that no service builds.</summary>
@@ -67,57 +64,64 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
     private static ServiceProgram Refuse(ComposeNode service, ComposeNode place, string reason) =>
         new(null, $"{place.Line}: '{service.Key}' {reason}");
 
-    private static string[] Find(StartCommand start, ContainerImage image, BuildContext files, string dockerfile)
+    // The other files of an image are unknown. So the program starts next to its own files, unless the service names another folder.
+    private static (string Image, string Working) FoldersOf(ComposeNode service, ContainerImage image, StartCommand start)
     {
-        if (start is { UsesDotnet: true } && start.Program?.EndsWith(".dll", StringComparison.OrdinalIgnoreCase) != true)
+        string working = (service.Line with { Folder = image.WorkingFolder }).FullPathOf(service["working_dir"]?.AsText() ?? ".");
+        string own = start switch
         {
-            return files.FindProject(Path.GetFullPath(start.Program ?? ".", image.WorkingFolder).TrimEnd('/'), dockerfile);
-        }
-
-        string name = Path.GetFileName(start.Program?.Replace('\\', '/') ?? string.Empty);
-        name = Path.GetExtension(name).ToLowerInvariant() is ".dll" or ".exe" ? name[..^".dll".Length] : name;
-        string[] named = name.Length == 0 ? [] : files.FindAssembly(name, image.BuiltProjects, dockerfile);
-
-        // The build may rename the assembly, or a script may start it.
-        bool isOwn = start.UsesDotnet || (image.HasDotnet && (name.Length == 0 || name.EndsWith(".sh", StringComparison.Ordinal) || start.Program is ['.' or '/', ..]));
-        return named.Length > 0 || !isOwn ? named : image.BuiltProjects is [var built, ..] ? files.FindProject(built, dockerfile) : files.OwnPrograms();
+            { Program: null, UsesDotnet: false } => image.WorkingFolder,
+            { Program: ['/', ..] path, IsScript: false, IsProject: false } => Path.GetDirectoryName(path) ?? working,
+            _ => working,
+        };
+        return (own, (service["working_dir"] ?? service["volumes"]?[working]) is null ? own : working);
     }
 
     private ComposeNode? BuildOfImage(ComposeNode service) => service["image"]?.AsText() is { Length: > 0 } image
         ? services.FirstOrDefault(other => other["image"]?.Text == image && other["build"] is not null)?["build"] : null;
 
-    private ServiceProgram Start(ComposeNode service, ComposeNode place, ContainerImage image, Func<StartCommand, string[]> find)
+    private ServiceProgram Start(ComposeNode service, ComposeNode place, ContainerImage image, BuildContext context)
     {
         ImmutableSortedDictionary<string, string> environment = EnvironmentOf(service, image);
-        ComposeNode? entryPoint = service["entrypoint"];
-        string[] words = [.. entryPoint?.AsTexts() ?? image.EntryPoint, .. service["command"]?.AsTexts() ?? (entryPoint is null ? image.Command : [])];
+        var shell = new Interpolation(input, environment.GetValueOrDefault, isShell: true);
+        string[]? entryPoint = service["entrypoint"]?.AsTexts();
+        IEnumerable<string> tail = service["command"]?.AsTexts() ?? (entryPoint is null ? image.Command : []);
+        string[] words = [.. entryPoint ?? image.EntryPoint, .. tail];
 
         // Without a Dockerfile, the entry point is the project, as in an image that the SDK publishes.
-        bool hasOnlyArguments = image.Base is null && entryPoint is null && words is not ["dotnet", ..] && ShellWords.ScriptOf(words) is null;
-        StartCommand? start = hasOnlyArguments ? new StartCommand(null, words)
-            : StartCommand.Of(words, place.Line, new Interpolation(input, environment.GetValueOrDefault, isShell: true));
-        string[] found = start is null ? [] : find(start);
+        bool isImplicit = image.Base is null && entryPoint is null && words is not ["dotnet", ..] && ShellWords.ScriptOf(words) is null;
+        StartCommand? start = isImplicit ? new StartCommand(null, words) : StartCommand.Of(words, place.Line, shell);
+        if (start is { IsScript: true } && image.HasDotnet && context.FindScript(start.Program!, image) is { } script)
+        {
+            start = start.InScript(input.Read(script, place.Line), place.Line, shell) ?? start;
+        }
+
+        string[] named = start is null ? [] : context.FindProgram(start, image);
+        string[] found = named.Length > 0 || start is null ? named : context.GuessProgram(start, image);
+        string command = Spelling.Quote(ShellWords.ScriptOf(words) ?? string.Join(' ', words));
         if (found is not [var path])
         {
-            string command = Spelling.Quote(ShellWords.ScriptOf(words) ?? string.Join(' ', words));
             return Refuse(service, place,
-                found.Length > 1 ? $"could be any of {string.Join(", ", found.Take(5).Select(SourceLine.Shorten))}"
-                : hasOnlyArguments ? $"has no Dockerfile and no .NET project in {SourceLine.Shorten(place.AsPath())}"
+                found.Length > 1 ? $"could be any of {string.Join(", ", found.Take(CandidatesShownMax).Select(SourceLine.Shorten))}"
+                : isImplicit ? $"has no Dockerfile and no .NET project in {SourceLine.Shorten(place.AsPath())}"
                 : start is { UsesDotnet: true } ? $"runs {command}, but its project is not in {SourceLine.Shorten(place.AsPath())}"
-                : words.Length == 0 ? $"is built from the image {image.Base}, and starts no .NET program"
+                : words.Length == 0 ? $"has no command{(image.Base is null ? null : $" but that of the image {image.Base}")}"
                 : $"runs {command}, which is not a .NET program of its build context");
         }
 
-        bool isScript = start!.Program?.EndsWith(".sh", StringComparison.Ordinal) == true && !start.UsesDotnet;
-        if (isScript || start.HasOtherCommands)
+        if (named.Length == 0 || start!.HasOtherCommands)
         {
-            input.Note(place.Line, $"'{service.Key}' starts {Path.GetFileName(path)} directly, without the script or commands around it");
+            input.Note(place.Line, $"'{service.Key}' starts {Path.GetFileName(path)} directly, instead of {command}");
         }
 
-        environment = environment.SetItems(start.Variables.Select(static text => text.Split('=', 2)).Select(static pair => KeyValuePair.Create(pair[0], pair[1])));
-        return new ServiceProgram(new HostedProgram(path, [.. start.Arguments]) { Environment = environment.Remove("PWD") }, Health: image.Health)
+        environment = start!.Variables.Select(static text => text.Split('=', 2))
+            .Aggregate(environment, static (all, pair) => all.SetItem(pair[0], pair[1]));
+        (string imageFolder, string workingFolder) = FoldersOf(service, image, start);
+        return new ServiceProgram(new HostedProgram(path, [.. start.Arguments]) { Environment = environment.Remove("PWD") })
         {
-            Folder = image.WorkingFolder == "/" ? ContainerImage.ProgramFolder : image.WorkingFolder,
+            Health = image.Health,
+            ImageFolder = imageFolder,
+            WorkingFolder = workingFolder,
         };
     }
 
@@ -129,7 +133,8 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
             ComposeNode path = file["path"] ?? throw file.Error("this item of 'env_file' has no path");
             if (file["required"]?.AsBoolean() != false || File.Exists(path.AsPath()))
             {
-                EnvironmentFile.Read(input, path, name => variables[name], fromFiles, isRaw: file["format"]?.AsOneOf(["raw"]) is not null);
+                bool isRaw = file["format"]?.AsOneOf(["raw"]) is not null;
+                EnvironmentFile.Read(input, path, name => variables[name], fromFiles, isRaw);
             }
         }
 

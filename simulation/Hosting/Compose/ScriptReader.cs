@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Faults;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Compose;
@@ -12,15 +13,18 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
     /// <summary>The key of each action, and the keys that it takes besides <c>wait</c> and <c>after</c>.</summary>
     private static readonly (string Key, StepAction Action, string[] Options)[] Actions =
     [
+        ("heal", StepAction.Heal, ["fault"]),
         ("fault", StepAction.Fault, ["on", "others", "for", "amount"]),
-        ("heal", StepAction.Heal, []),
         ("upgrade", StepAction.Upgrade, ["program", "for"]),
         ("start", StepAction.Start, ["program", "for"]),
         ("run", StepAction.Run, ["program", "for", "exit-code", "repeat"]),
         ("stop", StepAction.Stop, ["for"]),
     ];
 
-    public static string[] FaultNames => [.. ComposeNode.NamesOf<MachineFaultKind>(), DropAnswer];
+    public static string[] FaultNames => [.. Enum.GetValues<MachineFaultKind>().Where(FaultKinds.IsSupported).Select(FaultKinds.NameOf)];
+
+    /// <summary>The place of each step that has been read.</summary>
+    public Dictionary<HostedStep, ComposeNode> Places { get; } = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>Each item with <c>steps</c> is a script. The other items are the steps of one more script.</summary>
     public HostedScript[] Read(ComposeNode list)
@@ -32,7 +36,7 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
 
     private static void AllowOnly(ComposeNode mapping, string beside, params string[] keys)
     {
-        if (mapping.AsMapping().FirstOrDefault(key => !keys.Contains(key.Key) && !key.Key.StartsWith("x-", StringComparison.Ordinal)) is { } other)
+        if (mapping.AsMapping().FirstOrDefault(entry => !keys.Contains(entry.Key) && entry.Key is not ['x', '-', ..]) is { } other)
         {
             throw other.Error($"'{other.Key}' cannot be used {beside}");
         }
@@ -42,7 +46,7 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
     {
         AllowOnly(script, "beside 'phase' or 'steps'; move it into 'steps'", "phase", "steps");
         ComposeNode steps = script["steps"] ?? throw script.Error("a script with a 'phase' needs 'steps'");
-        return new HostedScript([.. steps.AsList().Select(ReadStep)]) { Phase = script["phase"]?.AsEnum<ScriptPhase>() ?? ScriptPhase.Faults };
+        return new HostedScript([.. steps.AsList().Select(ReadStep)]) { Phase = script["phase"]?.AsEnum<ScriptPhase>() ?? default };
     }
 
     private HostedStep ReadStep(ComposeNode step)
@@ -57,7 +61,7 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
             step,
             key is null ? $"without one of: {string.Join(", ", Actions.Select(static one => one.Key))}" : $"in a step with '{key}'",
             ["wait", "after", key ?? "wait", .. options ?? []]);
-        ComposeNode? targets = key is null || step[key]!.Text == "all" && action == StepAction.Heal ? null : step[key == "fault" ? "on" : key];
+        ComposeNode? targets = key is null || step["heal"]?.Text == "all" ? null : step[key == "fault" ? "on" : key];
         var result = new HostedStep(action, Machines(targets))
         {
             Delay = step["wait"]?.AsDuration() ?? TimeSpan.Zero,
@@ -71,17 +75,19 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
             ExitCode = step["exit-code"] is not { } code ? 0 : code.Text == "tolerated" ? null : code.AsNumber(0, 255),
             Repeats = step["repeat"]?.AsBoolean() ?? false,
         };
-        return step["fault"] is { } fault ? WithFault(result, fault) : result;
+        result = step["fault"] is { } fault ? WithFault(result, fault) : result;
+        Places[result] = step;
+        return result;
     }
 
     private static HostedStep WithFault(HostedStep step, ComposeNode fault) =>
-        fault.AsOneOf(FaultNames) != DropAnswer ? step with { Fault = fault.AsEnum<MachineFaultKind>() }
+        fault.AsOneOf([.. FaultNames, DropAnswer]) != DropAnswer ? step with { Fault = fault.AsEnum<MachineFaultKind>() }
         : step is { Targets: [], After.Name: "request" or "answer" } ? step with { Fault = MachineFaultKind.LoseInFlight }
         : throw fault.Error($"'{DropAnswer}' needs 'after: {{ request: NUMBER, from: CLIENT, to: SERVER }}', and no 'on'");
 
     private HostedEvent ReadEvent(ComposeNode after)
     {
-        if ((after["request"] ?? after["answer"]) is { } message)
+        if ((after["request"] ?? after["answer"] ?? after["message"]) is { } message)
         {
             AllowOnly(after, $"with '{message.Key}'", message.Key, "from", "to");
             return new HostedEvent(message.Key, Machine(after["from"] ?? throw after.Error($"'{message.Key}' needs its sender in 'from'")))
@@ -91,7 +97,7 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
             };
         }
 
-        string name = after["event"]?.AsText() ?? throw after.Error("'after' needs one of: request, answer, event");
+        string name = after["event"]?.AsText() ?? throw after.Error("'after' needs one of: request, answer, message, event");
         AllowOnly(after, "with 'event'", "event", "on", "number");
         return new HostedEvent(name, Machine(after["on"] ?? throw after.Error("'event' needs its service in 'on'")))
         {

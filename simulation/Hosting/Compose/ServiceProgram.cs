@@ -1,11 +1,14 @@
 namespace SimGraph.Hosting.Compose;
 
-/// <summary>What a service runs.</summary>
+/// <summary>What a service runs, and the settings that it takes from its image.</summary>
 /// <param name="Program">Null if the service cannot be simulated.</param>
 /// <param name="Refusal">The reason why there is no program, with its place.</param>
-/// <param name="Health">The health check of the image.</param>
-internal sealed record ServiceProgram(HostedProgram? Program, string? Refusal = null, ComposeNode? Health = null)
+internal sealed record ServiceProgram(HostedProgram? Program, string? Refusal = null)
 {
-    /// <summary>The working folder of the image.</summary>
-    public string Folder { get; init; } = ContainerImage.ProgramFolder;
+    /// <summary>The health check of the image.</summary>
+    public ComposeNode? Health { get; init; }
+
+    public string ImageFolder { get; init; } = ContainerImage.ProgramFolder;
+
+    public string? WorkingFolder { get; init; }
 }

@@ -11,7 +11,7 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
 
     private readonly VolumeReader _volumes = new(input, project);
 
-    public HostedService Read(ComposeNode service, HostedProgram program, ComposeNode? imageHealth)
+    public HostedService Read(ComposeNode service, ServiceProgram image)
     {
         foreach (ComposeNode key in service.AsMapping().Where(static key => NotSimulated.Contains(key.Key) && !key.IsNull))
         {
@@ -19,18 +19,21 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
         }
 
         ComposeNode? own = service[ComposeKeys.Extension];
-        ComposeNode? health = service["healthcheck"] is { } check ? imageHealth?.MergedWith(check with { Overrides = false }) ?? check : imageHealth;
-        var defaults = new HostedService(service.Key, program);
+        ComposeNode? health = service["healthcheck"] is { } check
+            ? image.Health?.MergedWith(check with { Overrides = false }) ?? check : image.Health;
+        var defaults = new HostedService(service.Key, image.Program!);
+        var variables = new Interpolation(input, defaults.Program.Environment.GetValueOrDefault, isShell: true);
         return defaults with
         {
             Replicas = ServiceSelection.ReplicasOf(service),
             Aliases = AliasesOf(service),
             DependsOn = selection.DependenciesOf(service),
             Restart = RestartOf(service),
-            Health = health is null ? null
-                : HealthCommand.Read(health, new Interpolation(input, program.Environment.GetValueOrDefault, isShell: true), input),
+            Health = health is null ? null : HealthCommand.Read(health, variables, input),
+            ImageFolder = image.ImageFolder,
+            WorkingFolder = image.WorkingFolder,
             Volumes = _volumes.Read(service),
-            StopTimeout = service["stop_grace_period"]?.AsDuration() ?? defaults.StopTimeout,
+            StopTimeout = service["stop_grace_period"]?.AsDuration() is { Ticks: > 0 } timeout ? timeout : defaults.StopTimeout,
             StartsOnDemand = own?["on-demand"]?.AsBoolean() ?? false,
             ToleratedExitCodes = [.. own?["tolerated-exit-codes"]?.AsList().Select(static code => code.AsNumber(1, 255)) ?? []],
             MayLeak = own?["may-leak"]?.AsBoolean() ?? false,
@@ -40,7 +43,8 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
     private static RestartPolicy RestartOf(ComposeNode service)
     {
         ComposeNode? restart = service["restart"];
-        string? policy = service["deploy"]?["restart_policy"] is { } deployed ? deployed["condition"]?.AsOneOf(["none", "on-failure", "any"]) ?? "any"
+        string? policy = service["deploy"]?["restart_policy"] is { } deployed
+            ? deployed["condition"]?.AsOneOf(["none", "on-failure", "any"]) ?? "any"
             : restart?.AsText().Split(':')[0] is null or "" or "false" or "none" or "never" ? null
             : (restart! with { Text = restart.Text!.Split(':')[0] }).AsOneOf(["no", "always", "on-failure", "unless-stopped"]);
         return policy switch

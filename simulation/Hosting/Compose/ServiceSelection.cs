@@ -18,8 +18,7 @@ internal sealed class ServiceSelection
         foreach (ComposeNode service in project["services"]?.AsMapping() ?? [])
         {
             _defined[service.Key] = _defined.Count == ServicesMax ? throw service.Error($"there are more than {ServicesMax} services")
-                : service.Key.Length > 0 && service.Key.All(static letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '_' or '-') ? service
-                : throw service.Error($"the name {Spelling.Quote(service.Key)} may contain only letters, digits, '.', '_' and '-'");
+                : service;
         }
 
         if (_defined.Count == 0)
@@ -27,7 +26,11 @@ internal sealed class ServiceSelection
             throw (project["services"] ?? project).Error("there are no services");
         }
 
-        _omitted = [.. omitted.Select(name => Find(name.AsText(), name).Key), .. Defined.Where(static one => ReplicasOf(one) == 0).Select(static one => one.Key)];
+        _omitted =
+        [
+            .. omitted.Select(name => Find(name.AsText(), name).Key),
+            .. Defined.Where(static service => ReplicasOf(service) == 0).Select(static service => service.Key),
+        ];
         foreach (ComposeNode service in Defined)
         {
             if (service["profiles"]?.AsTexts() is not [_, ..] own || profiles.Contains("*") || own.Intersect(profiles).Any())
@@ -51,7 +54,7 @@ internal sealed class ServiceSelection
     public ComposeNode Find(string name, ComposeNode reference) => _defined.GetValueOrDefault(name) ?? throw reference.Error(
         $"there is no service {Spelling.Quote(name)}{Spelling.Suggest(name, _defined.Keys)}");
 
-    /// <summary>Returns a service that <c>x-simgraph</c> names. As on the command line of Compose, this enables it whatever its profiles.</summary>
+    /// <summary>Returns a service, and enables it whatever its profiles, as naming it on the command line of Compose does.</summary>
     public ComposeNode Use(string name, ComposeNode reference)
     {
         ComposeNode service = Find(name, reference);
@@ -72,7 +75,7 @@ internal sealed class ServiceSelection
 
         int replicas = ReplicasOf(Use(service.Key, reference));
         return replicas > 1 && number >= 1 && number <= replicas ? service
-            : throw reference.Error($"there is no replica '{name}'; '{service.Key}' has {(replicas == 1 ? "one, of the same name" : replicas)}");
+            : throw reference.Error($"there is no replica '{name}'; '{service.Key}' has {(replicas == 1 ? "only one" : replicas)}");
     }
 
     public ServiceDependency[] DependenciesOf(ComposeNode service) =>
@@ -100,10 +103,18 @@ internal sealed class ServiceSelection
         }
 
         path = [.. path, service.Key];
-        foreach (ComposeNode dependency in References(service).Where(static one => one["required"]?.AsBoolean() != false))
+        foreach (ComposeNode dependency in References(service))
         {
-            Enable(!path.Contains(dependency.Key) ? Find(dependency.Key, dependency) : throw dependency.Error(
-                $"services depend on each other: {string.Join(" -> ", path.SkipWhile(name => name != dependency.Key).Append(dependency.Key))}"), path);
+            ComposeNode other = Find(dependency.Key, dependency);
+            if (Array.IndexOf(path, other.Key) is >= 0 and var first)
+            {
+                throw dependency.Error($"the dependencies form a cycle: {string.Join(" -> ", path[first..])} -> {other.Key}");
+            }
+
+            if (dependency["required"]?.AsBoolean() != false)
+            {
+                Enable(other, path);
+            }
         }
 
         _enabled.Add(service.Key);

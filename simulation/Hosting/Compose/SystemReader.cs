@@ -31,7 +31,14 @@ internal sealed class SystemReader
     /// <param name="paths">Files or folders.</param>
     /// <param name="variables">The environment variables of the process.</param>
     /// <exception cref="FormatException">The message has the file and the line.</exception>
-    public static HostedSystem Read(IReadOnlyList<string> paths, Func<string, string?> variables) => new SystemReader(paths, variables).Read();
+    public static HostedSystem Read(IReadOnlyList<string> paths, Func<string, string?> variables) =>
+        new SystemReader(paths, variables).Read();
+
+    private static MachineFaultKind KindOf(ComposeNode kind)
+    {
+        kind.AsOneOf(ScriptReader.FaultNames);
+        return kind.AsEnum<MachineFaultKind>();
+    }
 
     private static DateTimeOffset StartOf(ComposeNode start) => start.AsText() == "now" ? DateTimeOffset.UtcNow
         : DateTimeOffset.TryParseExact(
@@ -46,18 +53,21 @@ internal sealed class SystemReader
     {
         string? workload = _settings["workload"] is { } name ? Use(name) : null;
         string? check = _settings["check"] is { } checker ? Use(checker) : null;
-        string[] unreliable = [.. _settings["unreliable"]?.AsList().Select(Use) ?? []];
+        string[] unreliable = [.. _settings["unreliable"]?.AsList().Select(item => _selection.Find(item.AsText(), item).Key) ?? []];
         foreach (ComposeNode entry in ((string[])["replace", "upgrade"]).SelectMany(key => _settings[key]?.AsMapping() ?? []))
         {
-            _selection.Use(entry.Key, entry);
+            _selection.Find(entry.IsNull ? throw entry.Expected("a build context, a project or a program") : entry.Key, entry);
         }
 
-        HostedScript[] scripts = _settings["script"] is { } script
-            ? new ScriptReader(_selection, (service, program) => _programs.ReadOther(Replaced(service), program)).Read(script) : [];
+        var steps = new ScriptReader(_selection, (service, program) => _programs.ReadOther(Replaced(service), program));
+        HostedScript[] scripts = _settings["script"] is { } script ? steps.Read(script) : [];
         HostedService[] services = ReadServices(unreliable, hasWorkload: workload is not null);
         var system = new HostedSystem(services, workload ?? throw _settings.Error(
-            $"there is no workload; name the service whose end ends a run, in this file or in an override file:\n{Advice([], hasWorkload: false)}"));
-        return WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = _input.Notes };
+            $"there is no workload; name the service whose end ends a run, in this file or in an override file:\n"
+            + Advice([], hasWorkload: false)));
+        system = WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = _input.Notes };
+        SystemProblems.Check(system, _project, steps.Places);
+        return system;
     }
 
     private string Use(ComposeNode name) => _selection.Use(name.AsText(), name).Key;
@@ -74,7 +84,7 @@ internal sealed class SystemReader
         {
             throw new FormatException(string.Join('\n', (string[])
             [
-                $"{(refused.Length == 1 ? "a service" : $"{refused.Length} services")} cannot be simulated, because only .NET programs run here:",
+                $"{(refused.Length == 1 ? "a service" : $"{refused.Length} services")} cannot be simulated:",
                 .. programs.Where(static one => one.Program is null).Select(static one => $"  {one.Refusal}"),
                 "Replace each by a .NET program or omit it, in the same file or in an override file:",
                 Advice(refused, hasWorkload),
@@ -84,9 +94,8 @@ internal sealed class SystemReader
         var reader = new ServiceReader(_input, _project, _selection);
         return
         [
-            .. services.Zip(programs, (service, program) => reader.Read(service, program.Program!, program.Health) with
+            .. services.Zip(programs, (service, program) => reader.Read(service, program) with
             {
-                ImageFolder = program.Folder,
                 IsUnreliable = unreliable.Contains(service.Key),
                 Upgrade = _settings["upgrade"]?[service.Key] is { } upgrade ? _programs.ReadOther(service, upgrade) : null,
             }),
@@ -110,11 +119,12 @@ internal sealed class SystemReader
         FaultTime = Time("fault-time"),
         OutageMax = Time("outage-max"),
         Duration = Time("duration"),
-        RandomFaults = _settings["faults"]?.AsList().Select(static kind => kind.AsEnum<MachineFaultKind>()).Distinct().ToArray(),
+        RandomFaults = _settings["faults"]?.AsList().Select(KindOf).Distinct().ToArray(),
         HistoryModel = _settings["history"]?.AsOneOf(HistoryModels),
         ForbiddenOutput = Texts("forbidden-output"),
         Environment = (_settings["environment"]?.AsMapping() ?? [])
-            .Where(static variable => variable.Text is not null).ToDictionary(static variable => variable.Key, static variable => variable.Text!),
+            .Where(static variable => variable.Text is not null)
+            .ToDictionary(static variable => variable.Key, static variable => variable.Text!),
         Start = _settings["start"] is { } start ? StartOf(start) : null,
         FindsRaces = _settings["races"]?.AsBoolean() ?? false,
         IgnoredChecks = [.. _settings["ignore"]?.AsList().Select(static check => check.AsOneOf(HostedChecks.All)).Distinct() ?? []],
@@ -125,10 +135,6 @@ internal sealed class SystemReader
     private TimeSpan? Time(string key) => _settings[key] is not { } node ? null
         : node.AsDuration() is { Ticks: > 0 } time ? time : throw node.Expected("longer than 0");
 
-    private string[] Texts(string key) =>
-    [
-        .. _settings[key]?.AsList()
-            .Select(static item => string.IsNullOrWhiteSpace(item.AsText()) ? throw item.Error($"an item of '{item.Key}' is empty") : item.AsText())
-            .Distinct() ?? [],
-    ];
+    private string[] Texts(string key) => _settings[key] is not { } list ? []
+        : list.AsTexts().Any(string.IsNullOrWhiteSpace) ? throw list.Error($"an item of '{key}' is empty") : [.. list.AsTexts().Distinct()];
 }

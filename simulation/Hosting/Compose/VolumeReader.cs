@@ -5,7 +5,7 @@ namespace SimGraph.Hosting.Compose;
 /// <param name="project">The merged files.</param>
 internal sealed class VolumeReader(ComposeInput input, ComposeNode project)
 {
-    private readonly Dictionary<string, string> _writers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _firstUsers = new(StringComparer.Ordinal);
 
     public ServiceVolume[] Read(ComposeNode service)
     {
@@ -14,7 +14,8 @@ internal sealed class VolumeReader(ComposeInput input, ComposeNode project)
             .. (service["volumes"]?.AsMapping() ?? []).Select(mount => OfVolume(service, mount)),
             .. (service["tmpfs"]?.AsList() ?? []).Select(static item =>
                 new ServiceVolume((item.Line with { Folder = "/" }).FullPathOf(item.AsText().Split(':')[0]))),
-            .. ((string[])["secrets", "configs"]).SelectMany(kind => (service[kind]?.AsMapping() ?? []).Select(mount => OfFile(kind, mount))),
+            .. (service["secrets"]?.AsMapping() ?? []).Select(mount => OfFile("secrets", mount)),
+            .. (service["configs"]?.AsMapping() ?? []).Select(mount => OfFile("configs", mount)),
         ];
         return [.. volumes.OfType<ServiceVolume>().DistinctBy(static volume => volume.Target)];
     }
@@ -27,7 +28,8 @@ internal sealed class VolumeReader(ComposeInput input, ComposeNode project)
         if (type == "volume" && mount["source"] is { Text: not "" } name)
         {
             _ = Definition("volumes", name);
-            if (!_writers.TryAdd(name.Text!, service.Key) && _writers[name.Text!] != service.Key || ServiceSelection.ReplicasOf(service) > 1)
+            _firstUsers.TryAdd(name.AsText(), service.Key);
+            if (_firstUsers[name.AsText()] != service.Key || ServiceSelection.ReplicasOf(service) > 1)
             {
                 input.Note(mount.Line, $"the volume '{name.Text}' is not shared: each machine has its own copy");
             }
@@ -53,7 +55,8 @@ internal sealed class VolumeReader(ComposeInput input, ComposeNode project)
     {
         ComposeNode[] defined = [.. project[kind]?.AsMapping() ?? []];
         input.Charge(defined.Length, name.Line);
-        return Array.Find(defined, other => other.Key == name.AsText()) ?? throw name.Error(
-            $"the top-level '{kind}' has no {Spelling.Quote(name.AsText())}{Spelling.Suggest(name.AsText(), [.. defined.Select(static other => other.Key)])}");
+        string key = name.AsText();
+        return Array.Find(defined, other => other.Key == key) ?? throw name.Error(
+            $"the top-level '{kind}' has no {Spelling.Quote(key)}{Spelling.Suggest(key, [.. defined.Select(static other => other.Key)])}");
     }
 }

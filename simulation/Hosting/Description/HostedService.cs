@@ -29,6 +29,12 @@ public sealed record HostedService(string Name, HostedProgram Program)
     /// </summary>
     public string ImageFolder { get; init; } = "/app";
 
+    /// <summary>
+    /// The folder of the container in which its programs start, instead of <see cref="HostedProgram.WorkingFolder"/>. If it is set,
+    /// <see cref="ImageFolder"/> stands for the folder of the running program, and leads to its files.
+    /// </summary>
+    public string? WorkingFolder { get; init; }
+
     /// <summary>How long a graceful stop may take. Defaults to 30 seconds.</summary>
     public TimeSpan StopTimeout { get; init; } = TimeSpan.FromSeconds(30);
 

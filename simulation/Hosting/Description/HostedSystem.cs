@@ -71,7 +71,7 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
     /// <param name="files">
     /// Files or folders. A folder stands for its <c>compose.yaml</c> and <c>compose.override.yaml</c>. The default is the working folder.
     /// </param>
-    /// <exception cref="FormatException">A file is invalid, or a service cannot be simulated. The message has the file and line.</exception>
+    /// <exception cref="FormatException">A file is invalid, or a service cannot be simulated. The message has the place.</exception>
     public static HostedSystem Load(params IReadOnlyList<string> files)
     {
         ArgumentNullException.ThrowIfNull(files);

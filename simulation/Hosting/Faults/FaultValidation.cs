@@ -25,7 +25,7 @@ internal static class FaultValidation
                 if ((ErrorOfNames(system, step) ?? ErrorOfTrigger(step) ?? ErrorOfAction(system, step)) is { } found)
                 {
                     throw new InvalidSystemException(
-                        $"{StepText.Place(system, index, place)}: {found}", service: null, nameof(system.Scripts));
+                        $"{StepText.Place(system, index, place)}: {found}", service: null, nameof(system.Scripts)) { Step = step };
                 }
             }
         }

@@ -11,4 +11,7 @@ internal sealed record HostedCommand(string Machine, string Program, IReadOnlyLi
 
     /// <summary>The full path of the folder in which the program starts; null for the simulator's working folder.</summary>
     public string? WorkingFolder { get; init; }
+
+    /// <summary>The folder that has the program's files in its container; null outside a container. The text form lacks it.</summary>
+    public string? ImageFolder { get; init; }
 }

@@ -23,7 +23,8 @@ internal sealed class ProcessStatics
     public ProcessStatics(HostedCommand command, ProcessAssemblies assemblies)
     {
         Loaded = new VisibleAssemblies(assemblies);
-        Content = command.WorkingFolder is null ? new ProgramContent(command, Environment.CurrentDirectory) : null;
+        Content = command.ImageFolder is { } image ? new ProgramContent(command, Path.GetDirectoryName(command.Program)!, image)
+            : command.WorkingFolder is null ? new ProgramContent(command, Environment.CurrentDirectory) : null;
         SetVariables(command);
         SetCulture(command);
         SetLoadContext(assemblies);
@@ -49,7 +50,7 @@ internal sealed class ProcessStatics
 
     public VisibleAssemblies Loaded { get; }
 
-    /// <summary>Null if the command names a working folder.</summary>
+    /// <summary>Null if the command names a working folder, and no image folder.</summary>
     public ProgramContent? Content { get; }
 
     /// <summary>Call when the process starts running, and again when it stops.</summary>

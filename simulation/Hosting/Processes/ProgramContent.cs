@@ -1,5 +1,6 @@
 // A program expects to start in its own folder, where its settings and static files are. But relative paths in its arguments refer to the
 // simulator's working folder. So it starts there, and the entries of its own folder appear in that folder as if they were symbolic links.
+// The program of a container starts in its own folder, and its entries also appear in the image's folder, such as /app.
 
 using System.Runtime.InteropServices;
 using System.Text;
@@ -9,24 +10,24 @@ using System.Text.Json.Nodes;
 namespace SimGraph.Hosting.Processes;
 
 /// <summary>Makes the files next to a program reachable from the folder in which it starts.</summary>
-internal sealed class ProgramContent(HostedCommand command, string startFolder)
+internal sealed class ProgramContent(HostedCommand command, params string[] folders)
 {
     private const string WebRoot = "wwwroot";
 
-    private readonly string _prefix = Path.EndsInDirectorySeparator(startFolder) ? startFolder : $"{startFolder}/";
+    private readonly string[] _prefixes = [.. folders.Select(static folder => $"{folder.TrimEnd('/')}/")];
     private readonly Dictionary<string, string?> _targets = new(StringComparer.Ordinal);
     private readonly Dictionary<string, byte[]> _pinned = new(StringComparer.Ordinal);
 
     /// <summary>Returns the path that a full path stands for, or null if it stands for itself.</summary>
     public string? Map(string path)
     {
-        if (path.Length <= _prefix.Length || !path.StartsWith(_prefix, StringComparison.Ordinal))
+        if (PrefixOf(path) is not { } prefix)
         {
             return null;
         }
 
-        int end = path.IndexOf('/', _prefix.Length) is >= 0 and var slash ? slash : path.Length;
-        string name = path[_prefix.Length..end];
+        int end = path.IndexOf('/', prefix.Length) is >= 0 and var slash ? slash : path.Length;
+        string name = path[prefix.Length..end];
         if (!_targets.TryGetValue(name, out string? target))
         {
             _targets[name] = target = SystemCalls.Unsimulated(() => TargetOf(name));
@@ -52,13 +53,26 @@ internal sealed class ProgramContent(HostedCommand command, string startFolder)
         return Marshal.UnsafeAddrOfPinnedArrayElement(bytes, 0);
     }
 
+    private string? PrefixOf(string path)
+    {
+        foreach (string prefix in _prefixes)
+        {
+            if (path.Length > prefix.Length && path.StartsWith(prefix, StringComparison.Ordinal))
+            {
+                return prefix;
+            }
+        }
+
+        return null;
+    }
+
     private string? TargetOf(string name)
     {
         // Settings and static files in the start folder may belong to the program of another machine.
         bool prefersOwn = name == WebRoot
             || (name.StartsWith("appsettings.", StringComparison.Ordinal) && name.EndsWith(".json", StringComparison.Ordinal));
         bool isNamed = command.Arguments.Concat(command.Variables).Any(word => word.Split('/', '=', ':', ',', ';').Contains(name));
-        if (isNamed || (!prefersOwn && Path.Exists(_prefix + name)))
+        if (command.ImageFolder is null && (isNamed || (!prefersOwn && Path.Exists(_prefixes[0] + name))))
         {
             return null;
         }

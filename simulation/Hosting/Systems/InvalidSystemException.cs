@@ -9,4 +9,7 @@ internal sealed class InvalidSystemException(string message, string? service, st
     public string? Service => service;
 
     public string Member => member;
+
+    /// <summary>The step of a script that has the problem, if any.</summary>
+    public HostedStep? Step { get; init; }
 }

@@ -27,7 +27,7 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
     /// <summary>Fills the volumes if the disk is new or wiped, and links them into the folders of the next program.</summary>
     public void Mount(HostedProgram program)
     {
-        if (_volumes.Length == 0)
+        if (_volumes.Length == 0 && service.WorkingFolder is null)
         {
             return;
         }
@@ -38,6 +38,15 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
         {
             _filled = Image;
             Array.ForEach(_volumes, mount => Fill(mount.Place, mount.Volume.Source));
+        }
+
+        if (service.WorkingFolder is not null)
+        {
+            string[] folders = [MachineFiles.PathOf(service.ImageFolder), MachineFiles.PathOf(service.WorkingFolder)];
+            foreach (string folder in folders.Where(folder => folder.Length > 0 && !IsInFile(folder)))
+            {
+                Image.CreateDirectory(folder);
+            }
         }
 
         // In a container, the program and its relative paths are in the image's folder. Here it runs where it was built.

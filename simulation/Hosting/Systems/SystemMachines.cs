@@ -216,11 +216,18 @@ internal sealed class SystemMachines
 
     private Incarnation Boot(Replica replica, HostedProgram program)
     {
-        replica.Volumes.Mount(program);
+        HostedService service = replica.Service;
+        string own = Path.GetDirectoryName(program.Path)!;
+        replica.Volumes.Mount(service.WorkingFolder is null ? program : program with { WorkingFolder = own });
 
         // A copy has the settings of its original.
         string name = All.First(machine => machine.Disk == replica.Machine.Disk).Name;
         HostedCommand command = program.ToCommand(name);
+        if (service.WorkingFolder is { } folder)
+        {
+            command = command with { ImageFolder = service.ImageFolder, WorkingFolder = folder == service.ImageFolder ? own : folder };
+        }
+
         return _boot(replica.Machine, command with { Variables = [$"HOSTNAME={name}", .. command.Variables] });
     }
 

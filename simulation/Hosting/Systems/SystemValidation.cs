@@ -69,6 +69,9 @@ internal static class SystemValidation
             !service.ToleratedExitCodes.Contains(0), name, nameof(service.ToleratedExitCodes),
             $"the tolerated exit codes of '{name}' include 0, which means success");
         Require(IsFullPath(service.ImageFolder), name, nameof(service.ImageFolder), $"the image folder of '{name}' is not a full path");
+        Require(
+            IsFullPath(service.WorkingFolder ?? "/"), name, nameof(service.WorkingFolder),
+            $"the working folder of '{name}' is not a full path");
         foreach (ServiceVolume volume in service.Volumes)
         {
             CheckVolume(name, volume);

@@ -61,7 +61,7 @@ internal static class ComposeKeys
         ["/x-simgraph/replace/*"] = "build command entrypoint environment",
         ["/x-simgraph/upgrade"] = "*",
         ["/x-simgraph/script"] = $"phase steps {Step}",
-        ["/x-simgraph/script/after"] = "request answer from to event on number",
+        ["/x-simgraph/script/after"] = "request answer message from to event on number",
         ["/x-simgraph/script/steps"] = Step,
     };
 
@@ -108,7 +108,8 @@ internal static class ComposeKeys
     private static string Hint(string key, string path, string[] known)
     {
         bool IsAt(string other) => path != other && ByPath[other].Split(' ').Contains(key);
-        return IsAt("/x-simgraph") && Spelling.Nearest(key, known) is null && !IsAt("/services/*") ? $"; it belongs in the top-level '{Extension}'"
+        return IsAt("/x-simgraph") && Spelling.Nearest(key, known) is null && !IsAt("/services/*")
+            ? $"; it belongs in the top-level '{Extension}'"
             : IsAt("/services/*/x-simgraph") ? $"; it belongs in the '{Extension}' of a service"
             : Spelling.Suggest(key, known);
     }

@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace SimGraph.Hosting.Compose;
 
 /// <summary>Merges Compose files into one document, in which <c>include</c> and <c>extends</c> are resolved.</summary>
-internal sealed class ComposeProject
+internal sealed partial class ComposeProject
 {
     private readonly ComposeInput _input;
     private readonly string _folder;
@@ -15,7 +17,8 @@ internal sealed class ComposeProject
     /// <param name="variableFiles">The files to read instead of <c>.env</c>.</param>
     /// <param name="includers">The files that include this project.</param>
     public ComposeProject(
-        ComposeInput input, string folder, Func<string, string?> outer, ComposeNode? variableFiles = null, IReadOnlyList<string>? includers = null)
+        ComposeInput input, string folder, Func<string, string?> outer, ComposeNode? variableFiles = null,
+        IReadOnlyList<string>? includers = null)
     {
         (_input, _folder, _includers) = (input, folder, includers ?? []);
         string dotEnv = Path.Join(folder, ".env");
@@ -51,16 +54,13 @@ internal sealed class ComposeProject
         var start = new SourceLine(path, folder);
         string text = _input.Read(path, reference);
 
-        // Values may refer to the name of the project, so it is needed before the file is parsed.
-        string? name = text.Split('\n').FirstOrDefault(static line => line.StartsWith("name:", StringComparison.Ordinal));
-        name = name is null ? null : Variables.Expand(name["name:".Length..].Split(" #")[0].Trim(' ', '"', '\''), start);
-        _defaults.TryAdd("COMPOSE_PROJECT_NAME", name ?? Path.GetFileName(_folder).ToLowerInvariant());
-
+        AddDefaults(text, start);
         var forms = new LongForms(Variables);
         List<ComposeNode> documents = YamlReader.Read(text, start, _input, Variables);
         return documents.Count == 0 ? throw start.Error("the file is empty") : documents.Select(document =>
         {
-            ComposeKeys.Check(document.Entries is null ? throw document.Error("a Compose file is a mapping with the key 'services'") : document);
+            ComposeKeys.Check(document.Entries is not null ? document
+                : throw document.Error("a Compose file is a mapping with the key 'services'"));
             return LongForms.Convert(document, entry => entry.Key switch
             {
                 "services" => LongForms.Convert(entry, forms.OfService),
@@ -70,7 +70,20 @@ internal sealed class ComposeProject
         });
     }
 
-    /// <summary>An included project has its own folder and variables. Its <c>x-simgraph</c> describes another test, and is left out.</summary>
+    // Values may refer to these variables, so they are needed before the file is parsed.
+    private void AddDefaults(string text, SourceLine start)
+    {
+        _defaults.TryAdd("COMPOSE_PROJECT_NAME", ProjectName().Match(text) is { Success: true } name
+            ? Variables.Expand(name.Groups[1].Value, start) : Path.GetFileName(_folder).ToLowerInvariant());
+
+        // Aspire publishes the port of each project as a variable, and leaves it empty until a deployment sets it.
+        foreach (string port in AspirePort().Matches(text).Select(static match => match.Groups[1].Value))
+        {
+            _defaults[port] = Variables[port] is [_, ..] value ? value : ContainerImage.DefaultPort;
+        }
+    }
+
+    /// <summary>An included project has its own folder and variables. Its <c>x-simgraph</c> describes another test.</summary>
     private ComposeNode ReadIncluded(ComposeNode document)
     {
         ComposeNode all = document.WithEntries();
@@ -133,4 +146,10 @@ internal sealed class ComposeProject
     }
 
     private static long CostOf(ComposeNode node) => ComposeInput.ValueCost + (node.Items ?? node.Entries ?? []).Sum(CostOf);
+
+    [GeneratedRegex(@"^name: +[""']?([^\s""'#]+)", RegexOptions.Multiline)]
+    private static partial Regex ProjectName();
+
+    [GeneratedRegex(@" HTTP_PORTS: ""\$\{(\w+_PORT)\}""")]
+    private static partial Regex AspirePort();
 }

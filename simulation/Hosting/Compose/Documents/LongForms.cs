@@ -11,8 +11,7 @@ internal sealed partial class LongForms(Interpolation variables)
 {
     public ComposeNode OfService(ComposeNode service) => Convert(service, entry => entry.Key switch
     {
-        "command" or "entrypoint" => (entry.Text is null ? entry
-            : entry.WithItems(ShellWords.Split(entry.Text, entry.Line).Select(word => entry.Entry(entry.Key, word)))) with { Overrides = true },
+        "command" or "entrypoint" => OfCommand(entry) with { Overrides = true },
         _ when entry.IsNull => entry,
         "build" => Convert(Wrap(entry, "context"), key => key.Key == "args" ? OfVariables(key) : key),
         "extends" => Wrap(entry, "service"),
@@ -39,9 +38,13 @@ internal sealed partial class LongForms(Interpolation variables)
 
     /// <summary>Converts the entries of a mapping, and keeps those that reset a value.</summary>
     public static ComposeNode Convert(ComposeNode mapping, Func<ComposeNode, ComposeNode> convert) => mapping.IsNull ? mapping
-        : mapping.WithEntries((mapping.Entries ?? throw mapping.Expected("a mapping")).Select(entry => entry.Resets ? entry : convert(entry)));
+        : mapping.Entries is null ? throw mapping.Expected("a mapping")
+        : mapping.WithEntries(mapping.Entries.Select(entry => entry.Resets ? entry : convert(entry)));
 
     public static ComposeNode Wrap(ComposeNode node, string key) => node.Text is null ? node : node.WithEntries(node.Entry(key, node.Text));
+
+    private static ComposeNode OfCommand(ComposeNode command) => command.Text is null ? command
+        : command.WithItems(ShellWords.Split(command.Text, command.Line).Select(word => command.Entry(command.Key, word)));
 
     private static ComposeNode Keyed(ComposeNode list, Func<ComposeNode, ComposeNode> convert) =>
         list.WithEntries().MergedWith(list.Entry(list.Key).WithEntries(list.AsList().Select(convert)));

@@ -8,9 +8,9 @@ namespace SimGraph.Hosting.Compose;
 internal sealed partial record ContainerImage(string? Base)
 {
     public const string ProgramFolder = "/app";
+    public const string DefaultPort = "8080";
 
     private const string PortsVariable = "ASPNETCORE_HTTP_PORTS";
-    private const string DefaultPort = "8080";
     private const int FirstVersionWithDefaultPort = 8;
 
     public ImmutableSortedDictionary<string, string> Variables { get; init; } =
@@ -25,6 +25,9 @@ internal sealed partial record ContainerImage(string? Base)
     /// <summary>The <c>HEALTHCHECK</c>, in the form of a Compose file.</summary>
     public ComposeNode? Health { get; init; }
 
+    /// <summary>The real path of the Dockerfile.</summary>
+    public string Dockerfile { get; init; } = string.Empty;
+
     public string? ExposedPort { get; init; }
 
     /// <summary>The projects or folders that any stage publishes or builds, as paths in the container.</summary>
@@ -36,7 +39,8 @@ internal sealed partial record ContainerImage(string? Base)
     public ImmutableSortedDictionary<string, string> AllVariables()
     {
         bool isOfficial = Base is not null && HasDotnet;
-        bool isOld = isOfficial && int.TryParse(MajorVersion().Match(Base!).Groups[1].Value, out int major) && major < FirstVersionWithDefaultPort;
+        bool isOld = isOfficial
+            && int.TryParse(MajorVersion().Match(Base!).Groups[1].Value, out int major) && major < FirstVersionWithDefaultPort;
         return Variables.Clear()
             .Add("DOTNET_RUNNING_IN_CONTAINER", "true")
             .Add(isOld ? "ASPNETCORE_URLS" : PortsVariable, isOld ? "http://+:80" : isOfficial ? DefaultPort : ExposedPort ?? DefaultPort)

@@ -80,14 +80,7 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
         }
         else if (keyword == "ARG")
         {
-            foreach (string[] parts in ShellWords.Split(rest, line, Variables).Select(static word => word.Split('=', 2)))
-            {
-                if ((build["args"]?[parts[0]]?.Text ?? parts.ElementAtOrDefault(1) ?? _globalArguments.GetValueOrDefault(parts[0])) is { } value)
-                {
-                    _arguments[parts[0]] = value;
-                    _ = _image is null ? _globalArguments[parts[0]] = value : null;
-                }
-            }
+            ShellWords.Split(rest, line, Variables).ForEach(DeclareArgument);
         }
         else if (keyword == "RUN" && _image is not null)
         {
@@ -99,13 +92,29 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
             _image = keyword switch
             {
                 "ENV" => image with { Variables = image.Variables.SetItems(Assignments(rest, line)) },
-                "WORKDIR" => image with { WorkingFolder = (line with { Folder = image.WorkingFolder }).FullPathOf(Variables.Expand(rest.Trim('"'), line)) },
+                "WORKDIR" => image with
+                {
+                    WorkingFolder = (line with { Folder = image.WorkingFolder }).FullPathOf(Variables.Expand(rest.Trim('"'), line)),
+                },
                 "ENTRYPOINT" => image with { EntryPoint = CommandOf(rest), Command = _hasOwnCommand ? image.Command : [] },
                 "CMD" => image with { Command = CommandOf(rest) },
-                "EXPOSE" => image with { ExposedPort = image.ExposedPort ?? ShellWords.Split(rest, line, Variables).FirstOrDefault()?.Split('/')[0] },
+                "EXPOSE" => image with { ExposedPort = image.ExposedPort ?? Variables.Expand(rest, line).Split(' ', '/')[0] },
                 "HEALTHCHECK" => image with { Health = HealthOf(rest, line) },
                 _ => image,
             };
+        }
+    }
+
+    private void DeclareArgument(string declaration)
+    {
+        string[] parts = declaration.Split('=', 2);
+        if ((build["args"]?[parts[0]]?.Text ?? parts.ElementAtOrDefault(1) ?? _globalArguments.GetValueOrDefault(parts[0])) is { } value)
+        {
+            _arguments[parts[0]] = value;
+            if (_image is null)
+            {
+                _globalArguments[parts[0]] = value;
+            }
         }
     }
 
@@ -118,7 +127,8 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
 
         string[] words = [.. ShellWords.Split(rest, line, new Interpolation(input, _globalArguments.GetValueOrDefault, isShell: true))
             .Where(static word => !word.StartsWith("--", StringComparison.Ordinal))];
-        _image = words is [var name, ..] ? _stages.GetValueOrDefault(name) ?? new ContainerImage(name) : throw line.Error("FROM names no image");
+        _image = words is [var name, ..] ? _stages.GetValueOrDefault(name) ?? new ContainerImage(name)
+            : throw line.Error("FROM names no image");
         (_stage, _hasOwnCommand) = (words is [_, _, var stage] ? stage : string.Empty, false);
         if (!_stages.ContainsKey(words[0]))
         {
@@ -166,7 +176,7 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
     {
         try
         {
-            if (text.StartsWith('[') && JsonSerializer.Deserialize<string[]>(text) is { } words && Array.TrueForAll(words, static word => word is not null))
+            if (text.StartsWith('[') && JsonSerializer.Deserialize<string[]>(text) is { } words && !words.Contains(null))
             {
                 return words;
             }
@@ -189,7 +199,8 @@ internal sealed partial class Dockerfile(ComposeInput input, ComposeNode build)
     private static partial Regex BuildCommand();
 
     // A project file anywhere, or a folder as the first argument.
-    [GeneratedRegex(@"""(?<path>[^""]+\.(?:cs|fs|vb)proj)""|(?<![^\s'])(?<path>[^\s""']+\.(?:cs|fs|vb)proj)|^\s*[""']?(?<path>[\w.][^\s""']*)(?=[""'\s]|$)")]
+    [GeneratedRegex(@"""(?<path>[^""]+\.(?:cs|fs|vb)proj)""|(?<![^\s'])(?<path>[^\s""']+\.(?:cs|fs|vb)proj)"
+        + @"|^\s*[""']?(?<path>[\w.][^\s""']*)(?=[""'\s]|$)")]
     private static partial Regex ProjectArgument();
 
     [GeneratedRegex(@"^(?:--(?<name>[a-z-]+)=(?<value>\S+)\s+)*(?i:CMD)\s+(?<command>.*)")]

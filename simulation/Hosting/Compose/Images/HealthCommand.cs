@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace SimGraph.Hosting.Compose;
 
-/// <summary>Recognizes the commands of health checks. The simulator makes the same request itself, because it runs only .NET programs.</summary>
+/// <summary>Recognizes the commands of health checks. The simulator cannot run them, so it makes the same request itself.</summary>
 internal static partial class HealthCommand
 {
     private static readonly TimeSpan DefaultTime = TimeSpan.FromSeconds(30);
@@ -23,7 +23,8 @@ internal static partial class HealthCommand
         {
             [] or ["NONE", ..] => null,
             ["CMD-SHELL", .. var shell] => variables.Expand(string.Join(' ', shell), test.Line),
-            ["CMD", .. var command] => ShellWords.ScriptOf(command) is { } inner ? variables.Expand(inner, test.Line) : string.Join(' ', command),
+            ["CMD", .. var command] =>
+                ShellWords.ScriptOf(command) is { } inner ? variables.Expand(inner, test.Line) : string.Join(' ', command),
             _ => throw test.Error("the list 'test' must start with CMD, CMD-SHELL or NONE"),
         };
         if (script is null)
@@ -33,7 +34,7 @@ internal static partial class HealthCommand
 
         if (AddressOf(script) is not { } address)
         {
-            input.Note(test.Line, $"the health check {Spelling.Quote(script)} is not run; the service is healthy once it listens or keeps running");
+            input.Note(test.Line, $"the health check {Spelling.Quote(script)} is not run; the default health applies");
             return null;
         }
 
@@ -60,7 +61,8 @@ internal static partial class HealthCommand
 
             // Without --fail, curl succeeds at any status. The simulator's check does not use TLS.
             bool needsStatus = request.Groups["tool"].Value == "wget" || StatusTest().IsMatch(script[request.Index..]);
-            return needsStatus && url.Scheme == "http" ? $"http://{HostOf(url.Host)}:{url.Port}{url.PathAndQuery}" : $"tcp://{HostOf(url.Host)}:{url.Port}";
+            string server = $"{HostOf(url.Host)}:{url.Port}";
+            return needsStatus && url.Scheme == "http" ? $"http://{server}{url.PathAndQuery}" : $"tcp://{server}";
         }
 
         if (Connection().Match(script) is not { Success: true } connection)
@@ -80,7 +82,8 @@ internal static partial class HealthCommand
     [GeneratedRegex(@"\s(?:-[A-Za-z]*f[A-Za-z]*|--fail[a-z-]*)(?:\s|$)|\bgrep\b|http_code")]
     private static partial Regex StatusTest();
 
-    [GeneratedRegex(@"/dev/tcp/(?<host>[\w.-]+)/(?<port>[0-9]+)|\b(?:nc|ncat|netcat)\s(?:[^|;&]*?\s)?(?<host>\w[\w.-]*[A-Za-z.][\w.-]*)\s+(?<port>[0-9]+)\b")]
+    [GeneratedRegex(@"/dev/tcp/(?<host>[\w.-]+)/(?<port>[0-9]+)"
+        + @"|\b(?:nc|ncat|netcat)\s(?:[^|;&]*?\s)?(?<host>\w[\w.-]*[A-Za-z.][\w.-]*)\s+(?<port>[0-9]+)\b")]
     private static partial Regex Connection();
 
     [GeneratedRegex(@"\bGET (/\S*) HTTP/")]

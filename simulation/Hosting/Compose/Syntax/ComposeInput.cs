@@ -55,7 +55,8 @@ internal sealed class ComposeInput
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw Error(Directory.Exists(path) ? $"{name} is a folder, not a file"
-                : e is FileNotFoundException or DirectoryNotFoundException ? $"there is no file {name}" : $"{name} cannot be read: {e.Message}");
+                : e is FileNotFoundException or DirectoryNotFoundException ? $"there is no file {name}"
+                : $"{name} cannot be read: {e.Message}");
         }
 
         if (bytes.Length > FileBytesMax)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using System.Text.RegularExpressions;
 
 namespace SimGraph.Hosting.Compose;
@@ -28,10 +29,11 @@ internal sealed partial record ComposeNode(SourceLine Line, string Key)
 
     public FormatException Error(string message) => Line.Error(message);
 
-    public FormatException Expected(string form) => Error(
-        $"'{Key}' must be {form}, not {(Text is not null ? Spelling.Quote(Text) : Items is not null ? "a list" : IsNull ? "empty" : "a mapping")}");
+    public FormatException Expected(string form) => Error($"'{Key}' must be {form}, not "
+        + (Text is not null ? Spelling.Quote(Text) : Items is not null ? "a list" : IsNull ? "empty" : "a mapping"));
 
-    public ComposeNode WithEntries(params IEnumerable<ComposeNode> entries) => this with { Text = null, Items = null, Entries = [.. entries] };
+    public ComposeNode WithEntries(params IEnumerable<ComposeNode> entries) =>
+        this with { Text = null, Items = null, Entries = [.. entries] };
 
     public ComposeNode WithItems(params IEnumerable<ComposeNode> items) => this with { Text = null, Items = [.. items], Entries = null };
 
@@ -46,7 +48,8 @@ internal sealed partial record ComposeNode(SourceLine Line, string Key)
 
     public string AsText() => Text ?? throw Expected("a text");
 
-    public string[] AsTexts() => [.. AsList().Select(static item => item.Text ?? throw item.Error($"each item of '{item.Key}' must be a text"))];
+    public string[] AsTexts() =>
+        [.. AsList().Select(static item => item.Text ?? throw item.Error($"each item of '{item.Key}' must be a text"))];
 
     public string AsPath() => Line.FullPathOf(AsText());
 
@@ -65,11 +68,11 @@ internal sealed partial record ComposeNode(SourceLine Line, string Key)
         : throw Error($"{Spelling.Quote(Text!)} is not a value of '{Key}'{Spelling.Suggest(Text!, words)}");
 
     public T AsEnum<T>()
-        where T : struct, Enum => Enum.Parse<T>(AsOneOf(NamesOf<T>()).Replace("-", string.Empty, StringComparison.Ordinal), ignoreCase: true);
+        where T : struct, Enum => Enum.GetValues<T>()[Array.IndexOf(NamesOf<T>(), AsOneOf(NamesOf<T>()))];
 
     /// <summary>The members of an enumeration in kebab case.</summary>
     public static string[] NamesOf<T>()
-        where T : struct, Enum => [.. Enum.GetNames<T>().Select(System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName)];
+        where T : struct, Enum => [.. Enum.GetNames<T>().Select(JsonNamingPolicy.KebabCaseLower.ConvertName)];
 
     public TimeSpan AsDuration()
     {

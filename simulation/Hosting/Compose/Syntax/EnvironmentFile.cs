@@ -79,6 +79,7 @@ internal static partial class EnvironmentFile
     };
 
     // A colon also separates, but the name of a setting such as Logging:Level=Debug contains one.
-    [GeneratedRegex(@"^\s*(?:export\s+)?(?:(?<name>[\w.\[\]-]+(?::[\w.\[\]-]+)*)\s*=(?<value>.*)|(?<name>[\w.\[\]-]+)\s*(?::(?<value>.*))?)$")]
+    [GeneratedRegex(
+        @"^\s*(?:export\s+)?(?:(?<name>[\w.\[\]-]+(?::[\w.\[\]-]+)*)\s*=(?<value>.*)|(?<name>[\w.\[\]-]+)\s*(?::(?<value>.*))?)$")]
     private static partial Regex Assignment();
 }

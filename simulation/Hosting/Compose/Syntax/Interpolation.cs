@@ -10,7 +10,8 @@ internal sealed class Interpolation(ComposeInput input, Func<string, string?> lo
 {
     public string? this[string name] => lookup(name);
 
-    public string Expand(string text, SourceLine line) => text.Contains('$', StringComparison.Ordinal) ? Expand(text, line, depth: 0) : text;
+    public string Expand(string text, SourceLine line) =>
+        text.Contains('$', StringComparison.Ordinal) ? Expand(text, line, depth: 0) : text;
 
     /// <summary>Reads the reference whose dollar sign is at the position, and advances the position to its last character.</summary>
     public string ReadReference(string text, ref int position, SourceLine line, int depth = 0)

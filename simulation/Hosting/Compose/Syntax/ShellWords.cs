@@ -15,7 +15,8 @@ internal static class ShellWords
 
     /// <summary>Returns the script of a command such as <c>sh -c SCRIPT</c>, or null for another command.</summary>
     public static string? ScriptOf(IReadOnlyList<string> words) =>
-        words is [var shell, ['-', .., 'c'], var script, ..] && Path.GetFileName(shell) is "sh" or "bash" or "ash" or "dash" ? script : null;
+        words is [var shell, ['-', .., 'c'], var script, ..] && Path.GetFileName(shell) is "sh" or "bash" or "ash" or "dash"
+            ? script : null;
 
     private static List<List<string>> Read(string text, SourceLine line, Interpolation? variables, bool isScript)
     {

@@ -71,7 +71,8 @@ internal sealed class YamlReader
         var node = new ComposeNode(LineOf(start), key) { Overrides = start.Tag == "!override" };
         node = depth > ComposeInput.DepthMax ? throw TooDeep(node.Line) : start switch
         {
-            Scalar { Style: ScalarStyle.Plain, Value: "" or "~" or "null" or "Null" or "NULL" } when start.Tag != "tag:yaml.org,2002:str" => node,
+            Scalar { Style: ScalarStyle.Plain, Value: "" or "~" or "null" or "Null" or "NULL" }
+                when start.Tag != "tag:yaml.org,2002:str" => node,
             Scalar scalar => node with { Text = _variables.Expand(scalar.Value, node.Line) },
             SequenceStart => node with { Items = ReadItems(key, depth + 1) },
             _ => node with { Entries = ReadEntries(depth + 1) },
@@ -123,7 +124,8 @@ internal sealed class YamlReader
             ComposeNode value = ReadValue(key, depth) with { Line = line };
             if (scalar is { Value: MergeKey, Style: ScalarStyle.Plain })
             {
-                inherited.AddRange((value.Items ?? [value]).SelectMany(source => source.Entries ?? throw value.Expected("an alias of a mapping")));
+                inherited.AddRange((value.Items ?? [value])
+                    .SelectMany(source => source.Entries ?? throw value.Expected("an alias of a mapping")));
             }
             else if (!entries.TryAdd(key, value))
             {
@@ -137,7 +139,8 @@ internal sealed class YamlReader
 
     private static int HeightOf(ComposeNode node) => (node.Items ?? node.Entries) is [_, ..] children ? 1 + children.Max(HeightOf) : 0;
 
-    private static FormatException TooDeep(SourceLine line) => line.Error($"values are nested more than {ComposeInput.DepthMax} levels deep");
+    private static FormatException TooDeep(SourceLine line) =>
+        line.Error($"values are nested more than {ComposeInput.DepthMax} levels deep");
 
     private void Charge(long cost, SourceLine line)
     {
