@@ -29,11 +29,11 @@ internal static class ProgramChecks
         }
         else if (method == Sometimes)
         {
-            process.Platform.Probes.Sometimes(condition, name);
+            process.ReportProbe(probes => probes.Sometimes(condition, name));
         }
         else if (method == Reachable)
         {
-            process.Platform.Probes.Reachable(name);
+            process.ReportProbe(probes => probes.Reachable(name));
         }
         else if (condition)
         {

@@ -71,8 +71,9 @@ internal static class FaultValidation
             ?? (FaultKinds.EndsProcess(kind) ? ErrorOfEnding(system, step) : null),
         { Action: StepAction.Wait or StepAction.Heal } => null,
         { Targets.Count: 0 } => "it names no service",
-        { Action: StepAction.Upgrade, Program: null } when step.Targets.FirstOrDefault(name => Find(system, name)!.Upgrade is null) is { } name
-            => $"no build is given to which '{name}' can be upgraded",
+        { Action: StepAction.Upgrade, Program: null }
+            when step.Targets.FirstOrDefault(name => Find(system, name)!.Upgrade is null) is { } name =>
+            $"no build is given to which '{name}' can be upgraded",
         _ => ErrorOfEnding(system, step),
     };
 
@@ -92,7 +93,8 @@ internal static class FaultValidation
     {
         IReadOnlyList<string> targets = step is { Targets.Count: 0, After: { } after, Fault: { } kind } && !FaultKinds.AffectsAll(kind)
             ? [after.Service] : step.Targets;
-        return targets.Select(name => Find(system, name)!.Name).FirstOrDefault(name => name == system.Workload || name == system.Check)
-            is { } found ? $"a script cannot end or start '{found}', because it is the {(found == system.Check ? "check" : "workload")}" : null;
+        string? test = targets.Select(name => Find(system, name)!).FirstOrDefault(service => SystemPlan.IsTest(system, service))?.Name;
+        return test is null ? null
+            : $"a script cannot end or start '{test}', because it is the {(test == system.Check ? "check" : "workload")}";
     }
 }

@@ -91,9 +91,9 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
     private async Task<int?> RunOnceAsync(HostedStep step, Machine machine)
     {
         TimeSpan timeout = step.Duration ?? HangWatch.HangTime;
+        FormattableString outcome = $"has not ended within {timeout.TotalSeconds:0.###} virtual seconds";
         await using ITimer timer = clock.CreateTimer(
-            _ => Fail(step, machine, ViolationClass.Liveness, JobTimeout, $"has not ended within {timeout.TotalSeconds:0.###} virtual seconds"),
-            null, timeout, Timeout.InfiniteTimeSpan);
+            _ => Fail(step, machine, ViolationClass.Liveness, JobTimeout, outcome), null, timeout, Timeout.InfiniteTimeSpan);
         return await machines.RunAsync(machine, step.Program, CancellationToken.None);
     }
 

@@ -13,6 +13,9 @@ internal sealed class SystemCallFaults(Action healed)
     /// <summary>The connection whose request or answer is being reported as an event; null at all other times.</summary>
     public ConnectionTurns? Sending { get; set; }
 
+    /// <summary>Set when an event that a step waits for occurs.</summary>
+    public bool HasTriggered { get; set; }
+
     public void Inject(Machine machine, SystemCallFault fault)
     {
         if (fault == SystemCallFault.DeadAddress)

@@ -188,6 +188,7 @@ internal sealed class SystemFaultPlayer : IDisposable
                 return false;
             }
 
+            _calls.HasTriggered = true;
             onMessage?.Invoke(_calls.Sending!);
             return true;
         }

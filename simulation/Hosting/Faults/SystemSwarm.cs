@@ -19,8 +19,6 @@ namespace SimGraph.Hosting.Faults;
 /// <param name="profile">One of <see cref="Profiles"/>.</param>
 internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string profile)
 {
-    public static readonly TimeSpan DefaultOutageMax = TimeSpan.FromMinutes(2);
-
     private const int RunsPerQuietRun = 8;
     private const int MutePartsPerMillionMax = 20_000;
     private const int Bands = 5;
@@ -29,6 +27,8 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
     private const int UpgradePauseMillisecondsMin = 500;
     private const int UpgradePauseMillisecondsMax = 60_000;
     private const int FaultSecondsPerBand = 4;
+
+    private static readonly TimeSpan DefaultOutageMax = TimeSpan.FromMinutes(2);
 
     // The weights favor the faults that protocols between services get wrong most often.
     private static readonly Family[] Families =
@@ -135,8 +135,11 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
 
     private List<HostedFault> DrawFaults()
     {
-        Family[] possible = [.. Families.Select(family => family with { Kinds = [.. family.Kinds.Where(kind => TargetsOf(kind) is not [])] })
-            .Where(static family => family.Kinds is not [])];
+        Family[] possible =
+        [
+            .. Families.Select(family => family with { Kinds = Array.FindAll(family.Kinds, kind => TargetsOf(kind) is not []) })
+                .Where(static family => family.Kinds is not []),
+        ];
         if (possible is [])
         {
             return [];
@@ -164,7 +167,11 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
     private HostedFault DrawFault(MachineFaultKind kind, TimeSpan duration, int band)
     {
         HostedService service = Pick("fault.service", TargetsOf(kind));
-        var fault = new HostedFault(kind, service.Name, duration) { Amount = DrawAmount(kind), Event = Pick("fault.event", EventsOf(kind)) };
+        var fault = new HostedFault(kind, service.Name, duration)
+        {
+            Amount = DrawAmount(kind),
+            Event = Pick("fault.event", EventsOf(kind)),
+        };
         string[] machines = [.. _services.SelectMany(SystemPlan.MachinesOf)];
         string replica = Pick("fault.replica", SystemPlan.MachinesOf(service).ToArray());
         string[] others = Array.FindAll(machines, name => name != replica);

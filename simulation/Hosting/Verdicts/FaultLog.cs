@@ -13,7 +13,8 @@ internal sealed class FaultLog(World world, Action injected) : ITraceObserver
     private const int ListedMax = 3;
 
     // No correct call fails because of these. A triggered fault is counted again under its own kind.
-    private static readonly string[] Harmless = ["network.partial-read", "network.segmentation", "clock.drift", "triggered"];
+    private static readonly string[] Harmless =
+        ["network.partial-read", "network.segmentation", "clock.drift", "clock-drift", "triggered"];
 
     private readonly Queue<(Machine Machine, string Kind, TimeSpan At)> _entries = [];
     private string? _counted;

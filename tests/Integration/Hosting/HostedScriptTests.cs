@@ -30,9 +30,8 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
             (Fault(FailingDevice, "db-1"), '1'), (Fault(StorageOutage, "db-1"), '1'),
         ];
         HostedStep[] steps = [.. faults.Select(static fault => fault.Step), Fault(DnsFailure, "m"), Fault(PowerLossOfAll)];
-        (RunResult result, List<string> lines) = Run(Polled(
-            2 * steps.Length,
-            new HostedScript([.. steps.Select(static (step, i) => step with { Delay = i == 0 ? Second / 2 : Second, Duration = Second })])));
+        steps = [.. steps.Select(static (step, index) => step with { Delay = index == 0 ? Second / 2 : Second, Duration = Second })];
+        (RunResult result, List<string> lines) = Run(Polled(2 * steps.Length, new HostedScript(steps)));
         Assert.Null(result.Violation);
         Assert.Equal(
             [
@@ -82,6 +81,30 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
         Assert.DoesNotContain("crash", result.Faults);
         Assert.Equal(2 + 4, result.Counters["jobs.failed"]);
         Assert.StartsWith("the program of job ended with exit code 6", result.Violation!.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_fault_strikes_at_the_line_of_its_probe()
+    {
+        string program = BuiltPrograms.Of("tests/Programs/CheckedPrograms", "SimGraph.CheckedPrograms");
+        HostedSystem system = new(
+            [
+                new("checked", new(program, "once")) { StartsOnDemand = true },
+                new("m", new(BuiltPrograms.Hosted, "exit", "0")),
+            ],
+            "m")
+        {
+            Scripts =
+            [
+                new(Fault(Crash) with { After = new HostedEvent("charged", "checked") }) { Phase = ScriptPhase.Setup },
+                new(new HostedStep(StepAction.Start, "checked")) { Phase = ScriptPhase.Setup },
+            ],
+        };
+        (RunResult result, List<string> lines) = Run(system);
+        Assert.Null(result.Violation);
+        Assert.Empty(lines);
+        Assert.Equal(1, result.Probes["charged"].Hits);
+        Assert.DoesNotContain("with-arguments", result.Probes);
     }
 
     private static HostedStep Fault(MachineFaultKind kind, params string[] targets) => new(StepAction.Fault, targets) { Fault = kind };

@@ -9,7 +9,7 @@ internal static class Polling
     private const int Port = 7002;
     private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>Answers with its version, with <c>e</c> if its disk fails, or with <c>c</c> if its clock differs from the client's.</summary>
+    /// <summary>Answers with its version, with <c>e</c> if its disk fails, or with <c>c</c> if its clock is wrong.</summary>
     public static async Task<int> ServeAsync(char version)
     {
         using var listener = new TcpListener(IPAddress.Any, Port);
@@ -27,7 +27,7 @@ internal static class Polling
         }
     }
 
-    /// <summary>Prints a line per server: its answers, <c>n</c> for failing DNS, <c>t</c> for a timeout, <c>r</c> for other errors.</summary>
+    /// <summary>Prints each server's answers, with <c>n</c> for failing DNS, <c>t</c> for a timeout, <c>r</c> for other errors.</summary>
     public static async Task<int> PollAsync(int rounds, string[] hosts)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1));
