@@ -43,7 +43,8 @@ public sealed class SystemFaultPlanTests
         Assert.Equal(["cache", "payments", "shop"], MachinesOf(static kind => kind == LoseInFlight));
 
         string[] MachinesOf(Func<MachineFaultKind, bool> matches) =>
-            [.. faults.Where(fault => matches(fault.Kind!.Value)).Select(static one => one.Machine).Distinct().Order(StringComparer.Ordinal)];
+            [.. faults.Where(fault => matches(fault.Kind!.Value)).Select(static fault => fault.Machine)
+                .Distinct().Order(StringComparer.Ordinal)];
     }
 
     [Fact]
