@@ -35,12 +35,24 @@ internal sealed class YamlReader
             int number = (int)((e as YamlException)?.Start ?? reader._parser.Current?.End ?? Mark.Empty).Line;
             int last = Math.Max(number, (int)((e as YamlException)?.End.Line ?? 0));
             string[] lines = text.Split('\n');
-            int tab = Enumerable.Range(number, last - number + 2)
-                .FirstOrDefault(line => lines.ElementAtOrDefault(line - 1)?.TrimStart(' ').StartsWith('\t') == true);
-            throw tab > 0 ? (file with { Number = tab }).Error("this line is indented with a tab, but YAML allows only spaces")
-                : (file with { Number = number }).Error(e is YamlException ? $"invalid YAML: {e.Message}" : "invalid YAML after this line");
+            throw Enumerable.Range(Math.Max(1, number - 1), last - number + 3)
+                .Select(line => CauseIn(lines.ElementAtOrDefault(line - 1)) is { } cause ? At(line).Error(cause) : null)
+                .FirstOrDefault(static error => error is not null)
+                ?? At(number).Error(e is YamlException ? $"invalid YAML: {e.Message}" : "invalid YAML after this line");
         }
+
+        SourceLine At(int number) => file with { Number = number };
     }
+
+    /// <summary>Names the causes that are hard to see in an editor, or that come from copying a web page.</summary>
+    private static string? CauseIn(string? line) => line?.TrimStart(' ') switch
+    {
+        ['\t', ..] => "this line is indented with a tab, but YAML allows only spaces",
+        ['`', '`', '`', ..] => "this line is a fence of Markdown; remove it",
+        { } text when text.StartsWith('\u00A0') || text.Contains(":\u00A0", StringComparison.Ordinal) =>
+            "this line has a no-break space (U+00A0) in place of a space",
+        _ => null,
+    };
 
     private List<ComposeNode> ReadDocuments()
     {

@@ -91,6 +91,8 @@ public sealed class ComposeSyntaxTests : IDisposable
     [InlineData("- app", "1.yaml:1: a Compose file is a mapping")]
     [InlineData("services:\n\tapp: {}", "1.yaml:2: this line is indented with a tab")]
     [InlineData(Head + "\timage: x", "1.yaml:4: this line is indented with a tab")]
+    [InlineData(Head + "    image:\u00A0x\n    init: true", "1.yaml:4: this line has a no-break space")]
+    [InlineData("```yaml\n" + Head, "1.yaml:1: this line is a fence of Markdown")]
     [InlineData(Head + "    build: Other", "1.yaml:4: the key 'build' is already defined in line 3")]
     [InlineData(Head + "   image: x", "1.yaml:4: invalid YAML")]
     [InlineData(Head + "    command: [a\n    image: x", "1.yaml:4: invalid YAML")]
