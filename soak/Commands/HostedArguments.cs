@@ -3,7 +3,6 @@ using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Verdicts;
-using SimGraph.Soak.Tools.Shipped;
 
 namespace SimGraph.Soak.Commands;
 
@@ -144,7 +143,7 @@ internal sealed class HostedArguments(TextWriter notes)
         {
             return plan is { Machines: [], Unreliable: [], AllowedCalls: [], ChecksLeaks: false, FindsRaces: false, HistoryModel: null }
                 && plan.Calendar == new RunCalendar()
-                ? HostedPrograms.Shipped(parsed.GetValue(_limit) ?? ShippedScenario.DefaultRunTimeout, print, warm)
+                ? ShippedScenario.Create(print, warm, parsed.GetValue(_limit))
                 : throw new UsageException("--shipped cannot be combined with options that describe machines or their runs");
         }
 

@@ -4,8 +4,6 @@ using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Systems;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Processes;
-using SimGraph.Soak.Tools.Shipped;
 
 namespace SimGraph.Soak.Commands;
 
@@ -16,6 +14,7 @@ internal static class HostedPrograms
     /// <exception cref="UsageException">The programs no longer exist, or cannot run here.</exception>
     public static IScenario? Of(RunArtifact artifact, Action<string>? print)
     {
+        ShippedScenario.CheckRecording(artifact);
         if (artifact is not { Scenario: HostedScenario.ScenarioName or ShippedScenario.ShippedName, Plan: { } plan })
         {
             return null;
@@ -25,7 +24,7 @@ internal static class HostedPrograms
         {
             HostedScenario recorded = HostedScenario.Of(plan, print: print);
             bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
-            return Prepare(isShipped ? Shipped(ShippedScenario.DefaultRunTimeout, print, warm: null) : recorded, CancellationToken.None);
+            return Prepare(isShipped ? ShippedScenario.Create(print) : recorded, CancellationToken.None);
         }
         catch (FormatException exception)
         {
@@ -54,14 +53,6 @@ internal static class HostedPrograms
         {
             throw new UsageException(exception.Message);
         }
-    }
-
-    /// <exception cref="UsageException">The current folder is not in a built checkout.</exception>
-    public static HostedScenario Shipped(TimeSpan runTimeout, Action<string>? print, WarmPool? warm)
-    {
-        Checkout checkout = Checkout.TryFind(Environment.CurrentDirectory)
-            ?? throw new UsageException("--shipped must be run in a checkout of SimGraph");
-        return new ShippedScenario(new ShippedCluster(checkout.Root, "Release"), runTimeout) { Print = print, Warm = warm };
     }
 
     /// <summary>Builds the programs, and creates the private runtime if it does not exist yet.</summary>

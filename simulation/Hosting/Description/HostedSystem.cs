@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Compose;
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting;
@@ -11,6 +12,9 @@ namespace SimGraph.Hosting;
 /// <param name="Workload">The name of the service whose end ends the faults. It must succeed.</param>
 public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string Workload)
 {
+    /// <summary>A name for reports, which shows which of several systems a seed has picked.</summary>
+    public string? Name { get; init; }
+
     /// <summary>The name of a service that starts after the healing, and must succeed within <see cref="CheckTimeout"/>.</summary>
     public string? Check { get; init; }
 
@@ -28,6 +32,9 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
 
     /// <summary>The longest duration of a drawn fault; null for the default.</summary>
     public TimeSpan? OutageMax { get; init; }
+
+    /// <summary>What a power loss does to unflushed writes; null for the default of the profile.</summary>
+    public PowerLossPolicy? PowerLoss { get; init; }
 
     /// <summary>Faults and operator actions that every run has.</summary>
     public IReadOnlyList<HostedScript> Scripts { get; init; } = [];

@@ -39,7 +39,7 @@ internal sealed class FaultEffects(World world, SystemCallFaults calls)
             Pause => Share(Pause, machine, machine.Pause, machine.Resume),
             Suspend => Share(Pause, machine, machine.Suspend, machine.Resume),
             CutOff => Share(kind, machine, () => world.Network.CutAll(machine), () => world.Network.Reconnect(machine)),
-            ResetConnections => Share(kind, machine, () => world.Network.ResetConnections(machine), static () => { }),
+            ResetConnections => Share(kind, machine, () => ResetRemoteConnections(machine), static () => { }),
             LoseInFlight => Share(kind, machine, () => world.Network.LoseInFlight(machine), static () => { }),
             ClockJump => Jump(machine, TimeSpan.FromMilliseconds(amount)),
             ClockDrift => Share(kind, machine, () => machine.Clock.SetDrift(machine, amount), () => machine.Clock.SetDrift(machine, 0)),
@@ -64,6 +64,19 @@ internal sealed class FaultEffects(World world, SystemCallFaults calls)
     {
         machine.Clock.Jump(machine, by);
         return () => machine.Clock.Jump(machine, -by);
+    }
+
+    // No firewall stands between the sockets of one machine. Libraries such as NetMQ connect their own threads through them.
+    private void ResetRemoteConnections(Machine machine)
+    {
+        world.Network.Faults.Count(NetworkFault.Reset, machine);
+        foreach (SimulatedConnection end in world.Network.HostOf(machine).SnapshotEnds())
+        {
+            if (end.RemoteAddress.Host != machine.Name)
+            {
+                end.WasReset("the connection was reset");
+            }
+        }
     }
 
     private Action FailCalls(Machine machine, SystemCallFault fault)

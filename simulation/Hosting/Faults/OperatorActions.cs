@@ -43,7 +43,7 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
             Replica replica = machines.ReplicaOf(machine);
             SystemFaults.Report(step, MachineFaultKind.Upgrade, machine);
             Action release = machines.HoldOff(machine);
-            await SystemFaults.StopOrKillAsync(machine, replica.Service.StopTimeout, clock);
+            await faults.StopOrKillAsync(machine);
             machines.Replace(machine, step.Program ?? replica.Service.Upgrade);
             release();
             await machines.WaitUntilHealthyAsync(machine, step.Duration, CancellationToken.None);

@@ -20,16 +20,20 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
         machine.World.Trace.Emit(TraceKind.Fault, machine, (long)kind, text: machine.World.Trace.IsRecording ? StepText.Of(step) : null);
     }
 
-    /// <summary>Signals a program to stop, and kills it after its stop timeout, because other faults may block a correct program.</summary>
-    public static async Task StopOrKillAsync(Machine machine, TimeSpan timeout, TimeProvider clock)
+    /// <summary>
+    /// Signals a program to stop, and kills it after its stop timeout, because other faults may block a correct program. If the faults
+    /// have ended by then, it must instead stop within another minute.
+    /// </summary>
+    public async Task StopOrKillAsync(Machine machine)
     {
+        TimeSpan timeout = machines.ServiceOf(machine).StopTimeout;
         Incarnation? process = machine.Process;
         await using ITimer timer = clock.CreateTimer(_ => Kill(), null, timeout, Timeout.InfiniteTimeSpan);
         await machine.StopAsync(timeout + TimeSpan.FromMinutes(1));
 
         void Kill()
         {
-            if (process is { IsAlive: true })
+            if (process is { IsAlive: true } && machines.Phase < RunPhase.Healing)
             {
                 machine.World.CountFault("kill-after-stop");
                 machine.Crash();
@@ -117,7 +121,7 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
 
     private async Task StopAsync(Machine machine)
     {
-        await StopOrKillAsync(machine, machines.ServiceOf(machine).StopTimeout, clock);
+        await StopOrKillAsync(machine);
 
         // The fault may have been healed while the program was stopping.
         machines.Recover(machine);

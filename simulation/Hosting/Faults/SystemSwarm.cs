@@ -67,7 +67,7 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         {
             Network = isQuiet ? NetworkFaultOptions.None : DrawRates(),
             Faults = [.. given, .. DrawUpgrades(), .. isQuiet ? [] : DrawFaults()],
-            PowerLoss = profile == Profiles.Swarm ? PowerLossPolicy.KeepsFirstSector : plan.PowerLoss,
+            PowerLoss = _system.PowerLoss ?? (profile == Profiles.Swarm ? PowerLossPolicy.KeepsFirstSector : plan.PowerLoss),
         };
     }
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Services;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -82,9 +81,6 @@ internal sealed record HostedPlan
 
     /// <summary>Whether the clocks of all machines drift, and their wall clocks jump.</summary>
     public bool HasClockFaults { get; init; }
-
-    /// <summary>Null if programs are not restarted when they end.</summary>
-    public ServicePlan? Services { get; init; }
 
     public NetworkFaultOptions Network { get; init; } = NetworkFaultOptions.None;
 }

@@ -19,7 +19,7 @@ namespace SimGraph.Hosting.Running;
 
 /// <summary>The scenario that runs unmodified .NET programs.</summary>
 /// <param name="plans">The base configurations, of which the seed picks one. The profile of each request sets the faults.</param>
-internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedScenario<HostedPlan>, IPlannedScenario
+internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedScenario<HostedPlan>, IPlannedScenario
 {
     public const string ScenarioName = "host";
 
@@ -71,9 +71,6 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
 
     BuildIdentity IScenario.Build => ProgramIdentity.Of(BuildAll(CancellationToken.None));
 
-    /// <summary>The machine whose output is passed to <see cref="Judge"/>, or null.</summary>
-    protected virtual string? HistoryMachine => null;
-
     /// <summary>Creates the scenario from a recorded plan.</summary>
     /// <exception cref="FormatException">A program does not exist, or the plan belongs to another scenario.</exception>
     public static HostedScenario Of(string plan, PrivateRuntime? runtime = null, Action<string>? print = null)
@@ -88,7 +85,7 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
     }
 
     /// <summary>Returns the <c>simgraph host</c> options that reproduce this plan.</summary>
-    public virtual string ToOptions() => Arguments ?? PlanOptions.ToArguments(plans[0]);
+    public string ToOptions() => Arguments ?? PlanOptions.ToArguments(plans[0]);
 
     /// <summary>Builds the programs' projects, and creates the private runtime if there is none yet.</summary>
     /// <exception cref="PrivateRuntimeException">No private runtime can be created on this machine.</exception>
@@ -98,7 +95,6 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
     {
         var printed = new Queue<string>();
-        var history = new List<string>();
         RunHistory? events = null;
         var answers = new List<uint>();
         HostedPlan built = Programs.Resolve(plan, request.Abort) with { Variables = [.. plan.Calendar.Variables(), .. plan.Variables] };
@@ -122,28 +118,23 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
             result = result with { Violation = violation with { Message = message } };
         }
 
-        history.AddRange(events!.Lines);
-        history.ForEach(line => request.HistoryListener?.Invoke(line));
-        return new ScenarioOutcome(result, PlanListing.Of(Listed(plan)));
+        foreach (string line in events!.Lines)
+        {
+            request.HistoryListener?.Invoke(line);
+        }
+
+        return new ScenarioOutcome(result, List(plan));
 
         RunResult RunIn(RunProcess process, HostedRequest run)
         {
             printed.Clear();
-            history.Clear();
             ScenarioRequest caller = isVariant ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
             events = new RunHistory(RunHistory.ModelOf(plan), Keep);
-            RunResult ended = events.Judge(process.Run(run, caller, events.Add));
-            return ended is { Violation: null, Stopped: false } ? Judge(ended, [.. history]) : ended;
+            return events.Judge(process.Run(run, caller, events.Add));
         }
 
         void Keep(string line)
         {
-            if (HistoryMachine is { } name && line.TrimStart().Split(' ', 4) is [_, var machine, "|", var text] && machine == name)
-            {
-                history.Add(text);
-                return;
-            }
-
             Print?.Invoke(line);
             printed.Enqueue(line);
             if (printed.Count > PrintedMax)
@@ -152,9 +143,6 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
             }
         }
     }
-
-    /// <summary>Checks the output of <see cref="HistoryMachine"/> in a run that has passed so far.</summary>
-    public virtual RunResult Judge(RunResult result, string[] history) => result;
 
     protected override HostedPlan Draw(PlanChoices choices, string profile)
     {
@@ -167,7 +155,7 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
         };
     }
 
-    protected static HostedPlan WithProfile(HostedPlan plan, string profile) => plan with
+    private static HostedPlan WithProfile(HostedPlan plan, string profile) => plan with
     {
         HasClockFaults = profile == Profiles.Brutal,
         Network = profile switch
@@ -179,8 +167,12 @@ internal class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedS
     };
 
     // The description of a system is long, and its variables may be secret.
-    private static HostedPlan Listed(HostedPlan plan) =>
-        plan with { Folder = null, System = null, Machines = plan.System is null ? plan.Machines : [] };
+    private static IReadOnlyList<KeyValuePair<string, string>> List(HostedPlan plan)
+    {
+        IReadOnlyList<KeyValuePair<string, string>> options =
+            PlanListing.Of(plan with { Folder = null, System = null, Machines = plan.System is null ? plan.Machines : [] });
+        return plan.System?.Name is { } name ? [new(nameof(plan.System), name), .. options] : options;
+    }
 
     private static HostedPlan DrawFaults(HostedPlan plan, PlanChoices choices, string profile) =>
         plan.System is not null ? new SystemSwarm(plan, choices, profile).Draw()

@@ -32,8 +32,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         using RunProcess process = Start(request);
 
         // Services restart often, and compiling their code again would take half of the run.
-        bool restartsServices = request.Plan.System is not null || request.Plan.Services is not null;
-        return run(process, request with { IsWarm = request.IsWarm || restartsServices });
+        return run(process, request with { IsWarm = request.IsWarm || request.Plan.System is not null });
     }
 
     public RunProcess Start(HostedRequest request) => new(StartInfoOf(request));

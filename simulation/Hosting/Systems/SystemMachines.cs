@@ -11,8 +11,8 @@ namespace SimGraph.Hosting.Systems;
 /// <summary>Starts, stops and restarts the programs of a <see cref="HostedSystem"/>, for its supervisor, scripts and faults.</summary>
 internal sealed class SystemMachines
 {
-    // Like CLOCK_MONOTONIC of Linux.
-    private static readonly MachineOptions Options = new() { ClockStopsWhileSuspended = true };
+    /// <summary>The monotonic clock behaves like CLOCK_MONOTONIC of Linux.</summary>
+    public static readonly MachineOptions Options = new() { ClockStopsWhileSuspended = true };
 
     private readonly HostedSystem _system;
     private readonly World _world;

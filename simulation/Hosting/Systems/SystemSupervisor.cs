@@ -45,7 +45,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         _world.Network.FaultOptions = NetworkFaultOptions.None;
         foreach (Machine machine in _machines.All)
         {
-            machine.Disk.Faults = machine.Disk.Faults with { PowerLoss = _plan.PowerLoss };
+            machine.Disk.Faults = machine.Disk.Faults with { PowerLoss = _system.PowerLoss ?? _plan.PowerLoss };
         }
 
         await PlayAloneAsync(RunPhase.Setup, ScriptPhase.Setup, CancellationToken.None);

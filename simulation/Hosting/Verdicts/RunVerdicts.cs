@@ -57,8 +57,7 @@ internal sealed class RunVerdicts
 
     /// <param name="process">A process that has exited by itself.</param>
     /// <param name="exit">How it has exited.</param>
-    /// <param name="isCodeTolerated">Asked about an exit code that would be a violation.</param>
-    public void OnExit(HostedProcess process, HostedExit exit, Func<bool> isCodeTolerated)
+    public void OnExit(HostedProcess process, HostedExit exit)
     {
         string name = process.Machine.Name;
         bool wasToldToStop = process.Machine.Process!.StopRequest.IsCancellationRequested;
@@ -69,7 +68,7 @@ internal sealed class RunVerdicts
                 $"the program of {name} failed: {StackText.Of(failure)}");
         }
         else if (exit is { Failure: null, Code: not 0 } && !(wasToldToStop && exit.Code == TerminationSignal.ExitCode)
-            && IsOn(HostedChecks.ExitCode) && !isCodeTolerated())
+            && IsOn(HostedChecks.ExitCode))
         {
             _world.Fail(
                 ViolationClass.Safety, HostedChecks.ExitCode,

@@ -1,6 +1,8 @@
+using SimGraph.Hosting;
 using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Services;
+using SimGraph.Hosting.Systems;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -26,19 +28,17 @@ public sealed class HostedDeliveryTests(PatchingFixture fixture)
     [Fact]
     public void Bytes_of_a_killed_or_lingering_sender_arrive_after_a_partition()
     {
-        ScriptStep[] incident =
+        var incident = new HostedScript(
+            new(StepAction.Fault, "m") { Fault = MachineFaultKind.CutOff, Delay = TimeSpan.FromSeconds(0.5) },
+            new(StepAction.Start, "a") { Program = new(Programs, "listen-on-loopback"), Delay = TimeSpan.FromSeconds(5) },
+            new(StepAction.Heal, "m"));
+        HostedService[] services =
         [
-            Wait(0.5), new(ScriptStepKind.CutOff, "m"), Wait(5), new(ScriptStepKind.Start, $"a={Programs} listen-on-loopback"),
-            new(ScriptStepKind.Heal, "m"), Wait(10),
+            new("a", new(Programs, "send-and-end", "wait")), new("b", new(Programs, "send-and-end", "linger")),
+            new("m", new(Programs, "count-bytes", "a", "b")) { MayLeak = true },
         ];
-        Assert.Null(Run(new HostedPlan
-        {
-            Machines = [$"a={Programs} send-and-end wait", $"b={Programs} send-and-end linger", $"m={Programs} count-bytes a b"],
-            Services = new ServicePlan { Incident = incident },
-        }));
+        Assert.Null(Run(SystemPlan.Of(new HostedSystem(services, "m") { Scripts = [incident] }, new HostedPlan())));
         Assert.Equal(["lingered 2 s", "a: 60000", "b: 60000"], _lines);
-
-        static ScriptStep Wait(double seconds) => new(ScriptStepKind.Wait, string.Empty, TimeSpan.FromSeconds(seconds));
     }
 
     [Fact]

@@ -1,7 +1,9 @@
 using System.Globalization;
+using SimGraph.Hosting;
 using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Services;
+using SimGraph.Hosting.Systems;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 using Xunit;
 
@@ -120,11 +122,14 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public void Only_the_monotonic_clock_and_timers_stop_during_a_suspension()
     {
-        ScriptStep[] incident = [Wait(1), new(ScriptStepKind.Suspend, "m"), Wait(60), new(ScriptStepKind.Heal, "m"), Wait(2)];
-        var plan = new HostedPlan { Machines = [$"m={Programs} sleep"], Services = new ServicePlan { Incident = incident } };
-        Assert.Equal(["62 2 62 62"], Run(plan, Profiles.Performance));
-
-        static ScriptStep Wait(int seconds) => new(ScriptStepKind.Wait, string.Empty, TimeSpan.FromSeconds(seconds));
+        var suspension = new HostedStep(StepAction.Fault, "m")
+        {
+            Fault = MachineFaultKind.Suspend,
+            Delay = TimeSpan.FromSeconds(1),
+            Duration = TimeSpan.FromSeconds(60),
+        };
+        var system = new HostedSystem([new("m", new(Programs, "sleep"))], "m") { Scripts = [new(suspension)] };
+        Assert.Equal(["62 2 62 62"], Run(SystemPlan.Of(system, new HostedPlan()), Profiles.Performance));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
+using SimGraph.Hosting;
 using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Services;
+using SimGraph.Hosting.Systems;
 using SimGraph.Simulation.Exploration;
 using Xunit;
 
@@ -20,20 +21,18 @@ public sealed class IsolationTests(PatchingFixture fixture) : IDisposable
         File.WriteAllText(Path.Join(start, "start.txt"), "start-file");
 
         // The process "second" reuses the assemblies of "first", and overlaps with "other".
-        var plan = new HostedPlan
+        HostedService[] services =
+        [
+            new("a", Isolated(a, "second", "2", "UTC")), new("b", Isolated(b, "other", "3", "Asia/Tokyo") with { WorkingFolder = start }),
+            new("c", new(BuiltPrograms.Hosted, "signal")),
+        ];
+        var first = new HostedStep(StepAction.Run, "a") { Program = Isolated(a, "first", "1", "Europe/Paris") };
+        var system = new HostedSystem([.. services.Select(static service => service with { MayLeak = true })], "c")
         {
-            Machines =
-            [
-                $"a=GIVEN=2 TZ=UTC {a} isolation second", $"b=GIVEN=3 TZ=Asia/Tokyo PWD={start} {b} isolation other",
-                $"c={BuiltPrograms.Hosted} signal",
-            ],
-            Services = new ServicePlan
-            {
-                Setup = [new ScriptStep(ScriptStepKind.Run, $"a=GIVEN=1 TZ=Europe/Paris {a} isolation first")],
-                FaultTime = TimeSpan.FromSeconds(1),
-            },
-            RunTimeout = RealTime.NoTimeout,
+            Scripts = [new(first) { Phase = ScriptPhase.Setup }],
+            FaultTime = TimeSpan.FromSeconds(1),
         };
+        HostedPlan plan = SystemPlan.Of(system, new HostedPlan { RunTimeout = RealTime.NoTimeout });
         var lines = new List<string>();
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
         Assert.Null(scenario.Run(new ScenarioRequest { Seed = 1, Profile = Profiles.Performance }).Result.Violation);
@@ -42,8 +41,10 @@ public sealed class IsolationTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(Expect("second", "2 a-property UTC a-settings a-page - a"), LinesOf("second"));
         Assert.Equal(Expect("other", "3 b-property Asia/Tokyo - - start-file b"), LinesOf("other"));
 
-        // The supervisor restarts the programs, which must then print the same lines.
-        IEnumerable<string> LinesOf(string name) => lines.Where(line => line.StartsWith($"{name} ", StringComparison.Ordinal)).Distinct();
+        IEnumerable<string> LinesOf(string name) => lines.Where(line => line.StartsWith($"{name} ", StringComparison.Ordinal));
+
+        static HostedProgram Isolated(string path, string name, string given, string zone) =>
+            new(path, "isolation", name) { Environment = new Dictionary<string, string> { ["GIVEN"] = given, ["TZ"] = zone } };
     }
 
     [Fact]

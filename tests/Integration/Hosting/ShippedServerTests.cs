@@ -1,11 +1,13 @@
 using System.Text.RegularExpressions;
+using SimGraph.Hosting;
 using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Services;
+using SimGraph.Hosting.Systems;
+using SimGraph.Shipped;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Network;
-using SimGraph.Soak.Tools.Shipped;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -16,47 +18,60 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
     private const ulong Seed = 3;
     private const int OperationsMin = 100;
 
+    private readonly ShippedCluster _cluster = new(RepositoryFiles.Find(), BuiltPrograms.Configuration);
+
     [Fact]
     public void The_cluster_stays_linearizable_after_wrong_starts_a_second_start_and_a_storage_outage()
     {
-        var cluster = new ShippedCluster(RepositoryFiles.Find(), BuiltPrograms.Configuration);
-        var scenario = new ShippedScenario(cluster, RealTime.NoTimeout) { Runtime = fixture.Runtime };
-        ServiceFault[] faults =
+        HostedSystem system = _cluster.Describe(ShippedCluster.NodesMin, IncidentKind.Membership);
+        HostedScript wrongStarts = _cluster.Describe(ShippedCluster.NodesMin, IncidentKind.WrongStarts).Scripts[0];
+        HostedScript[] faults =
         [
-            new(MachineFaultKind.StartTwice, Service: 2, TimeSpan.FromSeconds(8.1), TimeSpan.FromSeconds(1)),
-            new(MachineFaultKind.StorageOutage, Service: 0, TimeSpan.FromSeconds(4.5), TimeSpan.FromSeconds(1)),
+            Fault(MachineFaultKind.StorageOutage, 4.5, "n1", "n2", "n3"), Fault(MachineFaultKind.StartTwice, 8.1, "n3"),
+
+            // This must spare the loopback connections of NetMQ, whose poller would end the process.
+            Fault(MachineFaultKind.ResetConnections, 3, "replica"),
         ];
-        HostedPlan plan = cluster.Plan(ShippedCluster.NodesMin, IncidentKind.Membership);
-        ServicePlan wrongStarts = cluster.Plan(ShippedCluster.NodesMin, IncidentKind.WrongStarts).Services!;
-        plan = plan with
-        {
-            RunTimeout = RealTime.NoTimeout,
-            Network = NetworkFaultOptions.Lite,
-            Services = plan.Services! with { Setup = wrongStarts.Setup, Faults = faults },
-        };
+        HostedPlan plan = SystemPlan.Of(
+            system with { Scripts = [wrongStarts, .. system.Scripts, .. faults] },
+            new HostedPlan { RunTimeout = RealTime.NoTimeout, Network = NetworkFaultOptions.Lite });
         var history = new List<string>();
         var request = new ScenarioRequest { Seed = Seed, HistoryListener = history.Add, Abort = TestContext.Current.CancellationToken };
-        RunResult result = scenario.Run(request, plan).Result;
+        RunResult result = new HostedScenario(plan) { Runtime = fixture.Runtime }.Run(request, plan).Result;
         Assert.True(result.Violation is null, result.Violation?.Message);
-        Assert.Equal(0, result.Counters["history.unknown"]);
+        Assert.Equal(0, result.Counters[WorkloadModels.UndecidedCounter]);
         Assert.InRange(result.Counters["history.operations"], OperationsMin, int.MaxValue);
-        Assert.Equal(plan.Services.Jobs.Count, result.Counters["jobs.succeeded"]);
+        Assert.Equal(
+            system.Scripts.Single().Steps.Count + wrongStarts.Steps.Count(static step => step is { Action: StepAction.Run, ExitCode: 0 }),
+            result.Counters["jobs.succeeded"]);
         Assert.Contains("disk.failed-flush", result.Faults);
+        Assert.Contains("start-twice", result.Faults);
         Assert.Contains("system-call.StatError", result.Faults);
 
         // The checker detects a read of a value that was never written.
         int read = history.FindIndex(static line => AnswerOfRead().IsMatch(line));
-        history[read] = AnswerOfRead().Replace(history[read], "$1 ok 987654321");
-        Assert.Contains("987654321", scenario.Judge(result, [.. history]).Violation?.Message, StringComparison.Ordinal);
+        history[read] = AnswerOfRead().Replace(history[read], "987654321");
+        JudgedHistory judged = WorkloadModels.Find(system.HistoryModel!).Judge("history", history, new CheckLimits());
+        Assert.Equal(Verdict.NotLinearizable, judged.Verdict.Verdict);
+
+        static HostedScript Fault(MachineFaultKind kind, double seconds, params string[] targets) => new(
+            new HostedStep(StepAction.Fault, targets)
+            {
+                Fault = kind,
+                Delay = TimeSpan.FromSeconds(seconds),
+                Duration = TimeSpan.FromSeconds(1),
+            });
     }
 
     [Fact]
-    public void Only_unobserved_writes_with_an_unknown_outcome_count_as_failed()
+    public void Seeds_pick_every_incident_with_every_number_of_nodes()
     {
-        string[] start = ["0 call set n.k 1", "1 call set n.k 2", "0 unknown", "2 call get n.k", "2 ok 1", "2 call set n.k 3", "2 ok"];
-        Assert.Equal([.. start, "1 failed"], UnobservedWrites.MarkAsFailed([.. start, "1 unknown"]));
+        var scenario = new HostedScenario([.. _cluster.DescribeAll().Select(static system => SystemPlan.Of(system, new HostedPlan()))]);
+        IEnumerable<string?> picked = Enumerable.Range(1, 300)
+            .Select(seed => ((HostedPlan)scenario.Plan(new ScenarioRequest { Seed = (ulong)seed })).System!.Name);
+        Assert.Equal(3 * Enum.GetValues<IncidentKind>().Length, picked.Distinct().Count());
     }
 
-    [GeneratedRegex("^([0-9]+) ok [0-9]+$")]
+    [GeneratedRegex("""(?<="type":"ok","f":"read".*"value":)[0-9]+""")]
     private static partial Regex AnswerOfRead();
 }

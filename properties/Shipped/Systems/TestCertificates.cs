@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace SimGraph.Soak.Tools.Shipped;
+namespace SimGraph.Shipped;
 
 /// <summary>
 /// An authority and one certificate for all simulated machines. The keys are RSA, because ECDSA signatures vary in length, which would make

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net.Http.Json;
 using System.Net.Security;
 using System.Runtime.InteropServices;
@@ -9,13 +8,16 @@ namespace SimGraph.ShippedClients;
 
 /// <summary>
 /// HTTPS clients of the graph database. They write and read numeric properties of a few nodes, and print their requests and responses as a
-/// history for the 'graph' model. They rotate through the servers. After SIGTERM they check that the cluster recovers.
+/// history of registers. They rotate through the servers. After SIGTERM they check that the cluster recovers.
 /// </summary>
 internal sealed class GraphClients(HttpClient http, string[] servers)
 {
     private const int Clients = 4;
     private const int RequestsPerTurn = 10;
     private const int NodeCount = 8;
+
+    // Written values begin at 1.
+    private const int Unset = 0;
     private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(1);
@@ -40,7 +42,6 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
             await EventuallyAsync("no node can be created", () => clients.CreateNodeAsync(i));
         }
 
-        Console.WriteLine("simgraph-history 1");
         await Task.WhenAll(Enumerable.Range(0, Clients).Select(client => clients.WorkAsync(client, end.Task)));
         await clients.CheckRecoveryAsync(members, replica);
 
@@ -75,6 +76,9 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
             await Task.Delay(Pause);
         }
     }
+
+    private static void Record(int process, string type, string function, int node, int? value) =>
+        Console.WriteLine(JsonSerializer.Serialize(new { process, type, f = function, key = $"n{node}.k", value }));
 
     private string NextServer() => servers[_turn++ % servers.Length];
 
@@ -126,13 +130,13 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
     private async Task<bool> SetAsync(int client, string server, int node)
     {
         int value = ++_value;
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{client} call set n{node}.k {value}"));
+        Record(client, "invoke", "write", node, value);
         try
         {
             using HttpResponseMessage answer = await http.PutAsJsonAsync($"https://{server}/nodes/{_nodes[node]}/properties/k", value);
             if (answer.IsSuccessStatusCode)
             {
-                Console.WriteLine($"{client} ok");
+                Record(client, "ok", "write", node, value);
                 return true;
             }
         }
@@ -141,15 +145,15 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
             // The write may have been applied.
         }
 
-        Console.WriteLine($"{client} unknown");
+        Record(client, "info", "write", node, value);
         return false;
     }
 
     private async Task<bool> GetAsync(int client, string server, int node)
     {
-        Console.WriteLine($"{client} call get n{node}.k");
+        Record(client, "invoke", "read", node, value: null);
         int? value = await ReadAsync(server, node);
-        Console.WriteLine(value is null ? $"{client} unknown" : string.Create(CultureInfo.InvariantCulture, $"{client} ok {value}"));
+        Record(client, value is null ? "fail" : "ok", "read", node, value == Unset ? null : value);
         return value is not null;
     }
 
@@ -159,7 +163,7 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
         {
             JsonElement found = await http.GetFromJsonAsync<JsonElement>($"https://{server}/nodes/{_nodes[node]}");
             JsonElement properties = found.GetProperty("properties");
-            return properties.TryGetProperty("k", out JsonElement number) ? number.GetProperty("int64").GetInt32() : 0;
+            return properties.TryGetProperty("k", out JsonElement number) ? number.GetProperty("int64").GetInt32() : Unset;
         }
         catch (Exception exception) when (IsNetworkError(exception))
         {

@@ -1,7 +1,7 @@
-namespace SimGraph.Soak.Tools.Shipped;
+namespace SimGraph.Shipped;
 
 /// <summary>The scripted part of a run. Random faults would rarely create these situations.</summary>
-internal enum IncidentKind
+public enum IncidentKind
 {
     /// <summary>The last node joins the others, and one of those is removed.</summary>
     Membership,
