@@ -10,6 +10,7 @@ using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Systems;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Trace;
@@ -187,23 +188,51 @@ public sealed class HostedWorld
 
     /// <summary>Runs one seed, and returns what the programs printed, each line with its virtual time and machine.</summary>
     /// <exception cref="HostedViolationException">The run failed, for one of the reasons listed for <see cref="ExploreAsync"/>.</exception>
-    public async Task<string> RunAsync(ulong seed, CancellationToken cancellationToken = default)
+    public Task<string> RunAsync(ulong seed, CancellationToken cancellationToken = default) =>
+        RunOnceAsync(seed, given: null, cancellationToken);
+
+    /// <summary>Runs one case, whatever the <see cref="Profile"/> is, and returns what the programs printed.</summary>
+    /// <exception cref="HostedViolationException">The run failed, for one of the reasons listed for <see cref="ExploreAsync"/>.</exception>
+    /// <exception cref="ArgumentException">A fault names a machine that does not exist.</exception>
+    public Task<string> ReplayAsync(HostedCase hostedCase, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(hostedCase);
+        return RunOnceAsync(hostedCase.Seed, hostedCase, cancellationToken);
+    }
+
+    private async Task<string> RunOnceAsync(ulong seed, HostedCase? given, CancellationToken cancellationToken)
     {
         var output = new StringBuilder();
         var summary = new EventSummary();
         HostedScenario scenario = CreateScenario(line => output.AppendLine(line));
         await Task.Run(() => scenario.Prepare(cancellationToken), cancellationToken);
         var request = new ScenarioRequest { Seed = seed, Profile = Profile, TraceListener = summary.Add, Abort = cancellationToken };
-        RunResult result = (await Task.Run(() => scenario.Run(request), cancellationToken)).Result;
+        var drawn = (HostedPlan)scenario.Plan(request);
+        HostedPlan plan = given?.ApplyTo(drawn) ?? drawn;
+        RunResult result = (await Task.Run(() => scenario.Run(request, plan), cancellationToken)).Result;
         cancellationToken.ThrowIfCancellationRequested();
         ToleratedExceptions = HostedChecks.ToleratedIn(result.Counters);
+        string command = given is null ? CommandOf(scenario, seed) : $"call {nameof(ReplayAsync)} with the same case";
         return result.Violation is not { } violation ? output.ToString()
-            : throw new HostedViolationException(violation, seed, summary.Lines(), output.ToString(), CommandOf(scenario, seed));
+            : throw new HostedViolationException(violation, seed, summary.Lines(), output.ToString(), command);
     }
 
-    private string CommandOf(HostedScenario scenario, ulong seed) => _systems is [] or [{ Files: not [] }]
+    // A system that the test has changed after loading it is not the one that its files describe.
+    private static bool IsAsInFiles(HostedSystem system)
+    {
+        try
+        {
+            return system.Files is not [] && PlanText.Write(HostedSystem.Load(system.Files)) == PlanText.Write(system);
+        }
+        catch (FormatException)
+        {
+            return false;
+        }
+    }
+
+    private string CommandOf(HostedScenario scenario, ulong seed) => _systems is [] || (_systems is [var only] && IsAsInFiles(only))
         ? string.Create(CultureInfo.InvariantCulture, $"simgraph host --seed {seed} --profile {Profile} {scenario.ToOptions()}")
-        : string.Create(CultureInfo.InvariantCulture, $"await world.RunAsync({seed});");
+        : string.Create(CultureInfo.InvariantCulture, $"call {nameof(RunAsync)}({seed}) on the same world");
 
     private HostedScenario CreateScenario(Action<string>? print, WarmPool? warm = null)
     {

@@ -42,7 +42,8 @@ internal static class CauseCommand
         var command = new Command(Name, Description) { target, what.Scenario, what.Assembly, profile, time, courses, jobs };
         command.SetAction(parsed =>
         {
-            var failing = FailingTarget.Of(what.Of(parsed), parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile));
+            var failing = FailingTarget.Of(
+                what.Of(parsed), parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile), terminal.Interrupted);
             using var pool = new WarmPool(terminal.Error.WriteLine);
             if (failing.Scenario is HostedScenario hosted)
             {

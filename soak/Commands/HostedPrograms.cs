@@ -4,27 +4,49 @@ using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Systems;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Soak.Commands;
 
 /// <summary>Creates and prepares the scenarios of hosted programs.</summary>
 internal static class HostedPrograms
 {
+    /// <summary>Loads a recording. One of hosted programs gets the paths of this clone.</summary>
+    /// <exception cref="UsageException">Its plan cannot be read.</exception>
+    public static RunArtifact LoadRecording(string path, ScenarioChoice scenarios)
+    {
+        RunArtifact artifact = RunArtifact.Load(path);
+        if (scenarios.Has(artifact.Scenario) || !IsHosted(artifact))
+        {
+            return artifact;
+        }
+
+        ShippedScenario.CheckRecording(artifact);
+        try
+        {
+            var recorded = (HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan));
+            return artifact with { Plan = PlanText.Write(PlanPaths.MoveTo(recorded, Environment.CurrentDirectory)) };
+        }
+        catch (FormatException exception)
+        {
+            throw new UsageException(exception.Message);
+        }
+    }
+
     /// <summary>The scenario of a recorded run; null if the run did not use hosted programs.</summary>
     /// <exception cref="UsageException">The programs no longer exist, or cannot run here.</exception>
-    public static IScenario? Of(RunArtifact artifact, Action<string>? print)
+    public static IScenario? Of(RunArtifact artifact, Action<string>? print, CancellationToken cancellation)
     {
-        ShippedScenario.CheckRecording(artifact);
-        if (artifact is not { Scenario: HostedScenario.ScenarioName or ShippedScenario.ShippedName, Plan: { } plan })
+        if (!IsHosted(artifact))
         {
             return null;
         }
 
         try
         {
-            HostedScenario recorded = HostedScenario.Of(plan, print: print);
+            HostedScenario recorded = HostedScenario.Of(artifact.Plan!, print: print, label: artifact.Scenario);
             bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
-            return Prepare(isShipped ? ShippedScenario.Create(print) : recorded, CancellationToken.None);
+            return Prepare(isShipped ? ShippedScenario.Create(print) : recorded, cancellation);
         }
         catch (FormatException exception)
         {
@@ -71,4 +93,8 @@ internal static class HostedPrograms
             throw new UsageException(exception.Message);
         }
     }
+
+    // A soak session appends the name of its Compose file to that of the scenario.
+    private static bool IsHosted(RunArtifact artifact) =>
+        artifact.Plan is not null && artifact.Scenario.Split('-')[0] is HostedScenario.ScenarioName or ShippedScenario.ShippedName;
 }

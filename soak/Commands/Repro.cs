@@ -49,6 +49,11 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         WriteHeading(string.Create(
             CultureInfo.InvariantCulture,
             $"{artifact.Scenario}, profile {artifact.Profile}, seed {artifact.Seed}, recorded: {artifact.Choices.Count} choices"));
+        if (scenario is HostedScenario hosted && string.Join(", ", hosted.BuildsIn(artifact)) is [_, ..] builds)
+        {
+            terminal.Out.WriteLine($"Recorded builds: {builds}");
+        }
+
         ReplayReport? report = null;
         ScenarioOutcome Replayed(ScenarioRequest view)
         {

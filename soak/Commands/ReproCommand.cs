@@ -63,11 +63,12 @@ internal static class ReproCommand
                 return new Repro(what.Of(parsed).Wanted, options, terminal).OfCoyote(wanted, profileName);
             }
 
-            RunArtifact artifact = RunArtifact.Load(wanted);
+            ScenarioChoice choice = what.Of(parsed);
+            RunArtifact artifact = HostedPrograms.LoadRecording(wanted, choice);
             Check(parsed, what.Scenario, artifact.Scenario);
             Check(parsed, profile, artifact.Profile);
             bool eventsSuffice = options is { Events: true, StopsEarly: false, Break: false };
-            IScenario scenario = what.Of(parsed).Of(artifact, eventsSuffice ? null : terminal.Out.WriteLine);
+            IScenario scenario = choice.Of(artifact, eventsSuffice ? null : terminal.Out.WriteLine, terminal.Interrupted);
             if (scenario is HostedScenario && options.Stacks)
             {
                 throw new UsageException("--stacks does not work with hosted programs");

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
@@ -19,13 +20,18 @@ internal sealed record RunSummaryViolation
 
     public string? Artifact { get; init; }
 
-    public string ToSignature() => ViolationSignature.Of(Name, Message);
+    /// <summary>For hosted programs: the service, exception type and method that distinguish it from other failures of its check.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Detail { get; init; }
+
+    public string ToSignature() => ViolationSignature.Of(new Violation(Class, Name, Message, 0, TimeSpan.Zero) { Detail = Detail });
 
     public static RunSummaryViolation Of(ViolationGroup group) => new()
     {
         Class = group.First.Class,
         Name = group.First.Name,
         Message = group.First.Message,
+        Detail = group.First.Detail,
         Seed = group.FirstSeed,
         Runs = group.Runs,
         Artifact = group.ArtifactPath,

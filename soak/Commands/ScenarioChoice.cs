@@ -18,10 +18,10 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> All, string? Name
     /// <summary>The scenario of a recording.</summary>
     /// <param name="artifact">The recording.</param>
     /// <param name="print">Receives the output of hosted programs.</param>
+    /// <param name="cancellation">Cancels the build of hosted programs.</param>
     /// <exception cref="UsageException">No scenario has the recorded name, or the hosted programs no longer exist.</exception>
-    public IScenario Of(RunArtifact artifact, Action<string>? print = null)
-    {
-        bool isOwn = All.Any(one => one.Name == artifact.Scenario);
-        return (isOwn ? null : HostedPrograms.Of(artifact, print)) ?? Parsing.Find(All, artifact.Scenario);
-    }
+    public IScenario Of(RunArtifact artifact, Action<string>? print, CancellationToken cancellation) =>
+        (Has(artifact.Scenario) ? null : HostedPrograms.Of(artifact, print, cancellation)) ?? Parsing.Find(All, artifact.Scenario);
+
+    public bool Has(string name) => All.Any(one => one.Name == name);
 }

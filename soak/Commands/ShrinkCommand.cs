@@ -1,4 +1,6 @@
 using System.CommandLine;
+using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 
@@ -20,6 +22,7 @@ internal static class ShrinkCommand
     public static Example[] Examples { get; } =
     [
         new("simgraph shrink artifacts/cluster-swarm-42.simgraph --test Bug.cs", "a recorded failure, and a test of it"),
+        new("simgraph shrink artifacts/host-swarm-7.simgraph --test Tests/Bug.cs", "the same for hosted programs"),
         new("simgraph shrink 42 --scenario fanout --profile brutal", "a seed"),
         new("simgraph shrink artifacts/cluster-swarm-42-shrunk.simgraph --time 10m", "continue to shrink an earlier result"),
     ];
@@ -38,7 +41,10 @@ internal static class ShrinkCommand
             Name, Description) { target, what.Scenario, what.Assembly, profile, time, jobs, artifacts, test, summary };
         command.SetAction(parsed =>
         {
-            FailingTarget failing = FailingTarget.Of(what.Of(parsed), parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile));
+            var failing = FailingTarget.Of(
+                what.Of(parsed), parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile), terminal.Interrupted);
+            using var pool = new WarmPool(terminal.Error.WriteLine);
+            (failing.Scenario as HostedScenario)?.Warm = pool;
             var options = new ShrinkOptions { Time = parsed.GetValue(time), Jobs = parsed.GetValue(jobs) ?? Environment.ProcessorCount };
             return new Shrink(failing, options, terminal)
                 .Run(parsed.GetRequiredValue(artifacts), parsed.GetValue(test), parsed.GetValue(summary));

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using SimGraph.Hosting.Failures;
+using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 
@@ -32,7 +34,7 @@ internal sealed record ShrinkSummary
     public static ShrinkSummary Of(ShrinkReport report) => new()
     {
         Operations = OperationsOf(report.Last),
-        Faults = FaultsOf(report.Last),
+        Faults = report.Smallest.Plan is HostedPlan plan ? RunFaults.Count(plan, report.Last.Result) : FaultsOf(report.Last),
         Steps = report.Last.Result.Steps,
         Runs = report.Candidates,
         WallSeconds = report.Elapsed.TotalSeconds,

@@ -50,6 +50,13 @@ internal sealed class SoakArguments
         HelpName = "FILE.dll",
     };
 
+    private readonly Option<string[]> _compose = new("--compose")
+    {
+        Description = "Explore the system of this Compose file or folder, as `host` does. Repeat it for each override file.",
+        HelpName = "FILE",
+        DefaultValueFactory = static _ => [],
+    };
+
     private readonly Option<string[]> _scenario = new("--scenario")
     {
         Description = "Explore only this scenario. Repeat it for more. A checkout of SimGraph also has the suites coyote, coyote-memory "
@@ -104,8 +111,8 @@ internal sealed class SoakArguments
 
     public IEnumerable<Option> Options =>
     [
-        _time, _jobs, _assembly, _scenario, State, _change, _shard, Merge, _artifacts, _onNew, _runLimit, _memoryLimit, _bisect, _planted,
-        _build, _method,
+        _time, _jobs, _assembly, _compose, _scenario, State, _change, _shard, Merge, _artifacts, _onNew, _runLimit, _memoryLimit, _bisect,
+        _planted, _build, _method,
     ];
 
     /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
@@ -132,15 +139,17 @@ internal sealed class SoakArguments
         }
 
         string? assembly = parsed.GetValue(_assembly);
+        string[] compose = ComposeFilesOf(parsed);
+        bool isOwn = assembly is null && compose is [];
         bool isNight = parsed.GetValue(_time) >= Night;
-        bool plantsOwn = isNight && assembly is null && parsed.GetResult(_scenario) is null;
+        bool plantsOwn = isNight && isOwn && parsed.GetResult(_scenario) is null;
         bool isChange = parsed.GetValue(_change);
         ulong first = (isChange ? FirstSeedOfChange(revision) - 1 : 0) + FirstSeedOfShard(parsed.GetValue(_shard));
         return new SoakOptions
         {
             Time = parsed.GetValue(_time),
-            Methods = methods.Length > 0 ? methods : isNight && !isFleet ? Variant.Methods : [Variant.Run],
-            Suites = SuitesOf(parsed, isFleet),
+            Methods = methods.Length > 0 ? methods : isNight && !isFleet && compose is [] ? Variant.Methods : [Variant.Run],
+            Suites = compose is not [] ? [] : SuitesOf(parsed, isFleet),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
             FirstSeed = first,
             LastSeed = first + (1UL << SeedBits) - 1,
@@ -149,12 +158,27 @@ internal sealed class SoakArguments
             Folder = parsed.GetRequiredValue(_artifacts),
             OnNew = parsed.GetValue(_onNew),
             Assembly = assembly,
+            ComposeFiles = compose,
             RunTimeout = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
             MemoryLimit = (parsed.GetValue(_memoryLimit) << 20) ?? (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2),
             BisectTime = parsed.GetValue(_bisect) ?? (isNight ? Night / 2 : null),
             Planted = parsed.GetValue(_planted) ?? (plantsOwn ? Checkout.TryFind(Environment.CurrentDirectory)?.PlantedFolder : null),
-            Build = parsed.GetValue(_build) ?? $"dotnet build -c Release{(assembly is null ? " soak -p:RunAnalyzers=false" : "")}",
+            Build = parsed.GetValue(_build)
+                ?? (compose is not [] ? null : $"dotnet build -c Release{(isOwn ? " soak -p:RunAnalyzers=false" : "")}"),
         };
+    }
+
+    private string[] ComposeFilesOf(ParseResult parsed)
+    {
+        string[] files = parsed.GetRequiredValue(_compose);
+        string? error = files is [] ? null
+            : files.Contains(string.Empty) ? "--compose: the path is empty"
+            : parsed.GetResult(_assembly) is not null || parsed.GetResult(_scenario) is not null
+                ? "--compose cannot be combined with --assembly or --scenario"
+            : (parsed.GetValue(_method) ?? []).Any(static method => method != Variant.Run) ? "--compose supports only --method run"
+            : null;
+        return error is null ? [.. files.Select(static file => Path.GetRelativePath(Environment.CurrentDirectory, file))]
+            : throw new UsageException(error);
     }
 
     private SuiteChoice? SuiteOf(ParseResult parsed, string name) => parsed.GetValue(_assembly) is null ? SuiteChoice.Parse(name) : null;

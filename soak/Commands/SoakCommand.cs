@@ -17,14 +17,16 @@ internal static class SoakCommand
 
     private const string Description =
         """
-        Explores all scenarios in turns, and remembers what it finds: failures are reported as new, known or fixed, over all
-        sessions that share the file of --state. In a checkout of SimGraph it also explores Coyote schedules and stop plans.
+        Explores all scenarios in turns, or the system of a Compose file, and remembers what it finds: failures are reported as
+        new, known or fixed, over all sessions that share the file of --state. In a checkout of SimGraph it also explores Coyote
+        schedules and stop plans.
         The same command continues a killed session. Exit codes as of `run`; with --change only new failures count.
         """;
 
     public static Example[] Examples { get; } =
     [
         new("simgraph soak --time 8h --html night.html", "a night"),
+        new("simgraph soak --compose compose.yaml --time 8h", "a night for the services of a Compose file"),
         new("simgraph soak --change --time 5m --markdown summary.md", "a pull request: fails only if a failure is new"),
         new("simgraph soak --scenario coyote --scenario stops", "only new Coyote schedules and FsCheck stop plans"),
         new("simgraph soak --merge other.db --time 1s", "take over what another machine has found"),
@@ -47,6 +49,12 @@ internal static class SoakCommand
             using IDisposable ownAssemblies = AssemblyLoadContext.EnterContextualReflection(null);
             FleetOptions? fleet = fleetArguments.Of(parsed);
             SoakOptions options = arguments.Of(parsed, await RevisionAsync(terminal.Interrupted), isFleet: fleet is not null);
+            if (options.ComposeFiles is not [])
+            {
+                options = options with { Compose = ComposeSystem.Build([.. options.ComposeFiles], terminal) };
+                wanted = [options.Compose.ToScenario(warm: null)];
+            }
+
             using SoakDatabase database = fleet is null ? SoakDatabase.OpenFile(parsed.GetRequiredValue(arguments.State))
                 : SoakDatabase.OpenServer(fleet.ConnectionString);
             try
@@ -77,7 +85,7 @@ internal static class SoakCommand
         IReadOnlyList<IScenario> scenarios, SoakDatabase database, SoakOptions options, FleetOptions? fleet, Terminal terminal)
     {
         IEnumerable<string> names = scenarios.Select(static one => one.Name).Concat(options.Suites.Select(static one => $"{one}"));
-        string work = $"{options.Revision} {string.Join(' ', names)}";
+        string work = $"{options.Revision} {string.Join(' ', names.Concat(options.ComposeFiles))}";
         SoakState state = fleet is null ? SoakState.BeginOrResume(database, options.Revision, $"{work} {options.FirstSeed} {options.Time}")
             : new SoakState(database, FleetSchedule.IdOf(fleet, work));
         if (options.IsChange)

@@ -38,6 +38,12 @@ internal sealed record SoakOptions
     /// <summary>The assembly with the scenarios; null for those of this program.</summary>
     public required string? Assembly { get; init; }
 
+    /// <summary>The Compose files of the system to explore instead of scenarios, relative to the current folder.</summary>
+    public IReadOnlyList<string> ComposeFiles { get; init; } = [];
+
+    /// <summary>The system of those files; null if there are none.</summary>
+    public ComposeSystem? Compose { get; init; }
+
     /// <summary>Real time for one run.</summary>
     public required TimeSpan RunTimeout { get; init; }
 
@@ -50,8 +56,8 @@ internal sealed record SoakOptions
     /// <summary>The folder with defects, of which one is planted; null for none.</summary>
     public required string? Planted { get; init; }
 
-    /// <summary>The shell command that builds the scenarios in a clone.</summary>
-    public required string Build { get; init; }
+    /// <summary>The shell command that builds the scenarios in a clone; null if each run builds what it needs.</summary>
+    public required string? Build { get; init; }
 
     /// <summary>The environment of a process that runs scenarios.</summary>
     public Dictionary<string, string?> Limits => new() { ["DOTNET_GCHeapHardLimit"] = $"0x{MemoryLimit:X}" };

@@ -19,9 +19,10 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
     private readonly ScratchClone _clone = new(options, terminal.Error);
 
     /// <summary>What to explore. A scenario without plans cannot be guided, and runs as it is instead.</summary>
+    /// <remarks>A Compose system gets only the profile of <c>host</c>, because its workload is written to outlast those faults.</remarks>
     public IEnumerable<Subject> Subjects => (
         from method in options.Methods
-        from profile in method == Variant.Run ? [Profiles.Swarm, Profiles.Brutal] : new[] { Profiles.Swarm }
+        from profile in method == Variant.Run && options.Compose is null ? [Profiles.Swarm, Profiles.Brutal] : new[] { Profiles.Swarm }
         from scenario in scenarios
         select new Subject(scenario.Name, profile, method == Variant.Guide && scenario is not IPlannedScenario ? Variant.Run : method))
         .Distinct();

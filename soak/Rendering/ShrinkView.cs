@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Failures;
+using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Trace;
@@ -10,22 +12,37 @@ internal static class ShrinkView
 {
     private const int SliceMax = 40;
 
-    public static void Write(ShrinkReport report, IReadOnlyList<TraceRecord> slice, Terminal terminal)
+    public static void Write(ShrinkReport report, FailingCase original, IReadOnlyList<TraceRecord> slice, Terminal terminal)
     {
         terminal.Out.WriteLine();
         ViolationView.WriteHead(report.Last.Result.Violation!, terminal);
-        ViolationView.Line(
-            terminal, "fixed", report.Smallest.Fixed.IsEmpty ? "no sites of choices"
-                : string.Join(' ', report.Smallest.Fixed.Select(site => $"{site.Key}={site.Value}")));
-        ViolationView.Line(terminal, "from", Size(report.First));
-        ViolationView.Line(terminal, "to", Size(report.Last));
+        if (report.Smallest.Plan is HostedPlan plan)
+        {
+            ViolationView.Line(terminal, "from", Size(report.First, (HostedPlan)original.Plan));
+            ViolationView.Line(terminal, "to", Size(report.Last, plan));
+            if (RunFaults.HasChance(plan))
+            {
+                IEnumerable<string> kinds = RunFaults.InjectedIn(report.Last.Result).Select(static kind => $"{kind.Key} ({kind.Value})");
+                ViolationView.Line(terminal, "injected", string.Join(", ", kinds.DefaultIfEmpty("nothing")));
+            }
+        }
+        else
+        {
+            ViolationView.Line(
+                terminal, "fixed", report.Smallest.Fixed.IsEmpty ? "no sites of choices"
+                    : string.Join(' ', report.Smallest.Fixed.Select(site => $"{site.Key}={site.Value}")));
+            ViolationView.Line(terminal, "from", Size(report.First));
+            ViolationView.Line(terminal, "to", Size(report.Last));
+        }
+
         ViolationView.Line(
             terminal,
             "tried",
             $"{Quantity.Count(report.Candidates)} runs in {Quantity.Time(report.Elapsed)}, {Quantity.Count(report.Accepted)} kept; "
                 + $"{(report.IsFinished ? "nothing smaller is left to try" : "ended before everything was tried")}");
         terminal.Out.WriteLine();
-        terminal.Out.WriteLine(RegressionTest.PlanOf(report.Smallest));
+        terminal.Out.WriteLine(
+            report.Smallest.Plan is HostedPlan ? HostedTest.CaseOf(report.Smallest) : RegressionTest.PlanOf(report.Smallest));
         terminal.Out.WriteLine();
         terminal.Out.WriteLine(
             slice.Count > SliceMax ? $"Causes of the violation (the last {SliceMax} of {slice.Count} events, each the cause of the next):"
@@ -38,6 +55,12 @@ internal static class ShrinkView
 
         terminal.Out.WriteLine();
     }
+
+    public static string Faults(long count) => count == 1 ? "1 fault" : $"{Quantity.Count(count)} faults";
+
+    private static string Size(ScenarioOutcome outcome, HostedPlan plan) =>
+        $"{Quantity.Count(outcome.Result.Steps)} steps, {Quantity.Time(outcome.Result.VirtualTime)} of virtual time, "
+            + Faults(RunFaults.Count(plan, outcome.Result));
 
     private static string Size(ScenarioOutcome outcome) =>
         $"{Quantity.Count(outcome.Result.Steps)} steps, {Quantity.Time(outcome.Result.VirtualTime)} of virtual time, "

@@ -11,13 +11,13 @@ namespace SimGraph.Hosting.Faults;
 /// that form one side of a split.
 /// </param>
 /// <param name="Duration">How long the fault lasts.</param>
-internal sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeSpan Duration)
+public sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeSpan Duration)
 {
     /// <summary>Separates the names in <see cref="Machine"/>.</summary>
-    public const char Separator = ',';
+    internal const char Separator = ',';
 
     /// <summary>The longest duration of a drawn fault. A client that retries for a few seconds outlasts it.</summary>
-    public static readonly TimeSpan DurationMax = TimeSpan.FromSeconds(3);
+    internal static readonly TimeSpan DurationMax = TimeSpan.FromSeconds(3);
 
     /// <summary>The time before which the fault does not begin and events do not count, from the start of the last machine.</summary>
     public TimeSpan From { get; init; }
@@ -42,8 +42,10 @@ internal sealed record HostedFault(MachineFaultKind? Kind, string Machine, TimeS
     public TimeSpan PauseMax { get; init; }
 
     /// <summary>Returns a fault that makes a machine fail in any way, again and again.</summary>
-    public static HostedFault Recurring(string machine, TimeSpan pauseMax) => new(Kind: null, machine, DurationMax) { PauseMax = pauseMax };
+    internal static HostedFault Recurring(string machine, TimeSpan pauseMax) =>
+        new(Kind: null, machine, DurationMax) { PauseMax = pauseMax };
 
+    /// <summary>Describes the fault as the event log does.</summary>
     public override string ToString() => string.Concat(
         Kind is { } kind ? $"{kind}" : "any fault",
         Amount == 0 ? null : string.Create(CultureInfo.InvariantCulture, $"({Amount})"),

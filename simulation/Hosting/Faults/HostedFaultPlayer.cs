@@ -14,7 +14,7 @@ namespace SimGraph.Hosting.Faults;
 internal sealed class HostedFaultPlayer(World world, TimeProvider clock, IReadOnlyList<Machine> peers, TimeSpan stopTimeout)
     : MachineFaultPlayer(world, clock, peers, stopTimeout, static ended => ended.Restart())
 {
-    private static readonly TimeSpan DefaultPauseMax = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan DefaultPauseMax = TimeSpan.FromSeconds(10);
 
     /// <summary>A recurring fault is skipped while this returns true.</summary>
     public Func<bool> IsSuspended { get; init; } = static () => false;

@@ -17,7 +17,9 @@ internal static class StepText
         step.Others.Count == 0 ? null : $" toward {string.Join(' ', step.Others)}",
         step.Action != StepAction.Fault || step.Duration is not { Ticks: > 0 } duration ? null
             : string.Create(CultureInfo.InvariantCulture, $" for {duration.TotalSeconds:0.###} s"),
-        step.After is not { } after ? null
-            : string.Create(CultureInfo.InvariantCulture, $" after '{after.Name}' number {after.Number} of {after.Service}"),
-        step.After?.To is { } receiver ? $" to {receiver}" : null);
+        step.After is { } after ? $" after {Of(after)}" : null);
+
+    public static string Of(HostedEvent awaited) => string.Create(
+        CultureInfo.InvariantCulture,
+        $"'{awaited.Name}' number {awaited.Number} of {awaited.Service}{(awaited.To is null ? null : $" to {awaited.To}")}");
 }

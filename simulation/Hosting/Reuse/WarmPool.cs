@@ -42,8 +42,11 @@ internal sealed class WarmPool(Action<string> report, int coldRuns = 0) : IDispo
         RunResult result = Volatile.Read(ref _hasDiverged) ? launcher.RunOnce(request, run)
             : Interlocked.Increment(ref _started) <= coldRuns ? RunCold(request, context)
             : RunChecked(request, context);
-        _previous.Value = result;
-        if (request.AsksForChoices || previous?.Seed != request.Seed || Agree(previous, result))
+
+        // The variants of a failure share their seed, but not their plan.
+        bool isVariant = request.StopAtStep < long.MaxValue;
+        _previous.Value = isVariant ? null : result;
+        if (isVariant || request.AsksForChoices || previous?.Seed != request.Seed || Agree(previous, result))
         {
             return result;
         }

@@ -2,6 +2,7 @@
 // only difference is that the world runs in a child process.
 
 using SimGraph.Hosting.Checks;
+using SimGraph.Hosting.Failures;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
@@ -73,7 +74,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
 
     /// <summary>Creates the scenario from a recorded plan.</summary>
     /// <exception cref="FormatException">A program does not exist, or the plan belongs to another scenario.</exception>
-    public static HostedScenario Of(string plan, PrivateRuntime? runtime = null, Action<string>? print = null)
+    public static HostedScenario Of(string plan, PrivateRuntime? runtime = null, Action<string>? print = null, string label = ScenarioName)
     {
         var recorded = (HostedPlan)PlanText.Read(plan, typeof(HostedPlan));
         foreach (string machine in recorded.Machines)
@@ -81,11 +82,14 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
             HostedCommandText.Parse(machine);
         }
 
-        return new HostedScenario(recorded) { Runtime = runtime, Print = print };
+        return new HostedScenario(recorded) { Runtime = runtime, Print = print, Label = label };
     }
 
     /// <summary>Returns the <c>simgraph host</c> options that reproduce this plan.</summary>
     public string ToOptions() => Arguments ?? PlanOptions.ToArguments(plans[0]);
+
+    /// <summary>Names the builds of this scenario's programs that a recording has run.</summary>
+    public IEnumerable<string> BuildsIn(RunArtifact artifact) => ProgramIdentity.Describe(artifact.Build, BuildAll(CancellationToken.None));
 
     /// <summary>Builds the programs' projects, and creates the private runtime if there is none yet.</summary>
     /// <exception cref="PrivateRuntimeException">No private runtime can be created on this machine.</exception>
@@ -109,13 +113,14 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
         bool isOfCampaign = Print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);
 
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
-        bool isVariant = wanted is { AsksForChoices: true, SendsEvents: false, StopAtStep: < long.MaxValue };
+        bool isVariant = wanted is { SendsEvents: false, StopAtStep: < long.MaxValue };
         RunResult result = Warm is not null && (isOfCampaign || isVariant) ? Warm.Run(wanted, launcher, RunIn, request.Abort)
             : launcher.RunOnce(wanted, RunIn);
-        if (Print is null && result.Violation is { } violation && printed.Count > 0)
+        if (result.Violation is { } violation)
         {
-            string message = string.Join('\n', [violation.Message, "The programs printed, at the end:", .. printed]);
-            result = result with { Violation = violation with { Message = message } };
+            string message = Print is not null || printed.Count == 0 ? violation.Message
+                : string.Join('\n', [violation.Message, "The programs printed, at the end:", .. printed]);
+            result = result with { Violation = violation with { Message = message, Detail = FailureDetail.Of(violation, plan) } };
         }
 
         foreach (string line in events!.Lines)
@@ -128,7 +133,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
         RunResult RunIn(RunProcess process, HostedRequest run)
         {
             printed.Clear();
-            ScenarioRequest caller = isVariant ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
+            ScenarioRequest caller =
+                isVariant && run.AsksForChoices ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
             events = new RunHistory(RunHistory.ModelOf(plan), Keep);
             return events.Judge(process.Run(run, caller, events.Add));
         }

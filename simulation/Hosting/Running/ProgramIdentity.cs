@@ -1,11 +1,13 @@
 using System.Reflection.Metadata;
+using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
+using System.Security.Cryptography;
 using SimGraph.Hosting.Processes;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>Identifies the build of hosted programs by the module version of every assembly in their folders.</summary>
+/// <summary>Identifies the build of hosted programs by a version of every assembly in their folders.</summary>
 internal static class ProgramIdentity
 {
     /// <summary>The result covers both the simulator and the programs.</summary>
@@ -31,6 +33,14 @@ internal static class ProgramIdentity
         return new BuildIdentity([.. modules]);
     }
 
+    /// <summary>Names the main assembly of each machine in a build, with the beginning of its version.</summary>
+    public static IEnumerable<string> Describe(BuildIdentity build, IEnumerable<string> machines) =>
+        from command in machines.Select(HostedCommandText.Parse)
+        let key = $"{command.Machine}/{Path.GetFileNameWithoutExtension(command.Program)}"
+        from module in build.Modules
+        where module.Key == key
+        select $"{key} {module.Value.ToString("N")[..8]}";
+
     private static Guid? ReadVersion(string file)
     {
         using var image = new PEReader(File.OpenRead(file));
@@ -41,6 +51,28 @@ internal static class ProgramIdentity
         }
 
         MetadataReader metadata = image.GetMetadataReader();
-        return metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
+        return File.Exists(Path.ChangeExtension(file, ".pdb")) ? HashOfCode(image, metadata)
+            : metadata.GetGuid(metadata.GetModuleDefinition().Mvid);
+    }
+
+    // The module version of an assembly with symbols depends on the folder of its sources, so it differs between two clones.
+    private static Guid HashOfCode(PEReader image, MetadataReader metadata)
+    {
+        byte[] tables = [.. image.GetMetadata().GetContent()];
+        tables.AsSpan(metadata.GetHeapMetadataOffset(HeapIndex.Guid), metadata.GetHeapSize(HeapIndex.Guid)).Clear();
+
+        // The data of fields follows the path of the symbol file. The compiler names each such field by a hash of its data.
+        int fieldBytes = metadata.GetTableRowCount(TableIndex.FieldRva) * metadata.GetTableRowSize(TableIndex.FieldRva);
+        tables.AsSpan(metadata.GetTableMetadataOffset(TableIndex.FieldRva), fieldBytes).Clear();
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData(tables);
+        foreach (int address in metadata.MethodDefinitions.Select(method => metadata.GetMethodDefinition(method).RelativeVirtualAddress))
+        {
+            hash.AppendData(address == 0 ? [] : image.GetSectionData(address).GetContent(0, image.GetMethodBody(address).Size).AsSpan());
+        }
+
+        DirectoryEntry resources = image.PEHeaders.CorHeader!.ResourcesDirectory;
+        hash.AppendData(image.GetSectionData(resources.RelativeVirtualAddress).GetContent(0, resources.Size).AsSpan());
+        return new Guid(hash.GetHashAndReset().AsSpan(0, 16));
     }
 }

@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Threads;
 /// How the threads, the thread pool and the timers of all processes behave. The default is an ideal machine: the pool is unbounded, work
 /// stays on one thread where it can, and timers are exact.
 /// </summary>
-internal sealed record Scheduling
+public sealed record Scheduling
 {
     private const int QuietProcessors = 10;
     private const int TickOffsetMicrosecondsMax = 10_000;
@@ -36,7 +36,7 @@ internal sealed record Scheduling
     /// <summary>The longest time for which a runnable thread gets no processor. Zero for no stalls.</summary>
     public TimeSpan StallMax { get; init; }
 
-    public static Scheduling Draw(PlanChoices choices, string profile)
+    internal static Scheduling Draw(PlanChoices choices, string profile)
     {
         if (profile == Profiles.Performance)
         {

@@ -69,7 +69,7 @@ internal sealed class Bisection(SoakFailure failure, ScratchClone clone, TextWri
             Turn turn = failure.ToTurn() with { Seeds = seeds };
             if (await clone.RunAsync(turn, cancellation) is not { } summary)
             {
-                _problem = $"the runs of {commit} ended without a result";
+                _problem = $"the runs of {commit} ended without a result{(clone.Problem is { } why ? $" ({why})" : null)}";
                 return null;
             }
 

@@ -17,6 +17,9 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
 
     private Workspace Workspace => _workspace ??= Workspace.Create(keepFolder: null, error);
 
+    /// <summary>Why the latest <see cref="RunAsync"/> had no result, if its process has said so.</summary>
+    public string? Problem { get; private set; }
+
     /// <summary>Runs git in the current folder, and returns the last 500 lines of its output.</summary>
     /// <exception cref="UsageException">It fails.</exception>
     public static async Task<IReadOnlyList<string>> GitAsync(string[] arguments, CancellationToken cancellation) => OutputOf(
@@ -34,6 +37,11 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
             await GitInCloneAsync(["apply", "--index", patch], cancellation);
         }
 
+        if (options.Build is null)
+        {
+            return null;
+        }
+
         ChildResult built = await Workspace.RunAsync(ChildCommand.Shell(options.Build, _folder, CommandTimeout), cancellation);
         return built.Succeeded ? null : $"`{options.Build}` failed: {built.Explanation}";
     }
@@ -44,17 +52,23 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
     {
         string summary = Path.Combine(Workspace.Folder, "summary.json");
         File.Delete(summary);
-        string[] program = options.Assembly is { } assembly
-            ? [typeof(ScratchClone).Assembly.Location, "run", "--assembly", Path.GetRelativePath(Environment.CurrentDirectory, assembly)]
-            : [Path.Combine(Workspace.Built, "simgraph.dll"), "run"];
+        string self = typeof(ScratchClone).Assembly.Location;
+        string[] run = [RunCommand.Name, "--scenario", turn.Scenario];
+        string[] program = options switch
+        {
+            { ComposeFiles: not [] } => [self, HostCommand.Name, .. options.ComposeFiles.Select(static file => Path.Join(".", file))],
+            { Assembly: { } assembly } => [self, .. run, "--assembly", Path.GetRelativePath(Environment.CurrentDirectory, assembly)],
+            _ => [Path.Combine(Workspace.Built, "simgraph.dll"), .. run],
+        };
         string[] arguments =
         [
-            "exec", .. program, "--scenario", turn.Scenario, "--profile", turn.Profile, "--from", $"{turn.FromSeed}",
+            "exec", .. program, "--profile", turn.Profile, "--from", $"{turn.FromSeed}",
             "--seeds", $"{turn.Seeds}", "--keep-going", "--jobs", $"{options.Jobs}", "--artifacts", Workspace.Folder, "--summary", summary,
             .. turn.Variant.Method == Variant.Run ? [] : new[] { "--variant", turn.Variant.ToString() },
         ];
         var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder!, CommandTimeout) { Environment = options.Limits };
-        await ChildProcess.RunAsync(command, cancellation);
+        ChildResult ended = await ChildProcess.RunAsync(command, cancellation);
+        Problem = ended.Error.LastOrDefault(static line => line.StartsWith("simgraph: ", StringComparison.Ordinal));
         return RunSummary.TryRead(summary);
     }
 
@@ -63,13 +77,14 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
     private async Task<string> CloneAsync(CancellationToken cancellation)
     {
         string root = (await GitAsync(["rev-parse", "--show-toplevel"], cancellation))[0];
-        if (options.Assembly is { } assembly && Path.GetRelativePath(root, assembly).StartsWith("..", StringComparison.Ordinal))
+        IReadOnlyList<string> inputs = options.Assembly is { } assembly ? [assembly] : options.ComposeFiles;
+        if (inputs.FirstOrDefault(path => Path.GetRelativePath(root, path).StartsWith("..", StringComparison.Ordinal)) is { } outside)
         {
-            throw new UsageException($"{assembly} is outside the repository {root}");
+            throw new UsageException($"{outside} is outside the repository {root}");
         }
 
         await GitAsync(["clone", "--quiet", "--shared", "--no-checkout", root, Workspace.Tree], cancellation);
-        return options.Assembly is null ? Workspace.Tree : Workspace.PathInTree(Path.GetRelativePath(root, Environment.CurrentDirectory));
+        return inputs is [] ? Workspace.Tree : Workspace.PathInTree(Path.GetRelativePath(root, Environment.CurrentDirectory));
     }
 
     private async Task GitInCloneAsync(string[] arguments, CancellationToken cancellation) =>

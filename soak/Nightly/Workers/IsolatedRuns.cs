@@ -104,7 +104,8 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
         _worker ??= new WorkerProcess(options);
         try
         {
-            return await _worker.CallAsync(new WorkerRequest(kind, turn, options.Jobs, options.RunTimeout, options.Folder), cancellation);
+            var request = new WorkerRequest(kind, turn, options.Jobs, options.RunTimeout, options.Folder, options.Compose);
+            return await _worker.CallAsync(request, cancellation);
         }
         catch (Exception exception) when (exception is WorkerEndedException or OperationCanceledException)
         {

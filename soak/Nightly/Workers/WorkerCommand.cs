@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.CommandLine;
 using System.Text.Json;
+using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Guidance;
 using SimGraph.Soak.Commands;
@@ -41,10 +43,13 @@ internal static class WorkerCommand
         using var requests = new BlockingCollection<string>(boundedCapacity: 1);
         new Thread(() => ReadRequests(requests)) { IsBackground = true }.Start();
         var corpora = new Dictionary<string, GuidedCorpus>(StringComparer.Ordinal);
+        using var warm = new WarmPool(Console.Error.WriteLine);
+        HostedScenario? hosted = null;
         foreach (string line in requests.GetConsumingEnumerable())
         {
             WorkerRequest request = JsonSerializer.Deserialize(line, WorkerProtocol.Default.WorkerRequest)!;
-            IScenario scenario = Parsing.Find(scenarios, request.Turn.Scenario);
+            hosted ??= request.Compose?.ToScenario(warm);
+            IScenario scenario = hosted ?? Parsing.Find(scenarios, request.Turn.Scenario);
             corpora.TryAdd(scenario.Name, new GuidedCorpus(Variant.CorpusMax));
             GuidedCorpus corpus = corpora[scenario.Name];
             Reply(request.Kind switch

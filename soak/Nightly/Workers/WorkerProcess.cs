@@ -9,8 +9,11 @@ internal sealed class WorkerProcess : IAsyncDisposable
 {
     private const int ErrorLinesMax = 12;
 
+    private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(5);
+
     private readonly Process _process;
     private readonly List<string> _errors = [];
+    private bool _isIdle;
 
     public WorkerProcess(SoakOptions options)
     {
@@ -40,6 +43,7 @@ internal sealed class WorkerProcess : IAsyncDisposable
     public async Task<WorkerReply> CallAsync(WorkerRequest request, CancellationToken cancellation)
     {
         ulong? seed = null;
+        _isIdle = false;
         lock (_errors)
         {
             _errors.Clear();
@@ -56,6 +60,7 @@ internal sealed class WorkerProcess : IAsyncDisposable
                         line.AsSpan(WorkerProtocol.ReplyPrefix.Length), WorkerProtocol.Default.WorkerReply)!;
                     if (reply.Seed is null)
                     {
+                        _isIdle = true;
                         return reply;
                     }
 
@@ -75,6 +80,14 @@ internal sealed class WorkerProcess : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        // A worker that exits by itself ends its warm processes and removes its temporary files.
+        if (_isIdle)
+        {
+            using var limit = new CancellationTokenSource(ExitTimeout);
+            await _process.StandardInput.BaseStream.DisposeAsync();
+            await _process.WaitForExitAsync(limit.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
         await ChildProcess.KillAsync(_process);
         _process.Dispose();
     }

@@ -16,7 +16,7 @@ internal enum WorkKind
     Explain,
 }
 
-internal sealed record WorkerRequest(WorkKind Kind, Turn Turn, int Jobs, TimeSpan RunTimeout, string Folder);
+internal sealed record WorkerRequest(WorkKind Kind, Turn Turn, int Jobs, TimeSpan RunTimeout, string Folder, ComposeSystem? Compose);
 
 /// <summary>Has one of its members. A seed is followed by more replies.</summary>
 internal sealed record WorkerReply(ulong? Seed = null, TurnResult? Result = null, Diagnosis? Diagnosis = null);

@@ -1,0 +1,36 @@
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Running;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Failures;
+
+/// <summary>Counts the faults of a hosted run.</summary>
+internal static class RunFaults
+{
+    // A fault that an event triggers is counted again under its own kind.
+    private const string Triggered = "triggered";
+
+    /// <summary>Returns the faults of a plan, or the recurring faults that a plan without a list implies.</summary>
+    public static IReadOnlyList<HostedFault> ListedIn(HostedPlan plan) => plan.Faults ??
+    [
+        .. plan.Machines.Select(static text => text.Split('=')[0]).Where(plan.Unreliable.Contains)
+            .Select(static machine => HostedFault.Recurring(machine, HostedFaultPlayer.DefaultPauseMax)),
+    ];
+
+    /// <summary>Whether faults strike by chance, so that the plan does not list each of them.</summary>
+    public static bool HasChance(HostedPlan plan) =>
+        plan.Network != NetworkFaultOptions.None || plan.HasClockFaults || plan.Scheduling.StallMax > TimeSpan.Zero
+        || ListedIn(plan).Any(static fault => fault.PauseMax > TimeSpan.Zero);
+
+    /// <summary>Returns the number of listed and scripted faults. If faults also strike by chance, every injection counts.</summary>
+    public static long Count(HostedPlan plan, RunResult result)
+    {
+        int scripted = plan.System?.Scripts.SelectMany(static script => script.Steps).Count(static step => step.Fault is not null) ?? 0;
+        long injected = HasChance(plan) ? InjectedIn(result).Sum(static kind => kind.Value) : 0;
+        return Math.Max(ListedIn(plan).Count + scripted, injected);
+    }
+
+    public static IEnumerable<KeyValuePair<string, long>> InjectedIn(RunResult result) =>
+        result.Faults.Where(static kind => kind.Key != Triggered).OrderBy(static kind => kind.Key, StringComparer.Ordinal);
+}

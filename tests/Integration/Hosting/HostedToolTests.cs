@@ -1,0 +1,81 @@
+using SimGraph.Hosting;
+using SimGraph.Hosting.Failures;
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Systems;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Faults;
+using SimGraph.Soak.Processes;
+using SimGraph.Tests.Simulation;
+using SimGraph.Tests.Soak.Nightly;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Shrinks, replays and soaks a system whose server saves a repeated order twice.</summary>
+public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task A_failure_shrinks_in_warm_processes_to_a_case_that_a_test_can_replay()
+    {
+        HostedSystem system = HostedSystem.Load(WriteCompose(string.Empty));
+        var lost = new HostedFault(MachineFaultKind.LoseInFlight, "db", TimeSpan.Zero) { Event = "answer" };
+        HostedPlan plan = SystemPlan.Of(system, new HostedPlan { RunTimeout = RealTime.NoTimeout }) with
+        {
+            Faults = [lost, lost with { Skip = 1 }, .. Enumerable.Range(100, 27).Select(skip => lost with { Skip = skip })],
+        };
+        using var pool = new WarmPool(Assert.Fail);
+        var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool };
+        ShrinkReport report = new HostedShrinker(scenario, FailingCase.Of(1, plan), new() { Jobs = 1, Time = TimeSpan.MaxValue })
+            .Run(Cancellation)!;
+        var shrunk = HostedCase.Of(report.Smallest.Seed, (HostedPlan)report.Smallest.Plan);
+        Assert.Equal([lost], shrunk.Faults);
+
+        var world = new HostedWorld(system) { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout };
+        HostedViolationException thrown =
+            await Assert.ThrowsAsync<HostedViolationException>(() => world.ReplayAsync(shrunk, Cancellation));
+        Assert.Equal("hosted.forbidden-output", thrown.Violation);
+        await Assert.ThrowsAsync<ArgumentException>(
+            () => world.ReplayAsync(shrunk with { Faults = [lost with { Machine = "dp" }] }, Cancellation));
+    }
+
+    [Fact]
+    public async Task A_session_reports_a_new_failure_with_its_service_and_writes_its_test()
+    {
+        WriteCompose("faults: [], script: [{ after: { request: 1, from: m, to: db }, fault: drop-answer }]");
+        string cache = Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!;
+        Directory.CreateSymbolicLink(Path.Join(_folder.Path, "simgraph"), cache);
+        string[] arguments =
+            ["exec", Path.Join(AppContext.BaseDirectory, "simgraph.dll"), "soak", "--compose", ".", "--time", "1ms", "--jobs", "1"];
+        var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder.Path, RealTime.NoTimeout)
+        {
+            Environment = new Dictionary<string, string?>(SoakProject.ShortRuns) { ["XDG_CACHE_HOME"] = _folder.Path },
+        };
+        ChildResult result = await ChildProcess.RunAsync(command, Cancellation);
+        string output = string.Join('\n', result.Out.Concat(result.Error));
+        Assert.True(result.ExitCode == 2, output);
+        Assert.Contains("New: hosted.forbidden-output (m) in host-compose", output, StringComparison.Ordinal);
+        Assert.Contains("host --seed 1 --profile swarm compose.yaml", output, StringComparison.Ordinal);
+        string test = await File.ReadAllTextAsync(Path.Join(_folder.Path, "artifacts", "host-compose-swarm-1.cs"), Cancellation);
+        Assert.Contains("HostedSystem.Load(", test, StringComparison.Ordinal);
+    }
+
+    private string WriteCompose(string settings)
+    {
+        string file = Path.Join(_folder.Path, "compose.yaml");
+        File.WriteAllText(file, $$"""
+            services:
+              db: { build: "{{BuiltPrograms.Hosted}}", command: [orders, /simgraph-orders] }
+              m: { build: "{{BuiltPrograms.Hosted}}", command: [order, db, "3"], depends_on: [db] }
+            x-simgraph: { workload: m, forbidden-output: [saved as 4], {{settings}} }
+            """);
+        return file;
+    }
+}
