@@ -2,13 +2,15 @@ using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using System.Security.Cryptography;
+using System.Text;
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Processes;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Running;
 
 /// <summary>Identifies the build of hosted programs by a version of every assembly in their folders.</summary>
-internal static class ProgramIdentity
+internal static partial class ProgramIdentity
 {
     /// <summary>The result covers both the simulator and the programs.</summary>
     public static BuildIdentity Of(IEnumerable<string> machines)
@@ -65,7 +67,7 @@ internal static class ProgramIdentity
         int fieldBytes = metadata.GetTableRowCount(TableIndex.FieldRva) * metadata.GetTableRowSize(TableIndex.FieldRva);
         tables.AsSpan(metadata.GetTableMetadataOffset(TableIndex.FieldRva), fieldBytes).Clear();
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData(tables);
+        hash.AppendData(Encoding.Latin1.GetBytes(PathChecksum.Replace(Encoding.Latin1.GetString(tables), string.Empty)));
         foreach (int address in metadata.MethodDefinitions.Select(method => metadata.GetMethodDefinition(method).RelativeVirtualAddress))
         {
             hash.AppendData(address == 0 ? [] : image.GetSectionData(address).GetContent(0, image.GetMethodBody(address).Size).AsSpan());
@@ -75,4 +77,8 @@ internal static class ProgramIdentity
         hash.AppendData(image.GetSectionData(resources.RelativeVirtualAddress).GetContent(0, resources.Size).AsSpan());
         return new Guid(hash.GetHashAndReset().AsSpan(0, 16));
     }
+
+    // Part of the name of a file-local type, which source generators often declare.
+    [GeneratedRegex(">F[0-9A-F]{64}__")]
+    private static partial Regex PathChecksum { get; }
 }
