@@ -104,7 +104,7 @@ internal sealed class SystemFaultPlayer : IDisposable
             return;
         }
 
-        IReadOnlyList<string> targets = FaultKinds.AffectsAll(kind) ? [.. ServiceMachines().Select(NameOf).Intersect(_plan.Unreliable)]
+        string[] targets = FaultKinds.AffectsAll(kind) ? [.. ServiceMachines().Select(NameOf).Intersect(_plan.Unreliable)]
             : after is null || names.Length > 1 ? names : [];
         var step = new HostedStep(StepAction.Fault, targets)
         {

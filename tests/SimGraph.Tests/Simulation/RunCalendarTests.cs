@@ -26,7 +26,8 @@ public sealed class RunCalendarTests : IDisposable
             ["2026-01-01T00:00Z", "2026-01-02T00:00Z", "2026-02-01T00:00Z", "2026-03-29T01:00Z", "2026-10-25T01:00Z", "2027-01-01T00:00Z"];
         Assert.Equal(boundaries.Select(Date), drawn.Select(static one => one.Start() + one.UntilBoundary).Distinct().Order());
         Assert.InRange(drawn.Count(static one => one.Start() == World.Epoch), 120, 180);
-        Assert.All(Draw(new RunCalendar(), Profiles.Lite, CertificateValidity.Always), static one => Assert.Equal(World.Epoch, one.Start()));
+        Assert.All(
+            Draw(new RunCalendar(), Profiles.Lite, CertificateValidity.Always), static one => Assert.Equal(World.Epoch, one.Start()));
     }
 
     [Fact]
