@@ -41,5 +41,13 @@ internal sealed class PooledConnections
         where handle is not null
         select handle.DangerousGetHandle();
 
+    /// <summary>
+    /// Counts the connections that are being established. Such an attempt continues for five seconds after its request has ended, even if
+    /// the client is disposed, so a program cannot end it.
+    /// </summary>
+    public int CountAttempts() => _managers.SelectMany(static manager => ItemsOf(Members.Read(manager, "_pools", "Values"))).Sum(
+        static pool => (Members.Read(pool, "_pendingHttp11ConnectionCount") as int? ?? 0)
+            + (Members.Read(pool, "_pendingHttp2Connection") is true ? 1 : 0));
+
     private static IEnumerable<object> ItemsOf(object? collection) => (collection as IEnumerable)?.Cast<object>() ?? [];
 }

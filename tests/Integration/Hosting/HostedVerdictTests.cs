@@ -119,10 +119,10 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     }
 
     [Fact]
-    public void Idle_connections_and_allowed_leaks_are_not_reported()
+    public void Idle_connections_connection_attempts_and_allowed_leaks_are_not_reported()
     {
         HostedPlan plan = Plan("web=web plain", "me=leak")
-            with { ChecksLeaks = true, AllowedLeaks = ["thread", "Client.StartAllowedTimer"] };
+            with { ChecksLeaks = true, AllowedLeaks = ["thread", "Client.StartAllowedTimer", "Client.StartAllowedListener"] };
         string[] leaks = [.. Run(plan).Violation!.Message.Split('\n').Skip(1).Where(static line => !line.StartsWith(' '))];
         Assert.Collection(
             leaks,

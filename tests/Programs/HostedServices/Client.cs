@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Net.WebSockets;
 using System.Text;
 
@@ -32,13 +34,36 @@ internal static class Client
         await response.Content.CopyToAsync(Stream.Null);
     }
 
-    // Leaves a response that is not disposed, an idle connection, a thread and two timers.
+    // Leaves a response that is not disposed, an idle connection, a connection attempt, a thread and two timers.
     public static async Task LeakAsync()
     {
         HttpResponseMessage response = await Http.GetAsync(new Uri("http://web/stream"), HttpCompletionOption.ResponseHeadersRead);
         await Http.GetStringAsync(new Uri("http://web/"));
+        await AbandonConnectionAttemptAsync();
         new Thread(static () => Thread.Sleep(Timeout.Infinite)) { IsBackground = true }.Start();
         GC.KeepAlive((response, StartAllowedTimer(), StartAllowedTimerToo()));
+    }
+
+    // The listener never answers the handshake, so the attempt outlasts both the request and the client.
+    private static async Task AbandonConnectionAttemptAsync()
+    {
+        TcpListener listener = StartAllowedListener();
+        using var client = new HttpClient { Timeout = TimeSpan.FromSeconds(1) };
+        try
+        {
+            await client.GetStringAsync(new Uri($"https://{listener.LocalEndpoint}/"));
+        }
+        catch (TaskCanceledException)
+        {
+            Console.WriteLine("the request has timed out");
+        }
+    }
+
+    private static TcpListener StartAllowedListener()
+    {
+        var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        return listener;
     }
 
     private static Timer StartAllowedTimer() => new(static _ => Console.WriteLine("first"), null, 60_000, 60_000);
