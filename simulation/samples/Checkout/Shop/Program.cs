@@ -12,6 +12,18 @@ if (!Bug.IsOn("outbox"))
 }
 
 var app = builder.Build();
+app.Use(async (context, next) =>
+{
+    try
+    {
+        await next(context);
+    }
+    catch (Exception exception) when (exception is HttpRequestException or TaskCanceledException or IOException)
+    {
+        app.Logger.LogWarning("The customer must try again: {Reason}", exception.Message);
+        context.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
+    }
+});
 app.MapPost("/orders", async (Order order) =>
 {
     using var charge = JsonContent.Create(new Charge(order.Id, order.Cents));
