@@ -29,7 +29,7 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
         TimeSpan timeout = machines.ServiceOf(machine).StopTimeout;
         Incarnation? process = machine.Process;
         await using ITimer timer = clock.CreateTimer(_ => Kill(), null, timeout, Timeout.InfiniteTimeSpan);
-        await machine.StopAsync(timeout + TimeSpan.FromMinutes(1));
+        await SystemMachines.StopProcessAsync(machine, timeout + TimeSpan.FromMinutes(1));
 
         void Kill()
         {

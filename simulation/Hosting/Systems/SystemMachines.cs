@@ -101,8 +101,22 @@ internal sealed class SystemMachines
     {
         Replica replica = ReplicaOf(machine);
         replica.ShouldRun = false;
-        await machine.StopAsync(timeout ?? replica.Service.StopTimeout);
+        await StopProcessAsync(machine, timeout ?? replica.Service.StopTimeout);
         Notify();
+    }
+
+    /// <summary>
+    /// Like <see cref="Machine.StopAsync"/>. If a fault ends the process first, the caller continues only after that fault has taken its
+    /// full effect, so that it cannot start a program in the middle of a power loss.
+    /// </summary>
+    public static async Task StopProcessAsync(Machine machine, TimeSpan limit)
+    {
+        Incarnation? process = machine.Process;
+        await machine.StopAsync(limit);
+        if (process is not null && (await process.Exited).Kind is ProcessExitKind.Crashed or ProcessExitKind.PowerLost)
+        {
+            await Task.Yield();
+        }
     }
 
     /// <summary>Starts the program again after a fault, unless it runs, is held, has completed, or was stopped or never started.</summary>

@@ -84,6 +84,19 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void A_power_loss_during_the_stop_of_an_upgrade_delays_the_new_version()
+    {
+        HostedSystem system = Polled(
+            5,
+            new HostedScript(Fault(Pause, "db-1") with { Delay = Second * 1.2 }),
+            new HostedScript(new HostedStep(StepAction.Upgrade, "db-1") { Delay = Second * 1.3 }),
+            new HostedScript(Fault(PowerLoss, "db-1") with { Delay = Second * 1.4, Duration = Second / 10 }));
+        (RunResult result, List<string> lines) = Run(system);
+        Assert.Null(result.Violation);
+        Assert.Equal(["db-1 12222", "db-2 11111"], lines);
+    }
+
+    [Fact]
     public void A_fault_strikes_at_the_line_of_its_probe()
     {
         string program = BuiltPrograms.Of("tests/Programs/CheckedPrograms", "SimGraph.CheckedPrograms");
