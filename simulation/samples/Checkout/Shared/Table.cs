@@ -17,9 +17,10 @@ internal sealed class Table<TKey, TRow>(string path) where TKey : notnull
         {
             // A known row is written too, because a process that crashed may not have flushed it.
             bool isNew = !Rows.ContainsKey(key);
-            using var file = new FileStream(path, FileMode.Append);
+
+            // Unlike FileStream.Flush, a write with WriteThrough throws if the disk fails to flush.
+            using var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.Read, 0, FileOptions.WriteThrough);
             file.Write(Encoding.UTF8.GetBytes($"\n{JsonSerializer.Serialize(KeyValuePair.Create(key, row))}\n"));
-            file.Flush(flushToDisk: true);
             Rows[key] = row;
             return isNew;
         }
