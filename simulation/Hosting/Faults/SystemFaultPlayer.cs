@@ -114,7 +114,7 @@ internal sealed class SystemFaultPlayer : IDisposable
             Duration = fault.Duration,
             Amount = fault.Amount,
         };
-        if (targets.Count > 0 || !FaultKinds.AffectsAll(kind))
+        if (targets.Length > 0 || !FaultKinds.AffectsAll(kind))
         {
             await PlayStepAsync(step, isScripted: false, static () => { }, _healed.Token);
         }
