@@ -37,7 +37,9 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
         }
         catch (Exception exception) when (exception is UsageException or ArtifactException)
         {
-            terminal.Error.WriteLine($"simgraph: {exception.Message.ReplaceLineEndings(" ")}");
+            // A message keeps its lines only if it has indented details, such as the errors of a build.
+            bool hasDetails = exception.Message.Contains("\n  ", StringComparison.Ordinal);
+            terminal.Error.WriteLine($"simgraph: {exception.Message.ReplaceLineEndings(hasDetails ? Environment.NewLine : " ")}");
             return ExitCodes.Usage;
         }
         catch (OperationCanceledException) when (terminal.Interrupted.IsCancellationRequested)

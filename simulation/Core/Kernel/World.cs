@@ -1,9 +1,7 @@
 // One run: machines, network, disks, choices, trace and verdict. A run is a pure function of its scenario and its choices. It owns one
 // thread for the duration of Run. It has no static state, so any number of worlds can run concurrently on their own threads.
-//
-// Escapes: real timers and thread pool work are detected immediately (EscapeListener). Other work that leaves the thread is detected when
-// it runs. The scheduler catches continuations that are queued from another thread. In addition, the run has its own ExecutionContext,
-// marked by an AsyncLocal, so a new thread that inherits it triggers the change handler.
+// Real timers and thread pool work are detected at once (EscapeListener), and other work that leaves the thread when it runs: the scheduler
+// catches continuations from other threads, and a new thread that inherits the run's ExecutionContext triggers an AsyncLocal's handler.
 
 using System.Diagnostics;
 using SimGraph.Runtime;
