@@ -150,7 +150,7 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         int perBand = profile switch { Profiles.Lite => 1, Profiles.Brutal => 4, _ => 1 + choices.Draw("fault.density", 3) };
         int bands = _system.FaultTime is { } time ? 2 + (int.Log2(1 + (int)(time.TotalSeconds / FaultSecondsPerBand)) / 2) : Bands;
 
-        // Short outages hide behind a retransmission, so half of the runs have none.
+        // A retransmission hides a short outage from the programs, so half of the runs have only longer ones.
         int longest = (int)Math.Clamp((_system.OutageMax ?? DefaultOutageMax).TotalMilliseconds, 1, int.MaxValue);
         int shortest = choices.Draw("fault.outage-scale", 2) == 0 ? 1 : Math.Min(100, longest);
         return

@@ -9,7 +9,7 @@ using SimGraph.HostedLibrary;
 
 namespace SimGraph.HostedPrograms;
 
-/// <summary>Prints values that could depend on what the operating system process did before, and leaves such state behind.</summary>
+/// <summary>Prints values that could depend on what the operating system process did before, and changes that state.</summary>
 internal static class Survivors
 {
     private const string Literal = "a literal that all processes share";

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace SimGraph.HostedServices;
 
-/// <summary>A server without logging whose handlers fail. Paths below /page and /handled are behind the respective middleware.</summary>
+/// <summary>A server without logging whose handlers fail. /page has the developer page, and /handled an exception handler.</summary>
 internal static class WebServer
 {
     /// <summary>With URLs, calls them itself and then ends.</summary>

@@ -2,6 +2,7 @@ using System.Diagnostics;
 
 namespace SimGraph.HostedPrograms.Oracle;
 
+/// <summary>Waiting is the subject here, so the real side waits about 0.1 s. Only lower bounds are checked.</summary>
 internal static class TimerCases
 {
     public static async Task NothingEndsEarlyByItsOwnClock()
