@@ -60,6 +60,9 @@ internal sealed class FaultSwarm(PlanChoices choices)
     [
         .. Aim("after-flush", unreliable, ["flush"], [Crash]),
         .. Aim("before-flush", unreliable, ["write"], [PowerLoss]),
+
+        // A machine without power sends no reset, so only a timeout ends the read of a peer that has received half of an answer.
+        .. Aim("after-send", unreliable, ["send"], [PowerLoss]),
         .. Aim("interruption", unreliable, ["deliver", "send", "write"], [.. RandomMachineFaults.Kinds, DiskStall]),
         .. unreliable.Where(_ => _draws.Enabled("recurring"))
             .Select(machine => HostedFault.Recurring(machine, ShortestPauseMax * (1 << choices.Draw("recurring.pause-scale", 3)))),
