@@ -17,10 +17,12 @@ internal static class FrameworkPatcher
         var process = new ProcessStubs(core, hook);
         IEnumerable<object> missing = [.. PrivateMembers.MissingIn(core), .. new ThreadingStubs(core, hook).Apply()];
         missing = [.. missing, .. new CoreStateStubs(core, hook).Apply(), .. process.Apply()];
+        ModuleDefinition concurrent = framework.Read(HashSeedStubs.ConcurrentFile);
+        missing = [.. missing, .. new HashSeedStubs(core).Apply(concurrent)];
         List<string> problems = [.. missing.Select(static member => $"{member} is missing in this version")];
         var stubs = new SystemCallStubs(hook);
         var unused = handlers.Names.ToHashSet();
-        var changed = new Dictionary<string, ModuleDefinition>();
+        var changed = new Dictionary<string, ModuleDefinition> { [HashSeedStubs.ConcurrentFile] = concurrent };
         foreach (string file in framework.Assemblies)
         {
             cancellation.ThrowIfCancellationRequested();

@@ -12,6 +12,7 @@ internal static unsafe class CoreStateCalls
     public static void Install()
     {
         RuntimeHelpers.RunClassConstructor(typeof(ObjectHashes).TypeHandle);
+        RuntimeHelpers.RunClassConstructor(typeof(HashSeed).TypeHandle);
         Set(CoreStateStubs.HashCode, (delegate*<object?, int>)&HashCodeOf);
         Set(CoreStateStubs.ThreadId, (delegate*<object, int>)&ThreadIdOf);
         Set(CoreStateStubs.TaskId, (delegate*<object?, int>)&NextTaskId);

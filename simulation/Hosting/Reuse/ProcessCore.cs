@@ -25,6 +25,9 @@ internal sealed class ProcessCore(Machine machine)
     /// <summary>Identifies the process without keeping its memory alive.</summary>
     public object Token { get; } = new();
 
+    /// <summary>See <see cref="Reuse.HashSeed"/>.</summary>
+    public int HashSeed => (int)StableHash.Mix(_hashSeed + 1);
+
     /// <summary>Also called when a thread first runs for the process, so that ids do not depend on which code reads them.</summary>
     public int IdOf(Thread thread)
     {

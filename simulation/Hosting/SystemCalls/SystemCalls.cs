@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
@@ -34,12 +35,14 @@ internal static unsafe partial class SystemCalls
         statics?.Exchange();
         (bool before, int error) = (t_readsRealFiles, t_error);
         (t_readsRealFiles, t_error) = (true, 0);
+        int hashSeed = HashSeed.Exchange(0);
         try
         {
             return action();
         }
         finally
         {
+            HashSeed.Exchange(hashSeed);
             (t_readsRealFiles, t_error) = (before, error);
             statics?.Exchange();
         }

@@ -40,6 +40,7 @@ public sealed class IsolationTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(Expect("first", "1 a-property Europe/Paris a-settings a-page - a"), LinesOf("first"));
         Assert.Equal(Expect("second", "2 a-property UTC a-settings a-page - a"), LinesOf("second"));
         Assert.Equal(Expect("other", "3 b-property Asia/Tokyo - - start-file b"), LinesOf("other"));
+        Assert.Equal(3, LinesOf("hash").Distinct().Count());
 
         IEnumerable<string> LinesOf(string name) => lines.Where(line => line.StartsWith($"{name} ", StringComparison.Ordinal));
 

@@ -30,12 +30,14 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
         Assert.Equal(hashes[2], Run(fresh, seed: 3).Hash);
         string[] ofEachProcess =
         [
-            "threads: 1 4 4", "task: 1", "worker: 5", "class constructor", "reflection: Int32", "generated: Int64", "failing",
+            "threads: 1 4 4", "task: 1", "worker: 5", "lookups: True True b",
+            "class constructor", "reflection: Int32", "generated: Int64", "failing",
             "frames: PrintFrames", "module initializer 1", "registrations: 1", "rented: 131072 0 0", "locks: True True True",
         ];
         Assert.Equal([.. ofEachProcess, .. ofEachProcess], lines.Where(ofEachProcess.Contains));
         Assert.Single(lines.Where(static line => line.StartsWith("lasting:", StringComparison.Ordinal)).Distinct());
         Assert.Equal(2, lines.Where(static line => line.StartsWith("objects:", StringComparison.Ordinal)).Distinct().Count());
+        Assert.Equal(2 * 8, lines.Where(static line => line.StartsWith("seeded ", StringComparison.Ordinal)).Distinct().Count());
     }
 
     [Fact]

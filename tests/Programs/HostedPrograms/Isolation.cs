@@ -12,6 +12,7 @@ internal static class Isolation
     {
         Console.WriteLine($"{name} starts with {Describe()}");
         Console.WriteLine($"{name} is given {DescribeSettings()}");
+        Console.WriteLine($"hash {"key".GetHashCode(StringComparison.Ordinal)}");
 
         Environment.SetEnvironmentVariable("CHANGED", name);
         AppContext.SetData("Changed", name);

@@ -18,6 +18,7 @@ internal static class Survivors
     {
         await PrintIdsAsync();
         PrintHashCodes();
+        HashTables.Print();
         PrintInitializers();
         PrintFrames();
         Console.WriteLine("before the plugin");
@@ -77,11 +78,12 @@ internal static class Survivors
         object[] lasting =
         [
             typeof(Survivors), typeof(List<int>), typeof(Survivors).Assembly, typeof(Survivors).GetMethod(nameof(PrintAsync))!, lambda,
-            EqualityComparer<int>.Default, new Point(1, 2),
+            EqualityComparer<int>.Default,
         ];
         IEnumerable<int> codes = lasting.Select(static one => one.GetHashCode()).Append(RuntimeHelpers.GetHashCode(Literal));
         Console.WriteLine($"lasting: {string.Join(' ', codes)}");
         Console.WriteLine($"objects: {new object().GetHashCode()} {new Broken.Instance().GetHashCode()}");
+        Console.WriteLine($"seeded struct: {new Point(1, 2).GetHashCode()}");
     }
 
     private static void PrintInitializers()
