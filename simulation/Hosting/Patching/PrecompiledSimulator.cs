@@ -46,7 +46,10 @@ internal static class PrecompiledSimulator
 
             // The framework of a private runtime never changes, so its generic code may be compiled into these assemblies.
             string framework = Path.Join(root, "shared", "Microsoft.NETCore.App", runtime.Version, "*.dll");
-            compiler.Compile(Directory.GetFiles(temporary), ["--reference", framework, "--inputbubble"], static _ => { }, cancellation);
+
+            // Only the parent process reads YAML.
+            string[] used = [.. Directory.GetFiles(temporary).Where(static file => Path.GetFileName(file) != "YamlDotNet.dll")];
+            compiler.Compile(used, ["--reference", framework, "--inputbubble"], static _ => { }, cancellation);
         }
     }
 }

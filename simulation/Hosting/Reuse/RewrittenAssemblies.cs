@@ -13,17 +13,21 @@ internal sealed class RewrittenAssemblies
     private readonly ProgramPatcher _patcher;
     private readonly ContentCache _cache;
     private readonly AssemblyKeys _keys;
+    private readonly PrecompiledAssemblies _precompiled;
 
     /// <param name="patcher">Rewrites the assemblies that are not in the cache.</param>
     /// <param name="runtime">The folder of the private runtime. Its name identifies the framework, the patcher and the handlers.</param>
     public RewrittenAssemblies(ProgramPatcher patcher, string runtime)
     {
         _patcher = patcher;
-        _cache = new ContentCache(Path.Join(Path.GetDirectoryName(runtime), "rewritten"));
+        _cache = CacheOf(runtime);
+        _precompiled = new PrecompiledAssemblies(runtime);
         _keys = new AssemblyKeys($"{Path.GetFileName(runtime)} {patcher.ResetsStatics}", patcher.FindsRaces);
     }
 
     public bool ResetsStatics => _patcher.ResetsStatics;
+
+    public static ContentCache CacheOf(string runtime) => new(Path.Join(Path.GetDirectoryName(runtime), "rewritten"));
 
     /// <param name="context">Receives the assembly.</param>
     /// <param name="path">The original file.</param>
@@ -41,8 +45,11 @@ internal sealed class RewrittenAssemblies
             }
             else if (cached.Length > 0 && !HasSymbols(cached))
             {
+                // Precompiled code may run class constructors at other times, unless they have been replaced with explicit calls.
+                bool mayBePrecompiled = ResetsStatics && StaticsRewriter.Applies(Path.GetFileNameWithoutExtension(path));
+
                 // Maps the file, so all processes share its memory.
-                return context.LoadFromAssemblyPath(cached.Name);
+                return context.LoadFromAssemblyPath((mayBePrecompiled ? _precompiled.Find(key, path) : null) ?? cached.Name);
             }
             else
             {

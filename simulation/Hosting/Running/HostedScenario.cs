@@ -114,8 +114,13 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
 
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
         bool isVariant = wanted is { SendsEvents: false, StopAtStep: < long.MaxValue };
-        RunResult result = Warm is not null && (isOfCampaign || isVariant) ? Warm.Run(wanted, launcher, RunIn, request.Abort)
-            : launcher.RunOnce(wanted, RunIn);
+        WarmPool? pool = isOfCampaign || isVariant ? Warm : null;
+        if (pool is not null || plan.System is not null)
+        {
+            launcher.Precompile(request.Abort);
+        }
+
+        RunResult result = pool?.Run(wanted, launcher, RunIn, request.Abort) ?? launcher.RunOnce(wanted, RunIn);
         if (result.Violation is { } violation)
         {
             string message = Print is not null || printed.Count == 0 ? violation.Message

@@ -25,6 +25,23 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
 
     private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
     private readonly string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
+    private int _hasPrecompiled;
+
+    /// <summary>Call before a run that uses rewritten assemblies. Only the first call has an effect.</summary>
+    public void Precompile(CancellationToken abort)
+    {
+        try
+        {
+            if (runtime.Compiler is { } compiler && Interlocked.Exchange(ref _hasPrecompiled, 1) == 0)
+            {
+                new PrecompiledAssemblies(Path.GetDirectoryName(runtime.Dotnet)!).CompileFrequent(compiler, Console.Error.WriteLine, abort);
+            }
+        }
+        catch (OperationCanceledException) when (abort.IsCancellationRequested)
+        {
+            // The run reports that it was stopped.
+        }
+    }
 
     /// <summary>Executes a run in a new process.</summary>
     public RunResult RunOnce(HostedRequest request, Func<RunProcess, HostedRequest, RunResult> run)

@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Reflection.PortableExecutable;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Reuse;
@@ -59,6 +60,49 @@ public sealed class RewrittenAssembliesTests(PatchingFixture fixture) : IDisposa
         }
 
         Assert.Single(Directory.GetFiles(Path.Join(_folder, "rewritten")));
+    }
+
+    [Fact]
+    public void An_assembly_is_precompiled_once_after_many_loads_and_each_copy_gets_its_own_path()
+    {
+        ReadyToRunCompiler? compiler = fixture.Runtime.Compiler;
+        Assert.SkipWhen(compiler is null, "crossgen2 is not installed");
+        string library = Copy(Library);
+        string runtime = Directory.CreateDirectory(Path.Join(_folder, "runtime")).FullName;
+        Directory.CreateSymbolicLink(Path.Join(runtime, "shared"), Path.GetFullPath(Path.Join(fixture.Framework, "../..")));
+        var rewritten = new RewrittenAssemblies(new ProgramPatcher(fixture.Framework) { ResetsStatics = true }, runtime);
+        var precompiled = new PrecompiledAssemblies(runtime);
+        var progress = new List<string>();
+
+        // The load that rewrites the assembly is not counted.
+        Load();
+        for (int i = 0; i < PrecompiledAssemblies.LoadsMin; i++)
+        {
+            precompiled.CompileFrequent(compiler, progress.Add, TestContext.Current.CancellationToken);
+            Assert.False(IsPrecompiled(Load()));
+        }
+
+        Assert.Empty(progress);
+        precompiled.CompileFrequent(compiler, progress.Add, TestContext.Current.CancellationToken);
+        string[] copies = [Load(), Load()];
+        precompiled.CompileFrequent(compiler, progress.Add, TestContext.Current.CancellationToken);
+        Assert.StartsWith("Precompiling 1 ", Assert.Single(progress), StringComparison.Ordinal);
+        Assert.All(copies, static copy => Assert.True(IsPrecompiled(copy)));
+        Assert.Distinct(copies);
+
+        string Load()
+        {
+            var context = new AssemblyLoadContext(name: null, isCollectible: true);
+            string location = rewritten.Load(context, library, [_folder]).Location;
+            context.Unload();
+            return location;
+        }
+
+        static bool IsPrecompiled(string path)
+        {
+            using var image = new PEReader(File.OpenRead(path));
+            return image.PEHeaders.CorHeader!.ManagedNativeHeaderDirectory.Size > 0;
+        }
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
