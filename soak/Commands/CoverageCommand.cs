@@ -18,7 +18,7 @@ internal static class CoverageCommand
 
     public static Example[] Examples { get; } =
     [
-        new("simgraph coverage --known properties/unexercised.txt", "as in CI"),
+        new("simgraph coverage --known properties/unexercised.txt --quick", "as in CI"),
         new("simgraph coverage --seeds 2000 --lines gaps.txt", "every statement with a branch that no run takes"),
         new("simgraph coverage --scenario fanout --seeds 500 --lines gaps.txt", "what one scenario leaves out"),
     ];
@@ -29,33 +29,38 @@ internal static class CoverageCommand
         Option<int?> jobs = CampaignArguments.Jobs();
         var lines = new Option<string?>("--lines") { Description = "Write the statements to this file.", HelpName = "FILE" };
         var known = new Option<string?>("--known") { Description = "Methods that need not be called.", HelpName = "FILE" };
+        var quick = new Option<bool>("--quick") { Description = "Stop as soon as the runs have called every method that must be called." };
         string[] all = [.. MutationArea.Simulated.SelectMany(static area => area.Scenarios).Distinct()];
         Option<string[]> scenarios = new Option<string[]>("--scenario")
         {
             Description = "Run only this scenario. Repeat it for more.",
             HelpName = "NAME",
         }.AcceptOnlyFromAmong(all);
-        var command = new Command(Name, Description) { seeds, scenarios, jobs, lines, known };
+        var command = new Command(Name, Description) { seeds, scenarios, jobs, lines, known, quick };
         command.SetAction(parsed =>
         {
             KnownGaps? gaps = parsed.GetValue(known) is not { } file ? null
                 : File.Exists(file) ? new KnownGaps(File.ReadLines(file)) : throw new UsageException($"--known: there is no file {file}");
+            if (gaps is null && parsed.GetValue(quick))
+            {
+                throw new UsageException("--quick needs --known");
+            }
+
             using var list = new StreamWriter(Parsing.Create("--lines", parsed.GetValue(lines)) ?? Stream.Null);
             string[] chosen = parsed.GetValue(scenarios) is [_, ..] named ? named : all;
-            return Run(chosen, parsed.GetValue(seeds), parsed.GetValue(jobs) ?? Environment.ProcessorCount, gaps, list, terminal);
+            var plan = new CoveragePlan(chosen, parsed.GetValue(seeds), parsed.GetValue(quick));
+            return Run(plan, parsed.GetValue(jobs) ?? Environment.ProcessorCount, gaps, list, terminal);
         });
         return command;
     }
 
-    private static int Run(string[] scenarios, int seeds, int jobs, KnownGaps? gaps, TextWriter list, Terminal terminal)
+    private static int Run(CoveragePlan plan, int jobs, KnownGaps? gaps, TextWriter list, Terminal terminal)
     {
         var system = new InstrumentedSystem();
-        foreach (string scenario in scenarios)
+        foreach ((string scenario, int from, int runs) in plan.Batches(() => [.. gaps!.Unlisted(system.Blocks)]))
         {
-            // A run of a storage scenario consists of many worlds.
-            int runs = scenario.StartsWith("storage", StringComparison.Ordinal) ? Math.Max(1, seeds / 10) : seeds;
-            terminal.Out.WriteLine($"{scenario}: seeds 1 to {Quantity.Count(runs)}");
-            if (system.Explore(scenario, runs, jobs, terminal.Interrupted) is var (exitCode, message))
+            terminal.Out.WriteLine($"{scenario}: seeds {Quantity.Count(from)} to {Quantity.Count(from - 1 + runs)}");
+            if (system.Explore(scenario, (ulong)from, runs, jobs, terminal.Interrupted) is var (exitCode, message))
             {
                 terminal.Out.WriteLine($"Violations: {message}");
                 return exitCode;

@@ -31,12 +31,12 @@ internal sealed class InstrumentedSystem : AssemblyLoadContext
     public IEnumerable<CodeBlock> Blocks =>
         _modules.SelectMany(static module => module.Blocks.Zip(module.Flags, static (block, flag) => block with { IsReached = flag }));
 
-    /// <summary>Runs seeds from 1. Returns the first violation with its exit code, or null.</summary>
-    public (int ExitCode, string Message)? Explore(string scenario, long seeds, int jobs, CancellationToken cancellation)
+    /// <summary>Runs consecutive seeds. Returns the first violation with its exit code, or null.</summary>
+    public (int ExitCode, string Message)? Explore(string scenario, ulong from, long seeds, int jobs, CancellationToken cancellation)
     {
         Type copy = LoadFromAssemblyName(GetType().Assembly.GetName()).GetType(GetType().FullName!)!;
         return copy.GetMethod(nameof(ExploreHere), BindingFlags.Static | BindingFlags.NonPublic)!
-            .CreateDelegate<Func<string, long, int, CancellationToken, (int, string)?>>()(scenario, seeds, jobs, cancellation);
+            .CreateDelegate<Func<string, ulong, long, int, CancellationToken, (int, string)?>>()(scenario, from, seeds, jobs, cancellation);
     }
 
     protected override Assembly? Load(AssemblyName assemblyName) =>
@@ -44,9 +44,9 @@ internal sealed class InstrumentedSystem : AssemblyLoadContext
             ? LoadFromAssemblyPath(Path.Join(AppContext.BaseDirectory, $"{assemblyName.Name}.dll")) : null;
 
     // The two copies share only the types of the framework.
-    private static (int, string)? ExploreHere(string scenario, long seeds, int jobs, CancellationToken cancellation)
+    private static (int, string)? ExploreHere(string scenario, ulong from, long seeds, int jobs, CancellationToken cancellation)
     {
-        var options = new ExplorerOptions { Seeds = seeds, Jobs = jobs, RunTwicePercent = 0 };
+        var options = new ExplorerOptions { FromSeed = from, Seeds = seeds, Jobs = jobs, RunTwicePercent = 0 };
         CampaignReport report = new Explorer(Parsing.Find(ScenarioCatalog.All, scenario), options).Run(cancellation);
         cancellation.ThrowIfCancellationRequested();
         return report.Violations is [var first, ..]
