@@ -128,7 +128,9 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
 
         var plan = (HostedPlan)PlanText.Read(artifact.Plan!, typeof(HostedPlan));
         Assert.NotEqual(NetworkFaultOptions.None, plan.Network);
-        var options = new ShrinkOptions { Time = RealTime.NoTimeout };
+        using var pool = new WarmPool(Assert.Fail);
+        recorded.Warm = pool;
+        var options = new ShrinkOptions { Jobs = 1, Time = RealTime.NoTimeout };
         ShrinkReport shrunk = new Shrinker(recorded, FailingCase.Of(Seed, plan), options).Run(CancellationToken.None)!;
         var smallest = (HostedPlan)shrunk.Smallest.Plan;
         Assert.Equal(NetworkFaultOptions.None, smallest.Network);

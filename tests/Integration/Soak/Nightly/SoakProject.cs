@@ -61,6 +61,7 @@ internal sealed class SoakProject : IDisposable
         _folder.Path,
         Timeout)
     {
-        Environment = new Dictionary<string, string?>(ShortRuns) { ["TMPDIR"] = _folder.Path },
+        // The scenario does so little that no method is worth compiling a second time.
+        Environment = new Dictionary<string, string?>(ShortRuns) { ["TMPDIR"] = _folder.Path, ["DOTNET_TC_CallCounting"] = "0" },
     };
 }

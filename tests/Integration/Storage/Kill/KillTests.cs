@@ -18,10 +18,11 @@ namespace SimGraph.Tests.Storage.Kill;
 public sealed class KillTests(ITestOutputHelper output)
 {
     private const int Lanes = 2;
-    private const int KillsInLane = 100;
+
+    private static readonly int KillsInLane = Math.Max(1, NightlySettings.Read("SIMGRAPH_KILLS", 200) / Lanes);
 
     [Fact]
-    public async Task After_200_kills_no_acknowledged_write_is_lost_and_nothing_leaks()
+    public async Task After_many_kills_no_acknowledged_write_is_lost_and_nothing_leaks()
     {
         Lane[] lanes = await Task.WhenAll(Enumerable.Range(0, Lanes).Select(lane => Task.Run(() => KillLoopAsync(new Random(lane)))));
         Array.ForEach(lanes, lane => output.WriteLine(lane.ToString()));
@@ -139,6 +140,6 @@ public sealed class KillTests(ITestOutputHelper output)
 
     private sealed record Lane(ulong Wal, ulong KeyValue, ulong Audit, int Busy)
     {
-        public bool HasWrittenEnough => Wal > KillsInLane && KeyValue > KillsInLane && Audit > KillsInLane && Busy > KillsInLane / 2;
+        public bool HasWrittenEnough => Math.Min(Wal, Math.Min(KeyValue, Audit)) > (ulong)KillsInLane && Busy > KillsInLane / 2;
     }
 }
