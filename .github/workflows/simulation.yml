@@ -11,7 +11,7 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
-      - run: .ci/run
+      - run: .ci/run ${{ github.event_name == 'schedule' && '--long' || '' }}
   soak:
     runs-on: ubuntu-latest
     steps:
