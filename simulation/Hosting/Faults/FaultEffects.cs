@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Systems;
 using SimGraph.Simulation.Faults;
 using static SimGraph.Simulation.Faults.MachineFaultKind;

@@ -1,6 +1,7 @@
 // A drawn fault is played as a script with one step, so both have the same triggers and the same effects.
 
-using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Systems;
 using SimGraph.Runtime.Time;

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Systems;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;

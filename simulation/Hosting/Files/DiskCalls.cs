@@ -1,5 +1,6 @@
 // Blocking disk calls of hosted programs. The machine's kernel executes each call as a separate task while the program's thread waits.
 
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Threads;
 using SimGraph.Runtime.Disk;
@@ -65,7 +66,7 @@ internal sealed class DiskCalls(HostedProcess process, ThreadControl threads)
                 error = ErrorOf(failure.Error);
                 if (error is ErrorNumber.NoSpace or ErrorNumber.InputOutput)
                 {
-                    process.Activity.OnError(process.Machine.World.Now);
+                    process.OnError();
                 }
             }
 

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Files;

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using SimGraph.Hosting.Linux.Files;
 
 namespace SimGraph.Hosting.Files;
 

@@ -4,7 +4,7 @@
 using System.Runtime.InteropServices;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Native;
+using SimGraph.Hosting.Libc;
 
 namespace SimGraph.Hosting.Patching;
 

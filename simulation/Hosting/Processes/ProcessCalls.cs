@@ -2,7 +2,7 @@ using System.Collections;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.Loader;
-using SimGraph.Hosting.Files;
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Processes;

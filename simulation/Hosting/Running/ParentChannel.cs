@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Hosting.Checks;
-using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;

@@ -1,7 +1,9 @@
 using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Hosting.Files;
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 
@@ -112,7 +114,7 @@ internal static unsafe partial class SystemCalls
 
         if (MachineFiles.Node(Caller!.Machine, place) is { } node)
         {
-            return Caller.Faults.FailsStat(Caller.Machine, place) ? Fail(ErrorNumber.InputOutput) : FillStatus(node, place, status);
+            return Caller.Shared.Faults.FailsStat(Caller.Machine, place) ? Fail(ErrorNumber.InputOutput) : FillStatus(node, place, status);
         }
 
         real = !IsRedirected(path, place);

@@ -1,5 +1,7 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Files;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Processes;
 using SimGraph.Runtime.Disk;
 
@@ -210,7 +212,7 @@ internal static unsafe partial class SystemCalls
         return Directory.Exists(folder) ? [.. new DirectoryInfo(folder).GetFileSystemInfos("*", all).Select(entry => entry.Name)] : [];
     });
 
-    private static bool IsReadOnly(string place) => Caller!.Volumes?.IsReadOnly(place) == true;
+    private static bool IsReadOnly(string place) => Caller!.Shared.IsReadOnly(Caller.Machine, place);
 
     private static bool Exists(string place) => MachineFiles.Exists(Caller!.Machine, place) || IsReal($"/{place}");
 

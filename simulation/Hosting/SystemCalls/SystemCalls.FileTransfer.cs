@@ -1,8 +1,9 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Files;
-using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting;
@@ -189,7 +190,7 @@ internal static unsafe partial class SystemCalls
             return Fail(invalid);
         }
 
-        Caller!.Writers.CheckWrite(Caller.Machine, open.Path);
+        Caller!.Shared.Writers.CheckWrite(Caller.Machine, open.Path);
         byte[] bytes = new ReadOnlySpan<byte>(buffer, count).ToArray();
         int error = LibcFiles.Place(open, offset, start => Caller!.Disk.Wait((_, token) => file.WriteAsync(start, bytes, token)));
         if (error != 0)

@@ -1,5 +1,7 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Files;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Processes;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
@@ -101,20 +103,20 @@ internal static unsafe partial class SystemCalls
     {
         if (Caller is not { } process || !process.Descriptors.Remove(descriptor, out object? closed))
         {
-            real = Caller is null || descriptor != DescriptorTable.EventPortNumber;
+            real = Caller is null || descriptor != ProcessDescriptors.EventPortNumber;
             return 0;
         }
 
         switch (closed)
         {
-            case Sockets.HostedSocket socket:
+            case HostedSocket socket:
                 CloseSocket(socket);
                 break;
             case FileWatcher watcher:
                 process.Descriptors.Watchers.Remove(watcher);
                 break;
             case HostedFile { File: not null, Inode: not null } open:
-                process.Locks.Release(open);
+                process.Shared.Locks.Release(open);
                 return Release(open);
         }
 
@@ -192,7 +194,7 @@ internal static unsafe partial class SystemCalls
     }
 
     public static int FLock(nint descriptor, int operation, ref bool real) =>
-        File(descriptor, ref real) is not { Inode: not null } file || Caller!.Locks.TryChange(Caller, file, operation) ? 0
+        File(descriptor, ref real) is not { Inode: not null } file || Caller!.Shared.Locks.TryChange(Caller, file, operation) ? 0
             : Fail(ErrorNumber.TryAgain);
 
     // A region lock excludes only other processes, and a machine has just one process.

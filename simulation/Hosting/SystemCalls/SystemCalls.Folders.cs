@@ -1,5 +1,7 @@
 using System.Text;
 using SimGraph.Hosting.Files;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
 
 namespace SimGraph.Hosting;
 

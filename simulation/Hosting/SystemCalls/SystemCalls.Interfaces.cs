@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Net.NetworkInformation;
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux.Sockets;
 
 namespace SimGraph.Hosting;
 

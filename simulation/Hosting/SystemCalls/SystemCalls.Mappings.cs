@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Linux;
+
 namespace SimGraph.Hosting;
 
 /// <summary>Memory mappings. Real files are read-only, so the operating system can safely map them.</summary>

@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Runtime.InteropServices;
 using System.Text;
-using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Linux.Sockets;
 
 namespace SimGraph.Hosting;
 
@@ -73,24 +73,24 @@ internal static unsafe partial class SystemCalls
 
         *entry = default;
         string hostName = Marshal.PtrToStringUTF8((nint)name)!;
-        uint[] addresses = process.Names?.Resolve(process.Machine, hostName)
+        uint[] addresses = process.Shared.Names?.Invoke(process.Machine, hostName)
             ?? (MachineAddresses.Of(process.Machine.World, hostName) is { } address ? [address] : []);
         if (addresses.Length == 0)
         {
-            process.Activity.OnError(process.Machine.World.Now);
+            process.OnError();
             return HostNotFound;
         }
 
         if (addresses is not [var only] || !MachineAddresses.IsLocal(process.Machine, only))
         {
             process.WaitDuring(SystemCallFault.DnsStall);
-            if (process.Faults.Strikes(process.Machine, SystemCallFault.DnsFailure))
+            if (process.Shared.Faults.Strikes(process.Machine, SystemCallFault.DnsFailure))
             {
-                process.Activity.OnError(process.Machine.World.Now);
+                process.OnError();
                 return TryAgain;
             }
 
-            if (process.Faults.Strikes(process.Machine, SystemCallFault.DeadAddress))
+            if (process.Shared.Faults.Strikes(process.Machine, SystemCallFault.DeadAddress))
             {
                 addresses = [MachineAddresses.Silent, .. addresses];
             }

@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux.Sockets;
 
 namespace SimGraph.Hosting;
 
@@ -48,7 +48,7 @@ internal static unsafe partial class SystemCalls
     public static int CreateSocketEventPort(nint* port, ref bool real)
     {
         real = Caller is null;
-        *port = DescriptorTable.EventPortNumber;
+        *port = ProcessDescriptors.EventPortNumber;
         return 0;
     }
 

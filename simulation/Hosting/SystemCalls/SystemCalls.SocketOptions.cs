@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux.Sockets;
 
 namespace SimGraph.Hosting;
 

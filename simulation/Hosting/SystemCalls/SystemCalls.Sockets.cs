@@ -1,5 +1,6 @@
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Sockets;
 
 namespace SimGraph.Hosting;
 
@@ -52,7 +53,7 @@ internal static unsafe partial class SystemCalls
         (uint host, int port) = SocketAddress.Read(address);
         int error = !MachineAddresses.CanBind(Caller!.Machine, host) ? ErrorNumber.AddressNotAvailable
             : found.LocalPort != 0 ? ErrorNumber.InvalidArgument
-            : Caller.Descriptors.Ports.IsInUse(found, host, port) ? ErrorNumber.AddressInUse
+            : Caller.Ports.IsInUse(found, host, port) ? ErrorNumber.AddressInUse
             : 0;
         if (error != 0)
         {
@@ -65,7 +66,7 @@ internal static unsafe partial class SystemCalls
 
     public static int Listen(nint socket, int backlog, ref bool real)
     {
-        Caller?.Activity.OnListen(Caller);
+        Caller?.OnListen();
         return Find(socket, ref real) switch
         {
             TcpSocket tcp => ListenTcp(tcp, backlog),
@@ -83,7 +84,7 @@ internal static unsafe partial class SystemCalls
         }
 
         found.LocalPort = found.LocalPort == 0 ? TakePort() : found.LocalPort;
-        if (!found.IsListening && Caller!.Descriptors.Ports.IsInUse(found, found.LocalAddress, found.LocalPort))
+        if (!found.IsListening && Caller!.Ports.IsInUse(found, found.LocalAddress, found.LocalPort))
         {
             return Pal(ErrorNumber.AddressInUse);
         }

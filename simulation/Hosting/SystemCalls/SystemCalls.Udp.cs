@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Sockets;
 
 namespace SimGraph.Hosting;
 
@@ -11,11 +12,11 @@ internal static unsafe partial class SystemCalls
         (uint host, int port) = SocketAddress.Read(address);
         return socket.LocalPort != 0 ? Pal(ErrorNumber.InvalidArgument)
             : !MachineAddresses.CanBind(socket.Process.Machine, host) ? Pal(ErrorNumber.AddressNotAvailable)
-            : socket.Process.Datagrams.TryBind(socket, host, port) ? 0
+            : socket.Process.Shared.Datagrams.TryBind(socket, host, port) ? 0
             : Pal(ErrorNumber.AddressInUse);
     }
 
-    private static bool TryAutobind(UdpSocket socket) => socket.LocalPort != 0 || socket.Process.Datagrams.TryBind(socket, 0, 0);
+    private static bool TryAutobind(UdpSocket socket) => socket.LocalPort != 0 || socket.Process.Shared.Datagrams.TryBind(socket, 0, 0);
 
     private static int ConnectUdp(UdpSocket socket, byte* address)
     {
@@ -59,7 +60,7 @@ internal static unsafe partial class SystemCalls
             *sent += (long)part.Count;
         }
 
-        socket.Process.Datagrams.Send(socket, new Datagram(socket.SourceFor(host), socket.LocalPort, host, port, bytes));
+        socket.Process.Shared.Datagrams.Send(socket, new Datagram(socket.SourceFor(host), socket.LocalPort, host, port, bytes));
         return 0;
     }
 

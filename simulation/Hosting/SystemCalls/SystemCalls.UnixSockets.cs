@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Files;
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Linux.Sockets;
 
 namespace SimGraph.Hosting;
 
@@ -63,14 +64,14 @@ internal static unsafe partial class SystemCalls
             int invalid = MachineFiles.Resolve(socket.Process.Machine, name, followsLast: false, out string place);
             nint file = invalid != 0 ? Fail(invalid)
                 : Exists(place) ? Fail(ErrorNumber.FileExists)
-                : OpenSimulated(socket.Process, place, Created | CreatedNew | WriteOnly, AllPermissions);
+                : OpenSimulated(Caller!, place, Created | CreatedNew | WriteOnly, AllPermissions);
             if (file < 0)
             {
                 int error = GetErrNo(ref real);
                 return Pal(error == ErrorNumber.FileExists ? ErrorNumber.AddressInUse : error);
             }
 
-            key = socket.Process.Descriptors.File(file)!.Inode ?? key;
+            key = Caller!.Descriptors.File(file)!.Inode ?? key;
             _ = Close(file, ref real);
         }
 
@@ -105,7 +106,7 @@ internal static unsafe partial class SystemCalls
             return Pal(IsReal(name) ? ErrorNumber.ConnectionRefused : ErrorNumber.NoSuchFile);
         }
 
-        UnixSocket? listener = socket.Process.Descriptors.UnixSockets.GetValueOrDefault(key);
+        UnixSocket? listener = socket.Process.UnixSockets.GetValueOrDefault(key);
         while (listener is { IsBacklogFull: true })
         {
             if (!WaitUntil(socket, () => !listener.IsBacklogFull, socket.SendTimeout, "a peer to accept"))

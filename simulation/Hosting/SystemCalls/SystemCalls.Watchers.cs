@@ -1,4 +1,6 @@
 using SimGraph.Hosting.Files;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Verdicts;
 
@@ -11,7 +12,7 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
     private const int ExitsAfterHealingMax = 3;
 
     /// <summary>Whether the exit is tolerated. It is then listed in the counters of the run.</summary>
-    public bool Tolerates(Replica replica, HostedProcess process, HostedExit exit)
+    public bool Tolerates(Replica replica, MachineProgram process, HostedExit exit)
     {
         if (ReasonFor(replica, process, exit) is not { } reason
             || (machines.Phase >= RunPhase.Healing && ++replica.ExitsAfterHealing > ExitsAfterHealingMax))
@@ -28,10 +29,10 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
     private static EscapedException Describe(Exception failure) => new(HostedChecks.Unhandled, "the program", failure);
 
     // An exit code does not say why the program has ended, so the program must have seen an error shortly before.
-    private static bool FitsFault(HostedProcess process, HostedExit exit) => exit.Failure is { } failure ? Describe(failure).FitsFault
-        : (exit.Code != 0 || process.Activity.IsServer) && !exit.IsAbort && process.Activity.HasRecentError(process.Machine.World.Now);
+    private static bool FitsFault(MachineProgram process, HostedExit exit) => exit.Failure is { } failure ? Describe(failure).FitsFault
+        : (exit.Code != 0 || process.IsServer) && !exit.IsAbort && process.HasRecentError;
 
-    private string? ReasonFor(Replica replica, HostedProcess process, HostedExit exit)
+    private string? ReasonFor(Replica replica, MachineProgram process, HostedExit exit)
     {
         HostedService service = replica.Service;
         if (SystemPlan.IsTest(system, service))

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
-using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
@@ -15,13 +15,13 @@ internal sealed class HealthProbe
     private const int StatusEnd = 12;
     private const int BufferBytes = 4096;
 
-    public HealthProbe(HostedProcess process, HealthCheck check)
+    public HealthProbe(MachineProgram process, HealthCheck check)
     {
         Process = process;
         process.Kernel.Run("health", _ => RunAsync(check));
     }
 
-    public HostedProcess Process { get; }
+    public MachineProgram Process { get; }
 
     public TimeSpan? EndedAt { get; private set; }
 

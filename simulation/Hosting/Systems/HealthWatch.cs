@@ -1,5 +1,5 @@
 using System.Globalization;
-using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -73,12 +73,12 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
 
         return replica.Machine.IsPaused ? "it is paused"
             : check is not null ? Probe(check, process)
-            : process.Activity.HasListened || World.Now - replica.StartedAt >= SettleTime ? null : "its program has only just started";
+            : process.HasListened || World.Now - replica.StartedAt >= SettleTime ? null : "its program has only just started";
     }
 
-    private string? Probe(HealthCheck check, HostedProcess process)
+    private string? Probe(HealthCheck check, MachineProgram process)
     {
-        if (!process.Activity.HasListened)
+        if (!process.HasListened)
         {
             return $"it does not listen on any port, so {check.Address} fails";
         }

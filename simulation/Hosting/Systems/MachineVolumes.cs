@@ -1,7 +1,7 @@
 // The content of a volume is copied to the machine's simulated disk, where it is durable from the start. The program can then change,
 // rename and delete it, and all disk faults apply to it, while the real source is only ever read.
 
-using SimGraph.Hosting.Files;
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 

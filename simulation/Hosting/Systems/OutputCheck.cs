@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Linux;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Systems;

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Processes;
 using SimGraph.Simulation.Kernel;
 
@@ -32,7 +33,7 @@ internal sealed class Replica(HostedService service, Machine machine)
     public List<object> Holds { get; } = [];
 
     /// <summary>The latest process, which may have ended.</summary>
-    public HostedProcess? Process { get; private set; }
+    public MachineProgram? Process { get; private set; }
 
     public TimeSpan StartedAt { get; private set; }
 
@@ -51,7 +52,7 @@ internal sealed class Replica(HostedService service, Machine machine)
 
     public bool HasEnded => !ShouldRun && !machine.IsOn;
 
-    public void OnStart(HostedProcess process) => (Process, StartedAt, Exit) = (process, machine.World.Now, null);
+    public void OnStart(MachineProgram process) => (Process, StartedAt, Exit) = (process, machine.World.Now, null);
 
     public TimeSpan NextRestartDelay() => _restartDelay =
         _restartDelay == TimeSpan.Zero || machine.World.Now - StartedAt >= StableTime ? FirstRestartDelay

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Systems;

@@ -1,5 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Verdicts;
@@ -68,10 +70,10 @@ internal sealed class SystemSupervisor : IAsyncDisposable
 
     public MachineVolumes VolumesOf(Machine machine) => _machines.ReplicaOf(machine).Volumes;
 
-    public void OnStart(HostedProcess process) => _machines.ReplicaOf(process.Machine).OnStart(process);
+    public void OnStart(MachineProgram process) => _machines.ReplicaOf(process.Machine).OnStart(process);
 
     /// <summary>Returns whether the way in which a process has ended is accepted, so that only its leaks remain to be judged.</summary>
-    public bool OnExit(HostedProcess process, HostedExit exit)
+    public bool OnExit(MachineProgram process, HostedExit exit)
     {
         Replica replica = _machines.ReplicaOf(process.Machine);
         bool isAwaited = replica.Awaited == process.Machine.Process;

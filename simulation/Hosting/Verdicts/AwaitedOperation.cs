@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Processes;
-using SimGraph.Hosting.Sockets;
+using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 

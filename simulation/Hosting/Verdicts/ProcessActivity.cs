@@ -11,20 +11,15 @@ internal sealed class ProcessActivity
 {
     private const int CompactionMin = 1024;
 
-    // The default time that a generic host may take to shut down.
-    private static readonly TimeSpan RecentTime = TimeSpan.FromSeconds(30);
-
     // The task of an async method, once for each time that it ran, in that order.
     private List<(Task Method, TimeSpan At)> _runs = [];
     private int _compactAt = CompactionMin;
-    private TimeSpan? _lastError;
+    private bool _hasListened;
     private bool _hasRunHost;
     private bool _observesRequests;
 
     /// <summary>How often async methods have been suspended for the first time, or have resumed.</summary>
     public long Resumptions { get; private set; }
-
-    public bool HasListened { get; private set; }
 
     /// <summary>The exceptions that awaits have thrown in this step.</summary>
     public List<Exception> Rethrown { get; } = [];
@@ -37,27 +32,19 @@ internal sealed class ProcessActivity
 
     public PooledConnections Pools { get; } = new();
 
-    /// <summary>Whether the program has listened for connections, or has waited for the shutdown of a generic host.</summary>
-    public bool IsServer
+    /// <summary>Whether the program has waited for the shutdown of a generic host.</summary>
+    public bool HasRunHost()
     {
-        get
-        {
-            Compact();
-            return HasListened || _hasRunHost;
-        }
+        Compact();
+        return _hasRunHost;
     }
 
     /// <summary>Called on the thread that listens.</summary>
-    public void OnListen(HostedProcess process)
+    public void ObserveRequests(HostedProcess process)
     {
-        HasListened = true;
+        _hasListened = true;
         _observesRequests = _observesRequests || SystemCalls.Unsimulated(() => RequestObserver.TryAttach(process.Assemblies, Escaped));
     }
-
-    /// <summary>Notes that the program has seen an error or a timeout that a fault can cause.</summary>
-    public void OnError(TimeSpan now) => _lastError = now;
-
-    public bool HasRecentError(TimeSpan now) => now - _lastError <= RecentTime;
 
     public void OnResume(Task method, TimeSpan now)
     {
@@ -92,7 +79,7 @@ internal sealed class ProcessActivity
     // allocated while the addresses are read, so the collector does not move the tasks.
     private void Compact()
     {
-        _hasRunHost = _hasRunHost || (!HasListened && _runs.Select(static run => run.Method.GetType())
+        _hasRunHost = _hasRunHost || (!_hasListened && _runs.Select(static run => run.Method.GetType())
             .DistinctBy(static type => type.TypeHandle.Value).Any(IsWaitForShutdown));
         _runs.RemoveAll(static run => run.Method.IsCompleted);
         nint[] addresses = new nint[_runs.Count];

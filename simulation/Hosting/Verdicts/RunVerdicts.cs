@@ -74,7 +74,7 @@ internal sealed class RunVerdicts
                 ViolationClass.Safety, HostedChecks.ExitCode,
                 string.Create(CultureInfo.InvariantCulture, $"the program of {name} ended with exit code {exit.Code}"));
         }
-        else if (!wasToldToStop && !_workload.Contains(name) && IsServiceCheckOn(HostedChecks.ServerExit) && process.Activity.IsServer)
+        else if (!wasToldToStop && !_workload.Contains(name) && IsServiceCheckOn(HostedChecks.ServerExit) && process.IsServer)
         {
             string cause = process.Activity.BackgroundFailure is { } escaped
                 ? $"\nBefore that, {escaped.Source} threw {StackText.Of(escaped.Exception)}" : string.Empty;
@@ -177,7 +177,7 @@ internal sealed class RunVerdicts
         ProcessActivity activity = process.Activity;
         if (_plan.System is not null && activity.Rethrown.Exists(EscapedException.Fits))
         {
-            activity.OnError(_world.Now);
+            process.OnError();
         }
 
         if (_plan.ChecksServices)

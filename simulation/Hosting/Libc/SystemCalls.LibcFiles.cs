@@ -1,0 +1,236 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using SimGraph.Hosting.Files;
+using SimGraph.Hosting.Libc;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
+
+namespace SimGraph.Hosting;
+
+internal static unsafe partial class SystemCalls
+{
+    /// <summary>The functions of the C library that open or use a descriptor. They share the handlers of the framework's calls.</summary>
+    internal static class LibcFiles
+    {
+        public const int Create = 0x40, Direct = 0x4000;
+        public const int SectorBytes = 512;
+        private const int Exclusive = 0x80, Truncate = 0x200, Append = 0x400, NonBlocking = 0x800, DataSync = 0x1000;
+        private const int Folder = 0x10000, KeepsLink = 0x20000, CloseOnExecute = 0x80000, Unnamed = 0x400000;
+        private const int NotATerminal = 25;
+
+        public static NativeFunction[] Functions =>
+        [
+            new("open open64", "siI", static (a, ref real) => OpenFile(a.Bytes(0), a.Int(1), a.Int(2), ref real)),
+            new("openat openat64", "dsiI", static (a, ref real) => OpenFile(a.Bytes(1), a.Int(2), a.Int(3), ref real)),
+            new("creat creat64", "si", static (a, ref real) => OpenFile(a.Bytes(0), WriteOnly | Create | Truncate, a.Int(1), ref real)),
+            new("close", "f", static (a, ref real) =>
+                a.Int(0) is >= 0 and <= ProcessDescriptors.StandardError ? 0 : Close(a.Int(0), ref real)),
+            new("dup", "f", static (a, ref real) => Dup(a.Int(0), ref real)),
+            new("read", "fpl", static (a, ref real) => Read(a.Int(0), a.Bytes(1), a.Count(2), ref real)),
+            new("write", "fpl", static (a, ref real) => Write(a.Int(0), a.Bytes(1), a.Count(2), ref real)),
+            new("pread pread64", "fpll", static (a, ref real) =>
+                a[3] < 0 ? Invalid() : PRead(a.Int(0), a.Bytes(1), a.Count(2), a[3], ref real)),
+            new("pwrite pwrite64", "fpll", static (a, ref real) =>
+                a[3] < 0 ? Invalid() : PWrite(a.Int(0), a.Bytes(1), a.Count(2), a[3], ref real)),
+            new("preadv preadv64", "fpil", static (a, ref real) =>
+                a[3] < 0 ? Invalid() : PReadV(a.Int(0), (IOVector*)a[1], a.Int(2), a[3], ref real)),
+            new("pwritev pwritev64", "fpil", static (a, ref real) =>
+                a[3] < 0 ? Invalid() : PWriteV(a.Int(0), (IOVector*)a[1], a.Int(2), a[3], ref real)),
+            new("lseek lseek64", "fli", static (a, ref real) => LSeek(a.Int(0), a[1], a.Int(2), ref real)),
+            new("fsync fdatasync", "f", static (a, ref real) => FlushDescriptor(a.Int(0), ref real)),
+            new("ftruncate ftruncate64", "fl", static (a, ref real) => FTruncate(a.Int(0), a[1], ref real)),
+            new("fallocate fallocate64", "fill", static (a, ref real) => Allocate(a.Int(0), a.Int(1), a[2], a[3], ref real)),
+            new("posix_fallocate posix_fallocate64", "fll", static (a, ref real) =>
+                Allocate(a.Int(0), 0, a[1], a[2], ref real) == 0 ? 0 : t_error),
+            new("flock", "fi", static (a, ref real) => Lock(a.Int(0), a.Int(1), ref real)),
+            new("fcntl fcntl64", "fiL", Control),
+            new("fchmod", "fi", static (a, ref real) => FChMod(a.Int(0), a.Int(1), ref real)),
+            new("isatty", "f", static (_, ref _) => Fail(NotATerminal) + 1),
+            new("ioctl", "flL", QueryTerminal),
+            new("mmap mmap64", "lliiil", Map),
+            new("munmap", "ll", static (a, ref real) => MUnmap((nint)a[0], (ulong)a[1], ref real)),
+            new("msync", "lli", SynchronizeView),
+            new("setsockopt", "fiipi", static (a, ref real) =>
+                SetRawSockOpt(a.Int(0), a.Int(1), a.Int(2), a.Bytes(3), a.Int(4), ref real) == 0 ? 0 : Invalid()),
+            new("getsockopt", "fiipp", static (a, ref real) =>
+                GetRawSockOpt(a.Int(0), a.Int(1), a.Int(2), a.Bytes(3), (int*)a[4], ref real) == 0 ? 0 : Invalid()),
+
+            // Hints. Not even sync_file_range makes anything durable.
+            new("posix_fadvise posix_fadvise64", "flli", static (a, ref real) => Accepted(a.Int(0), ref real)),
+            new("sync_file_range", "flli", static (a, ref real) => Accepted(a.Int(0), ref real)),
+            new("readahead", "fll", static (a, ref real) => Accepted(a.Int(0), ref real)),
+        ];
+
+        public static int OpenFile(byte* path, int flags, int mode, ref bool real)
+        {
+            string text = Marshal.PtrToStringUTF8((nint)path)!;
+            if ((flags & Folder) != 0 && !Directory.Exists(text))
+            {
+                return Fail(Path.Exists(text) ? ErrorNumber.NotDirectory : ErrorNumber.NoSuchFile);
+            }
+
+            if ((flags & Unnamed) != 0)
+            {
+                return OpenUnnamed(flags & ~(Unnamed | Folder), mode);
+            }
+
+            int converted = (flags & AccessMode) | ((flags & Create) != 0 ? Created : 0) | ((flags & Truncate) != 0 ? Truncated : 0)
+                | ((flags & (Create | Exclusive)) == (Create | Exclusive) ? CreatedNew : 0) | ((flags & DataSync) != 0 ? Synchronous : 0)
+                | ((flags & KeepsLink) != 0 ? NoFollow : 0);
+            int descriptor = (int)Open(path, converted, mode, ref real);
+            Caller!.Descriptors.File(descriptor)?.LibcFlags = flags & ~(Create | Exclusive | Truncate);
+            return descriptor;
+        }
+
+        /// <summary>Checks the alignment that O_DIRECT requires. Returns an errno, or 0.</summary>
+        public static int CheckTransfer(HostedFile open, bool writes, byte* buffer, int count, long offset) =>
+            open.LibcFlags is { } flags && (flags & Direct) != 0 && (((long)buffer | (uint)count | offset) % SectorBytes) != 0
+                && (writes || offset < open.File?.Length) ? ErrorNumber.InvalidArgument : 0;
+
+        /// <summary>Writes at the offset or, with O_APPEND, at the end of the file, where only one thread writes at a time.</summary>
+        public static int Place(HostedFile open, long offset, Func<long, int> write)
+        {
+            if (open.LibcFlags is not { } flags || (flags & Append) == 0)
+            {
+                return write(offset);
+            }
+
+            ProcessDescriptors descriptors = Caller!.Descriptors;
+            while (descriptors.IsAppending)
+            {
+                s_threads!.Wait(() => !descriptors.IsAppending, Timeout.Infinite, "the disk");
+            }
+
+            descriptors.IsAppending = true;
+            int error = write(open.Position = open.File!.Length);
+            descriptors.IsAppending = false;
+            return error;
+        }
+
+        private static int Invalid() => Fail(ErrorNumber.InvalidArgument);
+
+        // The disk creates no file without a name. In /tmp, a name that survives a crash disturbs no program.
+        private static int OpenUnnamed(int flags, int mode)
+        {
+            bool real = false;
+            fixed (byte* path = Encoding.UTF8.GetBytes($"/tmp/#{Caller!.Machine.World.Scheduler.Steps}\0"))
+            {
+                int descriptor = OpenFile(path, flags | Create, mode, ref real);
+                _ = descriptor < 0 ? 0 : Unlink(path, ref real);
+                return descriptor;
+            }
+        }
+
+        private static int Allocate(int descriptor, int mode, long offset, long length, ref bool real)
+        {
+            const int KeepsSize = 1;
+            if (File(descriptor, ref real) is not { } open)
+            {
+                return 0;
+            }
+
+            // File systems need not support punching holes or zeroing ranges, so programs expect this error.
+            return offset < 0 || length <= 0 ? Invalid()
+                : open is not { File: not null, IsWritable: true } ? Fail(ErrorNumber.BadDescriptor)
+                : mode is not (0 or KeepsSize) ? Fail(ErrorNumber.NotSupported)
+                : FAllocate(descriptor, offset, length, ref real) != 0 ? -1
+                : mode == KeepsSize || offset + length <= open.File.Length ? 0
+                : FTruncate(descriptor, offset + length, ref real);
+        }
+
+        private static int Lock(int descriptor, int operation, ref bool real)
+        {
+            const int WithoutWaiting = 4, RetryMilliseconds = 10;
+            int result;
+            while ((result = FLock(descriptor, operation | WithoutWaiting, ref real)) != 0 && (operation & WithoutWaiting) == 0)
+            {
+                // The owner may be a process of another machine, whose steps do not wake this one.
+                s_threads!.Wait(static () => false, RetryMilliseconds, "a file lock");
+            }
+
+            return result;
+        }
+
+        private static long Control(NativeArguments a, ref bool real)
+        {
+            const int GetDescriptorFlags = 1, SetDescriptorFlags = 2, GetFlags = 3, SetFlags = 4, GetLock = 5, SetLock = 6, WaitForLock = 7;
+            const int Changeable = Append | NonBlocking | Direct, FirstUnknownCommand = 50, FirstLinuxCommand = 1024;
+            const short Unlocked = 2;
+            if (File(a.Int(0), ref real) is not { } open)
+            {
+                real = a.Int(1) is not (GetDescriptorFlags or SetDescriptorFlags) || !IsSimulatedDescriptor(a.Int(0));
+                return 0;
+            }
+
+            int flags = open.LibcFlags ?? ((!open.IsWritable ? 0 : open.IsReadable ? ReadWrite : WriteOnly) | CloseOnExecute);
+            switch (a.Int(1))
+            {
+                case GetDescriptorFlags:
+                    return (flags & CloseOnExecute) != 0 ? 1 : 0;
+                case SetDescriptorFlags:
+                    open.LibcFlags = (flags & ~CloseOnExecute) | ((a[2] & 1) != 0 ? CloseOnExecute : 0);
+                    return 0;
+                case GetFlags:
+                    return flags & ~CloseOnExecute;
+                case SetFlags:
+                    open.LibcFlags = (flags & ~Changeable) | (a.Int(2) & Changeable);
+                    return 0;
+                case GetLock or SetLock or WaitForLock when a[2] == 0:
+                    return Fail(BadAddress);
+
+                // A record lock excludes only other processes, and a machine has just one.
+                case GetLock:
+                    *(short*)a[2] = Unlocked;
+                    return 0;
+                case SetLock or WaitForLock:
+                    return 0;
+
+                // Programs try commands of macOS, such as F_FULLFSYNC.
+                case >= FirstUnknownCommand and < FirstLinuxCommand:
+                    return Invalid();
+                default:
+                    RefuseLibc("fcntl", $"with the command {a.Int(1)}");
+                    return 0;
+            }
+        }
+
+        private static long QueryTerminal(NativeArguments a, ref bool real)
+        {
+            const int GetAttributes = 0x5401, GetWindowSize = 0x5413;
+            if (a.Int(1) is GetAttributes or GetWindowSize)
+            {
+                return Fail(NotATerminal);
+            }
+
+            RefuseLibc("ioctl", $"with the request 0x{a.Int(1):X}");
+            real = true;
+            return 0;
+        }
+
+        private static long Map(NativeArguments a, ref bool real)
+        {
+            const int Sharing = 3, Fixed = 0x10, Anonymous = 0x20;
+            if ((a.Int(3) & Anonymous) != 0 || File(a.Int(4), ref real) is null)
+            {
+                real = true;
+                return 0;
+            }
+
+            if ((a.Int(3) & Fixed) != 0)
+            {
+                EndAsUnsupported("libc!mmap", " with MAP_FIXED");
+            }
+
+            return a[1] <= 0 || a[5] % Environment.SystemPageSize != 0 ? Invalid()
+                : MMap(0, (ulong)a[1], a.Int(2), a.Int(3) & Sharing, a.Int(4), a[5], ref real) is var view and not 0 ? view
+                : -1;
+        }
+
+        // Without MS_SYNC, Linux flushes nothing.
+        private static long SynchronizeView(NativeArguments a, ref bool real)
+        {
+            const int Waits = 4, FrameworkWaits = 2;
+            return (a.Int(2) & Waits) == 0 ? 0 : MSync((nint)a[0], (ulong)a[1], FrameworkWaits, ref real);
+        }
+    }
+}

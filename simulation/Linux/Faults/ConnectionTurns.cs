@@ -1,0 +1,58 @@
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Linux.Faults;
+
+/// <summary>
+/// Divides the bytes of a TCP connection into requests and answers without knowing its protocol. A request is all that the connecting side
+/// sends until the accepting side sends, and that is its answer. Both ends share this object.
+/// </summary>
+internal sealed class ConnectionTurns(Machine client, Machine server)
+{
+    public const string Request = "request";
+    public const string Answer = "answer";
+
+    /// <summary>The event of either a request or an answer.</summary>
+    public const string Message = "message";
+
+    private Func<bool>? _confirmLoss;
+    private bool _losesRequest;
+
+    public Machine Client => client;
+
+    public Machine Server => server;
+
+    /// <summary>Whether the latest message is a request.</summary>
+    public bool AwaitsAnswer { get; private set; }
+
+    /// <summary>The machine to which the latest message was sent.</summary>
+    public Machine Receiver => AwaitsAnswer ? server : client;
+
+    public static bool IsEvent(string name) => name is Request or Answer or Message;
+
+    /// <summary>Loses the current request or its answer, and resets the connection. Called during the event of a message.</summary>
+    /// <param name="request">Whether the request is lost. Otherwise the answer is, whenever the server begins it.</param>
+    /// <param name="confirm">Called at that moment. Returns false if the faults have ended in the meantime.</param>
+    public void Lose(bool request, Func<bool> confirm) => (_losesRequest, _confirmLoss) = (request, _confirmLoss + confirm);
+
+    /// <summary>Reports the event of a message if these bytes, which are in transit now, are its first.</summary>
+    public void OnSent(SimulatedConnection end, SystemCallFaults faults)
+    {
+        Machine sender = end.Host.Machine;
+        if (client == server || AwaitsAnswer == (sender == client))
+        {
+            return;
+        }
+
+        AwaitsAnswer = sender == client;
+        faults.Sending = this;
+        sender.World.Trace.Triggers.Report(sender, AwaitsAnswer ? Request : Answer);
+        sender.World.Trace.Triggers.Report(sender, Message);
+        faults.Sending = null;
+        if (_losesRequest == AwaitsAnswer && _confirmLoss?.Invoke() == true)
+        {
+            _confirmLoss = null;
+            end.Outgoing.LoseInFlight();
+        }
+    }
+}

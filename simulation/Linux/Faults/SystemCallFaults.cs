@@ -1,0 +1,62 @@
+using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Linux.Faults;
+
+/// <summary>The active <see cref="SystemCallFault"/>s of a run. They outlast restarts.</summary>
+/// <param name="healed">Wakes blocked calls.</param>
+internal sealed class SystemCallFaults(Action healed)
+{
+    private readonly List<(Machine Machine, SystemCallFault Fault)> _active = [];
+    private readonly Dictionary<Machine, IReadOnlyList<string>> _damagedFiles = [];
+
+    /// <summary>The connection whose request or answer is being reported as an event; null at all other times.</summary>
+    public ConnectionTurns? Sending { get; set; }
+
+    /// <summary>Set when an event that a step waits for occurs.</summary>
+    public bool HasTriggered { get; set; }
+
+    public void Inject(Machine machine, SystemCallFault fault)
+    {
+        if (fault == SystemCallFault.DeadAddress)
+        {
+            MachineAddresses.AddSilentMachine(machine.World);
+        }
+        else if (fault == SystemCallFault.StatError)
+        {
+            _damagedFiles[machine] = machine.Disk.Files();
+        }
+
+        _active.Add((machine, fault));
+    }
+
+    public void Heal(Machine machine)
+    {
+        _active.RemoveAll(active => active.Machine == machine);
+        healed();
+    }
+
+    /// <summary>Ends one injection. The fault remains active if it was injected more often.</summary>
+    public void End(Machine machine, SystemCallFault fault)
+    {
+        _active.Remove((machine, fault));
+        healed();
+    }
+
+    public bool IsActive(Machine machine, SystemCallFault fault) => _active.Count > 0 && _active.Contains((machine, fault));
+
+    public bool FailsStat(Machine machine, string path) =>
+        _damagedFiles.GetValueOrDefault(machine)?.Contains(path) == true && Strikes(machine, SystemCallFault.StatError);
+
+    /// <summary>Whether a call suffers the fault, which is then counted.</summary>
+    public bool Strikes(Machine machine, SystemCallFault fault)
+    {
+        bool strikes = IsActive(machine, fault);
+        if (strikes)
+        {
+            machine.World.CountFault($"system-call.{fault}");
+        }
+
+        return strikes;
+    }
+}

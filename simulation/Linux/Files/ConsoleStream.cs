@@ -1,0 +1,70 @@
+using System.Buffers;
+using System.Text;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Hosting.Linux.Files;
+
+/// <summary>Standard output or standard error of a hosted program. Line-buffered, because a line may take several writes.</summary>
+internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool isError) : OpenFile
+{
+    private const int PendingBytesMax = 1 << 20;
+
+    private readonly ArrayBufferWriter<byte> _pending = new();
+
+    public void Write(ReadOnlySpan<byte> text)
+    {
+        int end = text.LastIndexOf((byte)'\n');
+        if (end >= 0)
+        {
+            _pending.Write(text[..end].TrimEnd((byte)'\r'));
+            Emit();
+        }
+
+        _pending.Write(text[(end + 1)..]);
+        if (_pending.WrittenCount >= PendingBytesMax)
+        {
+            Emit();
+        }
+    }
+
+    public void WriteLine(string text) => Write(Encoding.UTF8.GetBytes(text + '\n'));
+
+    /// <summary>Prints an unfinished line.</summary>
+    public void Flush()
+    {
+        if (_pending.WrittenCount > 0)
+        {
+            Emit();
+        }
+    }
+
+    private void Emit()
+    {
+        string text = Encoding.UTF8.GetString(_pending.WrittenSpan);
+        _pending.ResetWrittenCount();
+        foreach (string line in text.Split('\n'))
+        {
+            Trace(line);
+        }
+
+        output.Write(machine.World.Now, machine.Name, isError, text);
+    }
+
+    // Stack traces depend on what the JIT compiler has inlined so far, so they are not part of the hash.
+    private void Trace(string line)
+    {
+        TraceRecorder trace = machine.World.Trace;
+        int frames = line.IndexOf("   at ", StringComparison.Ordinal);
+        string stable = frames < 0 ? line : line[..frames].TrimEnd();
+        if (frames < 0 || stable.Length > 0)
+        {
+            trace.Emit(TraceKind.Output, machine, (long)StableHash.Of(stable), 0, line);
+        }
+        else if (trace.IsRecording)
+        {
+            trace.Note(machine, "stack", line.TrimStart());
+        }
+    }
+}

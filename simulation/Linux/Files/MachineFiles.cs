@@ -1,0 +1,97 @@
+// A hosted program sees an overlay. The lower layer is the real file system, which is read-only. The upper layer is the machine's simulated
+// disk, which holds everything the machine has written. So a program finds its own assemblies and configuration, and its writes have the
+// faults and durability of the disk model.
+
+using System.Text;
+using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Linux.Files;
+
+/// <summary>Resolves paths on the simulated disk of a machine.</summary>
+internal static class MachineFiles
+{
+    // The limits of Linux.
+    private const int NameBytesMax = 255;
+    private const int LinksMax = 40;
+
+    // The disk refuses a backslash, which Linux allows in a name. It is stored as a character of the private use area.
+    private const char Backslash = '\uF05C';
+
+    /// <summary>Converts a path of the program to a path on the simulated disk, without following links.</summary>
+    public static string PathOf(string path) => Path.GetFullPath(path).Trim('/').Replace('\\', Backslash);
+
+    /// <summary>Converts a name or path of the simulated disk back to the program's spelling.</summary>
+    public static string Decode(string path) => path.Replace(Backslash, '\\');
+
+    /// <summary>Follows the simulated symbolic links in a path. Returns an errno, or 0 even if the result does not exist.</summary>
+    public static int Resolve(Machine machine, string path, bool followsLast, out string place)
+    {
+        place = string.Empty;
+        if (path.Length == 0)
+        {
+            return ErrorNumber.NoSuchFile;
+        }
+
+        var names = new Stack<string>(Enumerable.Reverse(PathOf(path).Split('/', StringSplitOptions.RemoveEmptyEntries)));
+        for (int links = 0; names.TryPop(out string? name);)
+        {
+            if (name is "." or "..")
+            {
+                place = name == "." ? place : DiskPath.DirectoryOf(place);
+                continue;
+            }
+
+            if (Encoding.UTF8.GetByteCount(name) > NameBytesMax)
+            {
+                return ErrorNumber.NameTooLong;
+            }
+
+            string next = DiskPath.Join(place, name);
+            bool needsFolder = names.Count > 0 || path.EndsWith('/');
+            DiskInode? file = Find(machine, next);
+            if (file?.LinkTarget is { } target && (needsFolder || followsLast))
+            {
+                if (++links > LinksMax)
+                {
+                    return ErrorNumber.TooManyLinks;
+                }
+
+                next = target.StartsWith('/') ? string.Empty : place;
+                foreach (string part in Enumerable.Reverse(target.Split('/', StringSplitOptions.RemoveEmptyEntries)))
+                {
+                    names.Push(part.Replace('\\', Backslash));
+                }
+            }
+            else if (file is not null && needsFolder)
+            {
+                return ErrorNumber.NotDirectory;
+            }
+
+            place = next;
+        }
+
+        return 0;
+    }
+
+    /// <summary>The file or folder; null for the root, which belongs to the real file system.</summary>
+    public static DiskNode? Node(Machine machine, string path) =>
+        path.Length == 0 ? null : (DiskNode?)Find(machine, path) ?? machine.Disk.Image.FindDirectory(path);
+
+    public static DiskInode? Find(Machine machine, string path) => path.Length == 0 ? null : machine.Disk.Image.Find(path);
+
+    public static bool IsFolder(Machine machine, string path) => path.Length > 0 && machine.Disk.Image.FindDirectory(path) is not null;
+
+    public static bool Exists(Machine machine, string path) => Find(machine, path) is not null || IsFolder(machine, path);
+
+    /// <summary>The path of an open file, which may have been renamed; null if it was deleted.</summary>
+    public static string? CurrentPathOf(Machine machine, HostedFile file) =>
+        Find(machine, file.Path) == file.Inode ? file.Path : machine.Disk.Image.Files().Find(other => other.Inode == file.Inode).Path;
+
+    /// <summary>The simulated and real entries of a folder, sorted and without duplicates.</summary>
+    public static List<string> List(Machine machine, string path, IEnumerable<string> real) =>
+    [
+        .. (machine.Disk.Image.FindDirectory(path)?.Visible.Keys ?? []).Select(Decode).Union(real).Order(StringComparer.Ordinal),
+    ];
+}

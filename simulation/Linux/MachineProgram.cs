@@ -1,0 +1,55 @@
+using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Linux;
+
+/// <summary>One execution of a .NET or native program on a machine, from start to exit or crash, as its sockets and files see it.</summary>
+/// <param name="machine">A booted machine. The program lives as long as the machine's current incarnation.</param>
+/// <param name="platform">The platform of that machine.</param>
+/// <param name="shared">The state of the run.</param>
+internal abstract class MachineProgram(Machine machine, IPlatform platform, SharedKernel shared)
+{
+    // The default time that a generic host may take to shut down.
+    private static readonly TimeSpan RecentTime = TimeSpan.FromSeconds(30);
+
+    private TimeSpan? _lastError;
+
+    public Machine Machine => machine;
+
+    public IPlatform Platform => platform;
+
+    public SharedKernel Shared => shared;
+
+    public Incarnation Incarnation { get; } = machine.Process!;
+
+    public bool IsAlive => Incarnation.IsAlive;
+
+    /// <summary>Owns the tasks that the kernel runs for the program.</summary>
+    public TaskScope Kernel { get; } = new(platform.Tasks, "kernel");
+
+    public ListeningPorts Ports { get; } = new();
+
+    /// <summary>Bound Unix sockets, by inode or abstract name.</summary>
+    public Dictionary<object, UnixSocket> UnixSockets { get; } = [];
+
+    public bool HasListened { get; private set; }
+
+    /// <summary>Whether the program is expected to run until it is told to stop.</summary>
+    public virtual bool IsServer => HasListened;
+
+    /// <summary>Whether the program has lately seen an error or a timeout that a fault can cause.</summary>
+    public bool HasRecentError => machine.World.Now - _lastError <= RecentTime;
+
+    public void OnError() => _lastError = machine.World.Now;
+
+    /// <summary>Called on the thread that listens.</summary>
+    public virtual void OnListen() => HasListened = true;
+
+    /// <summary>Wakes the threads whose wait conditions now hold.</summary>
+    public abstract void CheckWaits();
+
+    /// <summary>Reports new readiness, for edge-triggered waits.</summary>
+    public abstract void OnEvents(HostedSocket socket, SocketEvents events);
+}

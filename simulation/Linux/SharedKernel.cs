@@ -1,0 +1,29 @@
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Linux;
+
+/// <summary>The state of the kernel that all programs of a run share.</summary>
+/// <param name="world">The world of the run.</param>
+/// <param name="healed">Wakes the calls that a fault has blocked.</param>
+internal sealed class SharedKernel(World world, Action healed)
+{
+    public DatagramNetwork Datagrams { get; } = new(world);
+
+    /// <summary>Shared, because machines may share a disk.</summary>
+    public FileLocks Locks { get; } = new();
+
+    public DiskWriters Writers { get; } = new();
+
+    public LoopbackRefusals Refusals { get; } = new();
+
+    public SystemCallFaults Faults { get; } = new(healed);
+
+    /// <summary>Resolves a name for a machine. Null if the only names are those of the machines.</summary>
+    public Func<Machine, string, uint[]>? Names { get; set; }
+
+    /// <summary>Whether a path of a machine's simulated disk is in a read-only volume.</summary>
+    public Func<Machine, string, bool> IsReadOnly { get; set; } = static (_, _) => false;
+}

@@ -1,0 +1,42 @@
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Linux.Sockets;
+
+/// <summary>
+/// Remembers the servers of a run that another machine could not reach because they listen only on a loopback address. The client sees an
+/// ordinary refusal, so the report of a violation names the cause.
+/// </summary>
+internal sealed class LoopbackRefusals
+{
+    private const int HintsMax = 8;
+
+    private readonly List<string> _hints = [];
+
+    /// <param name="client">The machine whose packet no socket has accepted.</param>
+    /// <param name="protocol">TCP or UDP.</param>
+    /// <param name="sockets">The sockets on the packet's port.</param>
+    public void Add(Machine client, string protocol, IEnumerable<HostedSocket> sockets)
+    {
+        if (sockets.FirstOrDefault(static socket => MachineAddresses.IsLoopback(socket.LocalAddress)) is not { } socket
+            || socket.Process.Machine == client)
+        {
+            return;
+        }
+
+        Machine server = socket.Process.Machine;
+        string hint = $"{client.Name} cannot reach {protocol} port {socket.LocalPort} of {server.Name}, which listens only on a loopback "
+            + $"address (localhost). To accept other machines, listen on 0.0.0.0:{socket.LocalPort}.";
+        if (_hints.Count < HintsMax && !_hints.Contains(hint))
+        {
+            _hints.Add(hint);
+            if (server.World.Trace.IsRecording)
+            {
+                server.World.Trace.Note(server, "network", hint);
+            }
+        }
+    }
+
+    public RunResult Explain(RunResult result) => result.Violation is { } violation && _hints.Count > 0
+        ? result with { Violation = violation with { Message = string.Join(Environment.NewLine, [violation.Message, .. _hints]) } }
+        : result;
+}

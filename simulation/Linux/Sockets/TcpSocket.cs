@@ -1,0 +1,332 @@
+// A send puts its bytes on a connection of the simulated network at once, so they arrive even if the process ends next. The connection
+// calls back when something arrives. Every network fault reaches the program as the corresponding Linux error.
+
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Linux.Sockets;
+
+/// <summary>A TCP socket of a hosted program. Only the running thread accesses it.</summary>
+internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocket(process, isV6), IKernelSocket
+{
+    private const int BufferBytes = 256 * 1024;
+
+    // The time until the rest arrives after a partial read.
+    private const long RestDelayTicks = 100 * TimeSpan.TicksPerMicrosecond;
+
+    private readonly ReceivedBytes _received = new();
+    private readonly Queue<TcpSocket> _backlog = new();
+    private SimulatedConnection? _connection;
+    private ConnectionTurns? _turns;
+    private RestArrival? _rest;
+    private Action? _cancelConnect;
+    private int? _backlogLimit;
+    private bool _isInBacklog;
+    private bool _isBlocked;
+    private bool _hasEnded;
+    private bool _isReset;
+    private bool _readsCompleted;
+    private bool _writesCompleted;
+
+    public bool IsConnecting { get; private set; }
+
+    public long BytesReceived { get; private set; }
+
+    public bool IsBacklogFull => _backlog.Count > _backlogLimit;
+
+    /// <summary>Whether a close with SO_LINGER still waits for the peer to receive what was sent.</summary>
+    public bool IsLingering => IsClosed && Linger > 0 && _connection is { WasClosedInOrder: true, Outgoing.IsInTransit: true };
+
+    public override bool IsListening => _backlogLimit is not null;
+
+    public override bool IsBroken => _writesCompleted || _isReset || !(IsConnected || IsConnecting);
+
+    public override int Available => _received.Length;
+
+    public override bool CanRead => Available > 0 || IsAtEnd || _backlog.Count > 0;
+
+    public override bool CanWrite => !IsListening && (IsBroken || _connection is { IsWriteWaiting: false });
+
+    public override bool IsHungUp => !IsListening && IsBroken && (IsAtEnd || !IsConnected);
+
+    bool IKernelSocket.ResetsOnClose => _isInBacklog || Linger == 0 || Available > 0 || _connection!.Readable > 0;
+
+    private bool IsAtEnd => _hasEnded || _isReset || _readsCompleted;
+
+    public override string ToString() => IsListening ? $"listening socket of port {LocalPort}"
+        : $"socket of port {LocalPort}, connected to port {RemotePort}";
+
+    public void Listen(int backlog)
+    {
+        if (!IsListening)
+        {
+            Process.Ports.Add(this);
+        }
+
+        (_backlogLimit, _isReset, Error) = (LimitOf(backlog), false, 0);
+    }
+
+    /// <summary>Adds a connection to the backlog. Its socket inherits the options of this one.</summary>
+    public void Admit(SimulatedConnection connection)
+    {
+        var route = (TcpRoute)connection.Route!;
+        var accepted = new TcpSocket(Process, IsV6)
+        {
+            LocalAddress = route.Target,
+            LocalPort = LocalPort,
+            RemoteAddress = route.Source,
+            RemotePort = connection.RemoteAddress.Port,
+            Linger = Linger,
+            ReceiveTimeout = ReceiveTimeout,
+            SendTimeout = SendTimeout,
+            _isInBacklog = true,
+            _turns = route.Turns,
+        };
+        foreach ((SocketOption option, int value) in Options)
+        {
+            accepted.Options.Add(option, value);
+        }
+
+        accepted.Enter(connection);
+        _backlog.Enqueue(accepted);
+        RaiseEvents(SocketEvents.Read);
+    }
+
+    public override bool TryAccept(out StreamSocket? accepted)
+    {
+        _backlog.TryDequeue(out TcpSocket? next);
+        next?._isInBacklog = false;
+        return (accepted = next) is not null;
+    }
+
+    /// <summary>Starts connecting. <see cref="IsConnecting"/> becomes false when the attempt ends.</summary>
+    public void Connect(uint address, NetworkAddress target)
+    {
+        (LocalAddress, RemoteAddress, RemotePort) = (SourceFor(address), address, target.Port);
+        (IsConnecting, _isReset) = (true, false);
+        Process.Kernel.Run("connect", token => ConnectAsync(target, token));
+    }
+
+    public override int Receive(Span<byte> target, bool peeks)
+    {
+        int count = _received.Take(target, peeks);
+        if (_connection?.Readable > 0 && _rest is not { IsScheduled: true })
+        {
+            OnChanged();
+        }
+
+        return count;
+    }
+
+    public override int Send(ReadOnlySpan<byte> bytes)
+    {
+        using var spared = new SparedFaults(this);
+        int sent = _connection!.Send(bytes);
+        if (sent > 0)
+        {
+            _turns?.OnSent(_connection, Process.Shared.Faults);
+        }
+
+        _isBlocked = _connection.IsWriteWaiting;
+        return sent;
+    }
+
+    public override void CompleteWrites()
+    {
+        _writesCompleted = true;
+        _connection?.CompleteWrites();
+        RaiseEvents(_isBlocked ? SocketEvents.Write : SocketEvents.None);
+    }
+
+    public override void EndReading()
+    {
+        _readsCompleted = true;
+        RaiseEvents(SocketEvents.Read | SocketEvents.ReadClosed);
+    }
+
+    /// <summary>Resets the connection, or stops listening or connecting.</summary>
+    public override void Disconnect()
+    {
+        StopOpening();
+        _connection?.Abort();
+        Break(ErrorNumber.ConnectionReset);
+    }
+
+    public override void Close()
+    {
+        IsClosed = true;
+        Watch = null;
+        StopOpening();
+        _connection?.CloseSocket();
+    }
+
+    public void OnChanged()
+    {
+        if (IsClosed || _isReset || !Process.IsAlive)
+        {
+            return;
+        }
+
+        SimulatedConnection connection = _connection!;
+        if (_readsCompleted && _writesCompleted && connection.Readable > 0 && Available < BufferBytes)
+        {
+            // Linux answers data with a reset once both directions are shut down.
+            Disconnect();
+            return;
+        }
+
+        SocketEvents events = TakeArrivedBytes(connection) ? SocketEvents.Read : SocketEvents.None;
+        if (connection is { HasEnded: true, Readable: 0 } && !_hasEnded)
+        {
+            _hasEnded = true;
+            events |= SocketEvents.Read | SocketEvents.ReadClosed;
+        }
+
+        if (_isBlocked && !connection.IsWriteWaiting)
+        {
+            _isBlocked = false;
+            events |= SocketEvents.Write;
+        }
+
+        if (connection.IsReset)
+        {
+            Break(connection.HasTimedOut ? ErrorNumber.TimedOut : _hasEnded ? ErrorNumber.BrokenPipe : ErrorNumber.ConnectionReset);
+        }
+        else if (events != SocketEvents.None)
+        {
+            RaiseEvents(events);
+        }
+    }
+
+    void IKernelSocket.OnDelivered()
+    {
+        if (IsClosed && Linger > 0)
+        {
+            Process.CheckWaits();
+        }
+    }
+
+    private bool TakeArrivedBytes(SimulatedConnection connection)
+    {
+        long before = BytesReceived;
+
+        // Bytes that arrived before a reset stay readable, so the buffer then takes all of them.
+        while (connection.Readable > 0 && (Available < BufferBytes || connection.IsReset))
+        {
+            using var spared = new SparedFaults(this);
+            byte[] bytes = new byte[connection.Readable];
+            int count = connection.Read(bytes);
+            _received.Add(bytes.AsSpan(0, count));
+            BytesReceived += count;
+            if (count < bytes.Length && !connection.IsReset)
+            {
+                Scheduler scheduler = Process.Machine.World.Scheduler;
+                scheduler.Cancel(_rest ??= new RestArrival(this));
+                scheduler.Schedule(_rest, RestDelayTicks);
+                break;
+            }
+        }
+
+        return BytesReceived > before;
+    }
+
+    private async Task ConnectAsync(NetworkAddress target, CancellationToken cancellationToken)
+    {
+        using var cancelling = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        _cancelConnect = cancelling.Cancel;
+        try
+        {
+            if (IsConnecting)
+            {
+                var connection = (SimulatedConnection)await BeginConnect(target).RunAsync(cancelling.Token);
+                if (IsConnecting)
+                {
+                    Enter(connection);
+                }
+                else
+                {
+                    connection.Abort();
+                }
+            }
+        }
+        catch (NetworkException failure)
+        {
+            IsConnecting = false;
+            Break(failure.Error == NetworkError.Refused ? ErrorNumber.ConnectionRefused : ErrorNumber.HostUnreachable);
+        }
+        catch (OperationCanceledException)
+        {
+            // The socket is closed.
+        }
+        finally
+        {
+            _cancelConnect = null;
+        }
+    }
+
+    private ConnectAttempt BeginConnect(NetworkAddress target)
+    {
+        using var spared = new SparedFaults(this);
+        Machine machine = Process.Machine;
+        ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, target, target, LocalPort)!;
+        _turns = new ConnectionTurns(machine, machine.World.Machines.First(server => server.Name == target.Host));
+        attempt.Route = new TcpRoute(machine, LocalAddress, RemoteAddress, _turns);
+        return attempt;
+    }
+
+    private void Enter(SimulatedConnection connection)
+    {
+        (IsConnecting, IsConnected, _isBlocked) = (false, true, true);
+        _connection = connection;
+        connection.Socket = this;
+        OnChanged();
+    }
+
+    private void StopOpening()
+    {
+        IsConnecting = false;
+        _cancelConnect?.Invoke();
+        if (IsListening)
+        {
+            Process.Ports.Remove(this);
+            _backlogLimit = null;
+            while (_backlog.TryDequeue(out TcpSocket? waiting))
+            {
+                waiting.Close();
+            }
+        }
+    }
+
+    private void Break(int error)
+    {
+        Process.OnError();
+        Error = error;
+        _isReset = true;
+        RaiseEvents(SocketEvents.Read | SocketEvents.Write | SocketEvents.Error | SocketEvents.Close);
+    }
+
+    /// <summary>Turns faults off during a call on a local connection, because libraries use those to wake their threads.</summary>
+    private readonly struct SparedFaults : IDisposable
+    {
+        private readonly SimulatedNetwork? _network;
+        private readonly NetworkFaultOptions? _faults;
+
+        public SparedFaults(TcpSocket socket)
+        {
+            if (MachineAddresses.IsLocal(socket.Process.Machine, socket.RemoteAddress))
+            {
+                _network = socket.Process.Machine.World.Network;
+                (_faults, _network.FaultOptions) = (_network.FaultOptions, NetworkFaultOptions.None);
+            }
+        }
+
+        public void Dispose() => _network?.FaultOptions = _faults!;
+    }
+
+    private sealed class RestArrival(TcpSocket socket) : ScheduledEvent
+    {
+        protected internal override void Fire() => socket.OnChanged();
+    }
+}

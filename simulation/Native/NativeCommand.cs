@@ -1,0 +1,12 @@
+namespace SimGraph.Hosting.Native;
+
+/// <summary>How the first process of a native machine starts.</summary>
+/// <param name="Program">The full path of a real executable file.</param>
+/// <param name="Arguments">The arguments after the program's name.</param>
+/// <param name="Variables">The whole environment, as <c>NAME=VALUE</c>.</param>
+/// <param name="WorkingFolder">A full path.</param>
+internal sealed record NativeCommand(string Program, IReadOnlyList<string> Arguments, IReadOnlyList<string> Variables, string WorkingFolder)
+{
+    /// <summary>The signal that requests a graceful stop. Defaults to SIGTERM.</summary>
+    public int StopSignal { get; init; } = 15;
+}
