@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Processes;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
