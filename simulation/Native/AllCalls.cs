@@ -1,0 +1,13 @@
+namespace SimGraph.Hosting.Native;
+
+/// <summary>The handlers of all simulated system calls.</summary>
+internal static class AllCalls
+{
+    public static CallTable Table { get; } = Create();
+
+    private static CallTable Create()
+    {
+        var table = new CallTable();
+        return table;
+    }
+}
