@@ -130,7 +130,7 @@ internal sealed partial class BytePipe
                 Break(resetReceiver: !resetSender, resetSender);
                 break;
             case NetworkFault.Silence:
-                _isSilent = true;
+                FallSilent();
                 SendChunk(chunk, 0);
                 break;
             default:

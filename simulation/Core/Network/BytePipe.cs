@@ -57,6 +57,13 @@ internal sealed partial class BytePipe : ScheduledEvent
     /// <summary>True while something that was sent has not arrived.</summary>
     public bool IsInTransit => _flights.Count > 0;
 
+    /// <summary>True while the sender waits for an acknowledgement.</summary>
+    public bool IsRetransmitting => _retransmitTimer is { IsScheduled: true };
+
+    public bool IsPassable => !_link.IsCut && _receiver.Host.IsUp && !_isSilent;
+
+    public SimulatedConnection Receiver => _receiver;
+
     /// <summary>True if retransmission has stopped: the sender ended without an orderly close, or its machine lost power.</summary>
     private bool IsSenderGone => _isSenderGone || _sender.Host.PowerLosses != _powerLosses;
 
@@ -175,8 +182,14 @@ internal sealed partial class BytePipe : ScheduledEvent
         }
     }
 
-    private bool IsBlocked() =>
-        _link.IsCut || !_receiver.Host.IsUp || _isSilent || (!_receiver.IsOpen && AcknowledgementLink.IsCut);
+    private bool IsBlocked() => !IsPassable || (!_receiver.IsOpen && AcknowledgementLink.IsCut);
+
+    private void FallSilent()
+    {
+        _isSilent = true;
+        _sender.Socket?.OnDisturbed();
+        _receiver.Socket?.OnDisturbed();
+    }
 
     private void Hold()
     {
@@ -233,7 +246,15 @@ internal sealed partial class BytePipe : ScheduledEvent
                 HasEnded = true;
                 break;
             case FlightKind.Established:
-                _isSilent = _isMute;
+                if (_isMute)
+                {
+                    FallSilent();
+                }
+                else
+                {
+                    _isSilent = false;
+                }
+
                 _receiver.BecameEstablished();
                 return;
         }
@@ -310,8 +331,9 @@ internal sealed partial class BytePipe : ScheduledEvent
         if (!_retransmitTimer.IsScheduled)
         {
             NetworkFaultOptions options = _network.Faults.Options;
-            _scheduler.Schedule(
-                _retransmitTimer, _network.Faults.Duration(_sender.Host.Machine, options.RetransmitLimitMin, options.RetransmitLimitMax));
+            long limit = _sender.Socket?.UserTimeout?.Ticks
+                ?? _network.Faults.Duration(_sender.Host.Machine, options.RetransmitLimitMin, options.RetransmitLimitMax);
+            _scheduler.Schedule(_retransmitTimer, limit);
         }
     }
 

@@ -9,9 +9,15 @@ internal interface IKernelSocket
     /// <summary>Whether closing the socket sends a reset instead of the end of the stream.</summary>
     bool ResetsOnClose { get; }
 
+    /// <summary>TCP_USER_TIMEOUT, which replaces the network's retransmission timeout. Null if it is not set.</summary>
+    TimeSpan? UserTimeout { get; }
+
     /// <summary>Called when bytes, the end of the stream or a reset have arrived, or when the window has opened.</summary>
     void OnChanged();
 
     /// <summary>Called when everything that was sent has arrived, also after the socket was closed.</summary>
     void OnDelivered();
+
+    /// <summary>Called when the peer may have stopped answering, so that a healthy connection needs no keep-alive timer.</summary>
+    void OnDisturbed();
 }

@@ -84,6 +84,9 @@ internal sealed class NetworkHost(Machine machine)
 
     public SimulatedConnection[] SnapshotEnds() => [.. _ends];
 
+    /// <summary>See <see cref="IKernelSocket.OnDisturbed"/>.</summary>
+    public void Disturb() => _ends.ForEach(static end => end.Socket?.OnDisturbed());
+
     /// <summary>Remembers a pipe that cannot deliver because this machine is off.</summary>
     public void Hold(BytePipe pipe) => _held.Add(pipe);
 

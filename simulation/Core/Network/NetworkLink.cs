@@ -30,6 +30,12 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
     public void SetCut(bool cut)
     {
         _isCut = cut;
+        if (cut)
+        {
+            from.Disturb();
+            to.Disturb();
+        }
+
         ResumeIfOpen();
     }
 

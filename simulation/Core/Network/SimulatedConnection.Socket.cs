@@ -19,6 +19,15 @@ internal sealed partial class SimulatedConnection
     /// <summary>Whether the reset came from the retransmission timeout.</summary>
     public bool HasTimedOut { get; set; }
 
+    /// <summary>Whether a segment would reach the peer's machine now, and its answer would return.</summary>
+    public bool IsPeerReachable => Outgoing.IsPassable && Incoming.IsPassable;
+
+    /// <summary>False if the peer has closed or lost its end.</summary>
+    public bool IsPeerOpen => Outgoing.Receiver.IsOpen;
+
+    /// <summary>Whether the end of the stream, or the bytes before it, are still on their way from a peer that has closed.</summary>
+    public bool IsPeerClosing => Outgoing.Receiver.WasClosedInOrder && Incoming.IsInTransit;
+
     /// <summary>A fault can make this return fewer bytes than are readable.</summary>
     public int Read(Memory<byte> target) => Incoming.Read(target);
 

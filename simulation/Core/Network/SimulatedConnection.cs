@@ -250,6 +250,7 @@ internal sealed partial class SimulatedConnection : IConnection
         _network.World.Trace.Emit(TraceKind.Reset, Host.Machine, Id);
         Outgoing.SenderVanished();
         ForgetHandshake();
+        Outgoing.Receiver.Socket?.OnDisturbed();
         Socket?.OnChanged();
         FailWrite(ResetByPeer("write to"));
         if (_reading.IsWaiting)
@@ -303,6 +304,7 @@ internal sealed partial class SimulatedConnection : IConnection
         {
             _network.World.Trace.Emit(TraceKind.Close, Host.Machine, Id, 2 + (int)how);
             NotifyPeer(how);
+            Outgoing.Receiver.Socket?.OnDisturbed();
         }
 
         FailWrite(ClosedHere("write to"));

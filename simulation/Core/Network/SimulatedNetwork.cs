@@ -75,6 +75,7 @@ public sealed class SimulatedNetwork : MachineDevice
     public void CutAll(Machine machine)
     {
         HostOf(machine).IsIsolated = true;
+        _hosts.ForEach(static host => host?.Disturb());
         Faults.Count(NetworkFault.Isolation, machine);
     }
 

@@ -131,8 +131,7 @@ internal static unsafe partial class SystemCalls
                 (option, number) = (SocketOption.ReuseAddress, number == 0 ? 1 : 0);
             }
 
-            // Linux doubles a buffer size, to leave room for its bookkeeping.
-            found.Options[option] = option.IsBuffer ? (int)Math.Min(2L * number, int.MaxValue) : number;
+            found[option] = number;
         }
 
         return Accept(socket, ref real);

@@ -53,6 +53,18 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
     /// <summary>The current readiness, which is reported when the socket is registered with the event port.</summary>
     public SocketEvents Ready => (CanRead ? SocketEvents.Read : SocketEvents.None) | (CanWrite ? SocketEvents.Write : SocketEvents.None);
 
+    /// <summary>The value of an option, or its default.</summary>
+    public int this[SocketOption option]
+    {
+        get => Options.GetValueOrDefault(option, option.Default);
+        set
+        {
+            // Linux doubles a buffer size, to leave room for its bookkeeping.
+            Options[option] = option.IsBuffer ? (int)Math.Min(2L * value, int.MaxValue) : value;
+            OnOptionChanged();
+        }
+    }
+
     /// <summary>Whether the socket is bound to this address of its machine, or to a wildcard that includes it.</summary>
     public bool Covers(uint address) =>
         LocalAddress != 0 ? LocalAddress == address : address == MachineAddresses.LoopbackV6 ? IsV6 : !IsV6Only;
@@ -108,4 +120,8 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
 
     /// <summary>Data that the program has already written is still sent.</summary>
     public abstract void Close();
+
+    protected virtual void OnOptionChanged()
+    {
+    }
 }

@@ -11,6 +11,11 @@ internal readonly record struct SocketOption(int Level, int Name)
     public static readonly SocketOption ReceiveBuffer = new(SocketLevel, 0x1002);
     public static readonly SocketOption Type = new(SocketLevel, 0x1008);
     public static readonly SocketOption V6Only = new(V6Level, 27);
+    public static readonly SocketOption KeepAlive = new(SocketLevel, 8);
+    public static readonly SocketOption KeepAliveIdle = new(TcpLevel, 3);
+    public static readonly SocketOption KeepAliveCount = new(TcpLevel, 16);
+    public static readonly SocketOption KeepAliveInterval = new(TcpLevel, 17);
+    public static readonly SocketOption UserTimeout = OfLinux(TcpLevel, 18);
 
     private const int SocketLevel = 0xFFFF;
     private const int LinuxSocketLevel = 1;
@@ -40,14 +45,14 @@ internal readonly record struct SocketOption(int Level, int Name)
         (LinuxSocketLevel, 6) => Broadcast,
         (LinuxSocketLevel, 7) => SendBuffer,
         (LinuxSocketLevel, 8) => ReceiveBuffer,
-        (LinuxSocketLevel, 9) => new(SocketLevel, 8),
+        (LinuxSocketLevel, 9) => KeepAlive,
         (LinuxSocketLevel, 15) => ReuseAddress,
         (LinuxSocketLevel, 30) => IsListening,
         (IPLevel, 2) => new(IPLevel, 4),
         (TcpLevel, 1) => new(TcpLevel, 1),
-        (TcpLevel, 4) => new(TcpLevel, 3),
-        (TcpLevel, 5) => new(TcpLevel, 17),
-        (TcpLevel, 6) => new(TcpLevel, 16),
+        (TcpLevel, 4) => KeepAliveIdle,
+        (TcpLevel, 5) => KeepAliveInterval,
+        (TcpLevel, 6) => KeepAliveCount,
         (V6Level, 26) => V6Only,
         _ => new(~level, name),
     };

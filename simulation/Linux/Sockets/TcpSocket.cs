@@ -21,6 +21,7 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
     private SimulatedConnection? _connection;
     private ConnectionTurns? _turns;
     private RestArrival? _rest;
+    private KeepAlive? _keepAlive;
     private Action? _cancelConnect;
     private int? _backlogLimit;
     private bool _isInBacklog;
@@ -52,6 +53,8 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
     public override bool IsHungUp => !IsListening && IsBroken && (IsAtEnd || !IsConnected);
 
     bool IKernelSocket.ResetsOnClose => _isInBacklog || Linger == 0 || Available > 0 || _connection!.Readable > 0;
+
+    TimeSpan? IKernelSocket.UserTimeout => this[SocketOption.UserTimeout] is > 0 and var limit ? TimeSpan.FromMilliseconds(limit) : null;
 
     private bool IsAtEnd => _hasEnded || _isReset || _readsCompleted;
 
@@ -126,6 +129,7 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
         int sent = _connection!.Send(bytes);
         if (sent > 0)
         {
+            _keepAlive!.OnTraffic();
             _turns?.OnSent(_connection, Process.Shared.Faults);
         }
 
@@ -151,6 +155,7 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
     {
         StopOpening();
         _connection?.Abort();
+        _keepAlive?.Update();
         Break(ErrorNumber.ConnectionReset);
     }
 
@@ -160,6 +165,7 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
         Watch = null;
         StopOpening();
         _connection?.CloseSocket();
+        _keepAlive?.Update();
     }
 
     public void OnChanged()
@@ -182,6 +188,11 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
         {
             _hasEnded = true;
             events |= SocketEvents.Read | SocketEvents.ReadClosed;
+        }
+
+        if (events != SocketEvents.None || connection.IsReset)
+        {
+            _keepAlive!.OnTraffic();
         }
 
         if (_isBlocked && !connection.IsWriteWaiting)
@@ -207,6 +218,10 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
             Process.CheckWaits();
         }
     }
+
+    void IKernelSocket.OnDisturbed() => _keepAlive!.Update();
+
+    protected override void OnOptionChanged() => _keepAlive?.Update();
 
     private bool TakeArrivedBytes(SimulatedConnection connection)
     {
@@ -280,7 +295,9 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
     {
         (IsConnecting, IsConnected, _isBlocked) = (false, true, true);
         _connection = connection;
+        _keepAlive = new KeepAlive(this, connection);
         connection.Socket = this;
+        _keepAlive.OnTraffic();
         OnChanged();
     }
 
