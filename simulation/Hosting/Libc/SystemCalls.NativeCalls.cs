@@ -26,7 +26,7 @@ internal static unsafe partial class SystemCalls
         string library, string name, string declaration, RuntimeMethodHandle original, RuntimeTypeHandle signature, out int token)
     {
         token = 0;
-        if (Caller is not { AllowedCalls: var allowed })
+        if (Caller is not { AllowedCalls: var allowed, Assemblies.Sqlite: var sqlite } || sqlite.Provides(name))
         {
             return null;
         }
@@ -54,7 +54,10 @@ internal static unsafe partial class SystemCalls
         {
             // Programs probe for optional libraries. This throws the exception that they expect if the library or function is missing.
             Marshal.Prelink((MethodInfo)MethodBase.GetMethodFromHandle(original)!);
-            Refuse($"{library}!{name}");
+            if (!sqlite.Provides(name))
+            {
+                Refuse($"{library}!{name}");
+            }
         }
 
         return null;
@@ -72,24 +75,29 @@ internal static unsafe partial class SystemCalls
             values[i] = passed == Omitted ? 0 : passed == PassedNarrow ? (uint)values[i] : values[i];
         }
 
-        long result = -1;
-        t_error = 0;
-        try
-        {
-            result = Execute(function, values);
-        }
-#pragma warning disable CA1031 // An exception that leaves a native callback would end the operating system process.
-        catch (Exception exception)
-#pragma warning restore CA1031
-        {
-            EndAsUnsupported(function.Names.Split(' ')[0], $" with these arguments ({exception.Message})");
-        }
+        long result = ExecuteGuarded(function, values);
 
         // For DllImport, the runtime reads the real errno; for LibraryImport, the framework reads the simulated one.
         int error = t_error;
         Marshal.SetLastSystemError(error);
         t_error = error;
         return result;
+    }
+
+    private static long ExecuteGuarded(NativeFunction function, long* values)
+    {
+        t_error = 0;
+        try
+        {
+            return Execute(function, values);
+        }
+#pragma warning disable CA1031 // An exception that leaves a native callback would end the operating system process.
+        catch (Exception exception)
+#pragma warning restore CA1031
+        {
+            EndAsUnsupported(function.Names.Split(' ')[0], $" with these arguments ({exception.Message})");
+            return -1;
+        }
     }
 
     private static long Execute(NativeFunction function, long* values)

@@ -44,4 +44,7 @@ internal enum ProcessCall
 
     /// <summary>After the path of a module is read: the result and the module.</summary>
     ModulePath,
+
+    /// <summary>Before a native library is loaded by its path, which the result replaces.</summary>
+    LibraryPath,
 }

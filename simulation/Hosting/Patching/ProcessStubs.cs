@@ -13,6 +13,7 @@ internal sealed class ProcessStubs(ModuleDefinition core, HookType hook)
     private const string Variables = "System.Environment";
     private const string Context = "System.Runtime.Loader.AssemblyLoadContext";
     private const string Loaded = "System.Reflection.RuntimeAssembly";
+    private const string Libraries = "System.Runtime.InteropServices.NativeLibrary";
 
     private static readonly HashSet<string> PathCalls = new(StringComparer.Ordinal)
     {
@@ -45,6 +46,8 @@ internal sealed class ProcessStubs(ModuleDefinition core, HookType hook)
         Filter(ProcessCall.Location, Find(Loaded, "get_Location", 0), 0);
         Filter(ProcessCall.CodeBase, Find(Loaded, "GetCodeBase", 0), 0);
         Filter(ProcessCall.ModulePath, Find("System.Reflection.RuntimeModule", "GetFullyQualifiedName", 0), 0);
+        MapArgument(ProcessCall.LibraryPath, Find(Libraries, "Load", 1));
+        MapArgument(ProcessCall.LibraryPath, Find(Libraries, "TryLoad", 2));
         return _missing;
     }
 
@@ -142,6 +145,18 @@ internal sealed class ProcessStubs(ModuleDefinition core, HookType hook)
         }
 
         method.Body.OptimizeMacros();
+    }
+
+    /// <summary>The simulator replaces the method's first argument.</summary>
+    private void MapArgument(ProcessCall call, MethodDefinition? method)
+    {
+        if (method?.Parameters[0] is { } argument)
+        {
+            InsertFirst(method, hook[HookType.Process], (il, _) =>
+            [
+                .. Ask(call, [Load(argument)]), il.Create(OpCodes.Castclass, argument.ParameterType), il.Create(OpCodes.Starg, argument),
+            ]);
+        }
     }
 
     private void ChooseContext(MethodDefinition? load, MethodDefinition? findCaller)

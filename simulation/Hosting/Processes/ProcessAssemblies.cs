@@ -5,6 +5,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Sqlite;
 
 namespace SimGraph.Hosting.Processes;
 
@@ -47,6 +48,8 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     /// <summary>Null if the assemblies cannot be reused.</summary>
     public UsedStatics? Statics { get; }
 
+    public SqliteLibraries Sqlite { get; } = new();
+
     public Assembly? Entry { get; private set; }
 
     /// <summary>See <see cref="RuntimeProperties.Of"/>.</summary>
@@ -76,8 +79,12 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 
     // The framework keeps its own native libraries, also in a self-contained program.
     protected override nint LoadUnmanagedDll(string unmanagedDllName) =>
-        !unmanagedDllName.StartsWith("libSystem.", StringComparison.Ordinal)
-        && _resolver.ResolveUnmanagedDllToPath(unmanagedDllName) is { } path ? LoadUnmanagedDllFromPath(path) : 0;
+        unmanagedDllName.StartsWith("libSystem.", StringComparison.Ordinal) ? 0 : SystemCalls.Unsimulated(() =>
+        {
+            string? path = _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);
+            path = path is null ? Sqlite.Search(unmanagedDllName, Path.GetDirectoryName(_program)!) : Sqlite.PathOfCopy(path) ?? path;
+            return path is null ? 0 : LoadUnmanagedDllFromPath(path);
+        });
 
     private Assembly LoadProgram(string path) => LoadInto(this, path, WithoutLink(path));
 

@@ -51,6 +51,7 @@ internal static class ProcessCalls
                 "" => "<Unknown>",
                 var path => path,
             },
+            ProcessCall.LibraryPath => (first is string path ? process?.Assemblies.Sqlite.PathOfCopy(path) : null) ?? first,
             _ => Unanswered,
         };
     }

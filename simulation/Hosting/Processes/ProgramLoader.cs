@@ -25,6 +25,7 @@ internal sealed class ProgramLoader
         {
             free.User = process;
             free.Assemblies.Statics!.Reset();
+            free.Assemblies.Sqlite.Reset();
             CoreLibrary.RemoveHandlers(free.Assemblies);
             return free.Assemblies;
         }

@@ -58,7 +58,7 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
                 string link = DiskPath.Join(MachineFiles.PathOf(folder), place[imageFolder.Length..]);
                 if (!IsInFile(link) && Image.FindDirectory(link) is null && !IsWithin(MachineFiles.PathOf(program.Path), link))
                 {
-                    Create(link, []).LinkTarget = MachineFiles.Decode($"/{place}");
+                    Image.Preload(link, []).LinkTarget = MachineFiles.Decode($"/{place}");
                 }
             }
         }
@@ -97,21 +97,10 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
             }
             else
             {
-                Create(place, VolumeContent.LengthOf(entry) > 0 ? File.ReadAllBytes(entry.FullName) : []).LinkTarget = entry.LinkTarget;
+                byte[] bytes = VolumeContent.LengthOf(entry) > 0 ? File.ReadAllBytes(entry.FullName) : [];
+                Image.Preload(place, bytes).LinkTarget = entry.LinkTarget;
             }
         }
-    }
-
-    private DiskInode Create(string place, byte[] bytes)
-    {
-        string folder = DiskPath.DirectoryOf(place);
-        Image.CreateDirectory(folder);
-        DiskInode file = Image.Open(place, FileOpenMode.CreateNew);
-        Image.Write(file, place, 0, bytes);
-        file.Flush(file.Mark);
-        Image.Close(file);
-        Image.FindDirectory(folder)!.Flush(Image.NamesMark);
-        return file;
     }
 
     private void Discard(string folder)

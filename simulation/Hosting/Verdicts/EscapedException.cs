@@ -69,7 +69,9 @@ internal sealed record EscapedException(string Check, string Source, Exception E
 
     public static bool Fits(Exception? exception) => exception is AggregateException several
         ? several.InnerExceptions.Count > 0 && several.InnerExceptions.All(Fits)
-        : exception is not null && (FaultTypes.Any(type => Members.Is(exception, type)) || Fits(exception.InnerException));
+        : exception is not null
+            && (FaultTypes.Any(type => Members.Is(exception, type)) || DatabaseErrors.FitsFault(exception)
+                || Fits(exception.InnerException));
 
     private static bool HasNullReference(Exception? exception) => exception is AggregateException several
         ? several.InnerExceptions.Any(HasNullReference)

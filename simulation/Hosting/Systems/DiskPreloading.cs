@@ -1,0 +1,24 @@
+using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Disk;
+
+namespace SimGraph.Hosting.Systems;
+
+/// <summary>Places files on a simulated disk as if they had been there before the run.</summary>
+internal static class DiskPreloading
+{
+    /// <summary>Creates a durable file and its folders at once, even while a fault keeps the disk full.</summary>
+    public static DiskInode Preload(this DiskImage image, string place, byte[] bytes)
+    {
+        bool isFull = image.IsFull;
+        image.IsFull = false;
+        string folder = DiskPath.DirectoryOf(place);
+        image.CreateDirectory(folder);
+        DiskInode file = image.Open(place, FileOpenMode.CreateNew);
+        image.Write(file, place, 0, bytes);
+        file.Flush(file.Mark);
+        image.Close(file);
+        image.FindDirectory(folder)!.Flush(image.NamesMark);
+        image.IsFull = isFull;
+        return file;
+    }
+}
