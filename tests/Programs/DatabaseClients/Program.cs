@@ -1,5 +1,9 @@
+using SimGraph.DatabaseClients;
+
 await (args[0] switch
 {
-    "nothing" => Task.CompletedTask,
+    "sqlite-checks" => Task.Run(() => SqliteChecks.PrintAll(args[1])),
+    "sqlite-ledger" => SqliteLedger.ServeAsync(args[1], args[2]),
+    "sqlite-audit" => SqliteLedger.AuditAsync(args[1], int.Parse(args[2], System.Globalization.CultureInfo.InvariantCulture)),
     _ => throw new ArgumentException($"there is no program '{args[0]}'"),
 });
