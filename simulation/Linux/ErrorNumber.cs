@@ -3,22 +3,28 @@ namespace SimGraph.Hosting.Linux;
 /// <summary>Linux errno values.</summary>
 internal static class ErrorNumber
 {
+    public const int NotPermitted = 1;
     public const int NoSuchFile = 2;
     public const int InputOutput = 5;
+    public const int NoSuchAddress = 6;
     public const int BadDescriptor = 9;
     public const int TryAgain = 11;
     public const int NoMemory = 12;
     public const int AccessDenied = 13;
     public const int FileExists = 17;
+    public const int CrossDevice = 18;
+    public const int NoDevice = 19;
     public const int NotDirectory = 20;
     public const int IsDirectory = 21;
     public const int InvalidArgument = 22;
+    public const int FileTooLarge = 27;
     public const int NoSpace = 28;
     public const int NotSeekable = 29;
     public const int ReadOnlyFileSystem = 30;
     public const int BrokenPipe = 32;
     public const int OutOfRange = 34;
     public const int NameTooLong = 36;
+    public const int NotImplemented = 38;
     public const int DirectoryNotEmpty = 39;
     public const int TooManyLinks = 40;
     public const int DestinationRequired = 89;

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -28,6 +29,8 @@ internal abstract class MachineProgram(Machine machine, IPlatform platform, Shar
 
     /// <summary>Owns the tasks that the kernel runs for the program.</summary>
     public TaskScope Kernel { get; } = new(platform.Tasks, "kernel");
+
+    public ProgramFiles Files => field ??= new ProgramFiles(this);
 
     public ListeningPorts Ports { get; } = new();
 

@@ -14,6 +14,9 @@ internal sealed class DiskDirectory : DiskNode
 
     internal IReadOnlyList<UnflushedName> Unflushed => _unflushed;
 
+    /// <summary>Whether the folder is the root of a volume of a hosted program.</summary>
+    internal bool IsVolume { get; set; }
+
     /// <summary>Scratch value during a power loss: changes up to this sequence number survive.</summary>
     internal long SurvivesTo { get; set; }
 

@@ -10,6 +10,8 @@ internal sealed class DiskFaultRequests(int kinds)
 
     internal long OpportunitiesOf(DiskFaultKind kind) => _opportunities[(int)kind];
 
+    internal bool IsPending(DiskFaultKind kind) => _next[(int)kind] > 0 || _at[(int)kind] > 0 || _always[(int)kind];
+
     internal void AddNext(DiskFaultKind kind, int count)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(count);

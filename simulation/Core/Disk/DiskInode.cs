@@ -15,7 +15,7 @@ internal sealed class DiskInode(long id) : DiskNode
     private const int BufferBytesKept = 1 << 20;
 
     // Logs preallocate by writing large blocks of zeros, which need not be buffered.
-    private static readonly byte[] Zeros = new byte[64 << 10];
+    private static readonly byte[] Zeros = new byte[256 << 10];
 
     private readonly List<UnflushedChange> _unflushed = [];
     private byte[] _unflushedBytes = [];
@@ -42,8 +42,11 @@ internal sealed class DiskInode(long id) : DiskNode
     /// <summary>True while a process has the lock on it. The lock counts as an open handle.</summary>
     internal bool IsLocked { get; set; }
 
-    /// <summary>The number of visible names: one or none, or two after a power loss during a rename between folders.</summary>
+    /// <summary>The number of visible names. Hard links and a power loss during a rename between folders make it exceed one.</summary>
     internal int Links { get; set; }
+
+    /// <summary>Whether the file is the name of a Unix socket.</summary>
+    internal bool IsSocket { get; set; }
 
     /// <summary>The sequence number of the latest change.</summary>
     internal long Mark => _sequence;

@@ -100,16 +100,20 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
         }
     }
 
-    /// <summary>See <see cref="DiskImage.MoveDirectory"/>.</summary>
-    internal async ValueTask MoveDirectoryAsync(string source, string? target, CancellationToken cancellationToken) => await NamesAsync(
-        source,
+    /// <summary>Makes a change of names that <see cref="IDisk"/> does not offer, with the latency and the faults of any other.</summary>
+    internal async ValueTask ChangeNamesAsync(string path, Action<DiskImage> change) => await NamesAsync(
+        path,
         changes: true,
         image =>
         {
-            image.MoveDirectory(source, target);
+            change(image);
             return true;
         },
-        cancellationToken);
+        CancellationToken.None);
+
+    /// <summary>Opens an existing file at once and without faults.</summary>
+    internal SimulatedFile OpenCached(string path) =>
+        new(disk, process, new OpenHandle(disk, process, disk.Image.Open(path, FileOpenMode.Existing), isLock: false), path);
 
     // Returns null if the call is applied after its process has ended, or to a copy of the disk.
     private OpenHandle? Hold(DiskImage image, DiskInode inode, bool isLock) =>

@@ -14,7 +14,7 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>A machine's disk, for scenarios; its processes see an <see cref="IDisk"/>. Used on the run's thread only.</summary>
-public sealed class SimulatedDisk : MachineDevice
+public sealed partial class SimulatedDisk : MachineDevice
 {
     private const uint Million = 1_000_000;
 

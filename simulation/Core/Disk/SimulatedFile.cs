@@ -32,6 +32,8 @@ internal sealed class SimulatedFile : IFile
         }
     }
 
+    internal DiskInode Inode => _inode;
+
     public ValueTask<int> ReadAsync(long offset, Memory<byte> buffer, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);

@@ -21,6 +21,8 @@ public sealed class EventTriggers
     {
     }
 
+    internal bool CountsSites => _siteCounts is not null;
+
     internal bool IsArmed => _armed.Count > 0 || _siteCounts is not null;
 
     /// <summary>

@@ -28,9 +28,6 @@ internal sealed class ProcessDescriptors(Machine machine, IProgramOutput output)
     /// <summary>Null means the simulator's working folder.</summary>
     public string? WorkingFolder { get; set; }
 
-    /// <summary>Whether a thread is writing to a file that was opened with O_APPEND.</summary>
-    public bool IsAppending { get; set; }
-
     public EventPort Events { get; } = new();
 
     public List<FileWatcher> Watchers { get; } = [];

@@ -82,38 +82,12 @@ internal static unsafe partial class SystemCalls
             return descriptor;
         }
 
-        /// <summary>Checks the alignment that O_DIRECT requires. Returns an errno, or 0.</summary>
-        public static int CheckTransfer(HostedFile open, bool writes, byte* buffer, int count, long offset) =>
-            open.LibcFlags is { } flags && (flags & Direct) != 0 && (((long)buffer | (uint)count | offset) % SectorBytes) != 0
-                && (writes || offset < open.File?.Length) ? ErrorNumber.InvalidArgument : 0;
-
-        /// <summary>Writes at the offset or, with O_APPEND, at the end of the file, where only one thread writes at a time.</summary>
-        public static int Place(HostedFile open, long offset, Func<long, int> write)
-        {
-            if (open.LibcFlags is not { } flags || (flags & Append) == 0)
-            {
-                return write(offset);
-            }
-
-            ProcessDescriptors descriptors = Caller!.Descriptors;
-            while (descriptors.IsAppending)
-            {
-                s_threads!.Wait(() => !descriptors.IsAppending, Timeout.Infinite, "the disk");
-            }
-
-            descriptors.IsAppending = true;
-            int error = write(open.Position = open.File!.Length);
-            descriptors.IsAppending = false;
-            return error;
-        }
-
         private static int Invalid() => Fail(ErrorNumber.InvalidArgument);
 
-        // The disk creates no file without a name. In /tmp, a name that survives a crash disturbs no program.
         private static int OpenUnnamed(int flags, int mode)
         {
             bool real = false;
-            fixed (byte* path = Encoding.UTF8.GetBytes($"/tmp/#{Caller!.Machine.World.Scheduler.Steps}\0"))
+            fixed (byte* path = Encoding.UTF8.GetBytes($"/{Caller!.Files.UnnamedPlace()}\0"))
             {
                 int descriptor = OpenFile(path, flags | Create, mode, ref real);
                 _ = descriptor < 0 ? 0 : Unlink(path, ref real);
@@ -121,22 +95,8 @@ internal static unsafe partial class SystemCalls
             }
         }
 
-        private static int Allocate(int descriptor, int mode, long offset, long length, ref bool real)
-        {
-            const int KeepsSize = 1;
-            if (File(descriptor, ref real) is not { } open)
-            {
-                return 0;
-            }
-
-            // File systems need not support punching holes or zeroing ranges, so programs expect this error.
-            return offset < 0 || length <= 0 ? Invalid()
-                : open is not { File: not null, IsWritable: true } ? Fail(ErrorNumber.BadDescriptor)
-                : mode is not (0 or KeepsSize) ? Fail(ErrorNumber.NotSupported)
-                : FAllocate(descriptor, offset, length, ref real) != 0 ? -1
-                : mode == KeepsSize || offset + length <= open.File.Length ? 0
-                : FTruncate(descriptor, offset + length, ref real);
-        }
+        private static int Allocate(int descriptor, int mode, long offset, long length, ref bool real) =>
+            File(descriptor, ref real) is { } open ? Run(Caller!.Files.Allocate(open, mode, offset, length)) : 0;
 
         private static int Lock(int descriptor, int operation, ref bool real)
         {

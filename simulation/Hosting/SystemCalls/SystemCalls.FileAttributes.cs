@@ -1,17 +1,12 @@
 using System.Runtime.InteropServices;
-using System.Text;
-using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Linux.Sockets;
-using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting;
 
-/// <summary>
-/// Modes, times and sizes. Permissions are stored but not enforced, as for root, so that a run does not depend on the user who starts it.
-/// </summary>
+/// <summary>Modes, times and sizes.</summary>
 internal static unsafe partial class SystemCalls
 {
     private const int AllPermissions = 0b111_111_111;
@@ -67,7 +62,7 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        return File(descriptor, ref real) is { } file ? FillStatus(NodeOf(file), file.Path, status) : 0;
+        return File(descriptor, ref real) is { } file ? FillStatus(Caller!.Files.NodeOf(file), file.Path, status) : 0;
     }
 
     public static int Stat(byte* path, FileStatus* status, ref bool real) => StatPath(path, followsLast: true, status, ref real);
@@ -123,31 +118,16 @@ internal static unsafe partial class SystemCalls
 
     private static int ChangeAttributes(byte* path, bool followsLast, Action<DiskNode> change, ref bool real) =>
         !TryResolve(path, followsLast, ref real, out string place) ? -1
-            : MachineFiles.Node(Caller!.Machine, place) is { } node ? ChangeAttributes(node, place, change)
-            : Fail(MissingPathError(place));
+            : Run(FileOperation.Ends(Caller!.Files.ChangeAttributes(MachineFiles.Node(Caller.Machine, place), place, change)));
 
     private static int ChangeAttributes(nint descriptor, Action<DiskNode> change, ref bool real)
     {
         real = Caller is null;
         return real ? 0
-            : Caller!.Descriptors.File(descriptor) is { } file && NodeOf(file) is { } node ? ChangeAttributes(node, file.Path, change)
+            : Caller!.Descriptors.File(descriptor) is { } file && Caller.Files.NodeOf(file) is { } node
+                ? Run(FileOperation.Ends(Caller.Files.ChangeAttributes(node, file.Path, change)))
             : Fail(ErrorNumber.ReadOnlyFileSystem);
     }
-
-    private static int ChangeAttributes(DiskNode node, string place, Action<DiskNode> change)
-    {
-        if (IsReadOnly(place))
-        {
-            return Fail(ErrorNumber.ReadOnlyFileSystem);
-        }
-
-        change(node);
-        node.ChangedAt = Caller!.Machine.Clock.WallTime;
-        Notify(place, FileChanges.Attributes | (node is DiskDirectory ? FileChanges.IsFolder : FileChanges.None));
-        return 0;
-    }
-
-    private static DiskNode? NodeOf(HostedFile file) => file.Inode ?? MachineFiles.Node(Caller!.Machine, file.Path);
 
     private static void SetTimes(DiskNode node, TimeSpecification* times)
     {
@@ -157,34 +137,13 @@ internal static unsafe partial class SystemCalls
             DateTimeOffset.FromUnixTimeSeconds(time.Seconds).AddTicks(time.Nanoseconds / NanosecondsPerTick);
     }
 
-    private static void Initialize(DiskNode? node, int mode)
-    {
-        Touch(node);
-        node?.AccessedAt = node.WrittenAt;
-        node?.Mode = mode & ModeBits & ~Umask;
-    }
-
-    private static void Touch(DiskNode? node) => node?.WrittenAt = node.ChangedAt = Caller!.Machine.Clock.WallTime;
-
     private static int FillStatus(DiskNode? node, string place, FileStatus* status)
     {
-        const int FolderType = 0x4000, FileType = 0x8000, LinkType = 0xA000;
-        var file = node as DiskInode;
-        *status = new FileStatus
-        {
-            Mode = file is null ? FolderType | (node?.Mode ?? (AllPermissions & ~Umask))
-                : file.LinkTarget is null ? FileType | (file.Mode ?? (AllPermissions & ~Umask & ~ExecutePermissions))
-                : LinkType | AllPermissions,
-            Uid = RealUser(),
-            Size = file?.LinkTarget is { } target ? Encoding.UTF8.GetByteCount(target) : file?.Visible.Length ?? 0,
-            Dev = Caller!.Machine.Index,
-
-            // The disk numbers only files. The framework compares the numbers of two folders before it moves one.
-            Ino = file?.Id ?? (long)(StableHash.Of(place) >> 1),
-        };
-        (status->ATime, status->ATimeNsec) = Split(node?.AccessedAt);
-        (status->MTime, status->MTimeNsec) = Split(node?.WrittenAt);
-        (status->CTime, status->CTimeNsec) = Split(node?.ChangedAt);
+        NodeStatus known = ProgramFiles.StatusOf(node, place);
+        *status = new FileStatus { Mode = known.Mode, Uid = RealUser(), Size = known.Length, Dev = Caller!.Machine.Index, Ino = known.Number };
+        (status->ATime, status->ATimeNsec) = Split(known.AccessedAt);
+        (status->MTime, status->MTimeNsec) = Split(known.WrittenAt);
+        (status->CTime, status->CTimeNsec) = Split(known.ChangedAt);
         return 0;
 
         static (long, long) Split(DateTimeOffset? known)

@@ -3,7 +3,6 @@ using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Processes;
-using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting;
 
@@ -19,29 +18,15 @@ internal static unsafe partial class SystemCalls
         public int InodeType;
     }
 
-    /// <summary>The disk has no hard links. The framework then copies the file.</summary>
+    /// <summary>A .NET program has no hard links. The framework then copies the file.</summary>
     public static int Link(byte* source, byte* target, ref bool real) =>
         !TryResolve(source, followsLast: false, ref real, out string from)
             || !TryResolve(target, followsLast: false, ref real, out string to) ? -1
             : Fail(!Exists(from) ? ErrorNumber.NoSuchFile : Exists(to) ? ErrorNumber.FileExists : ErrorNumber.NotSupported);
 
-    /// <summary>A link is an empty file with an attribute, so its name is as durable as that of any file.</summary>
-    public static int SymLink(byte* target, byte* path, ref bool real)
-    {
-        if (!TryResolve(path, followsLast: false, ref real, out string place))
-        {
-            return -1;
-        }
-
-        nint link = Open(path, Created | CreatedNew | WriteOnly, AllPermissions, ref real);
-        if (link < 0)
-        {
-            return -1;
-        }
-
-        MachineFiles.Find(Caller!.Machine, place)?.LinkTarget = Marshal.PtrToStringUTF8((nint)target);
-        return Close(link, ref real);
-    }
+    public static int SymLink(byte* target, byte* path, ref bool real) =>
+        TryResolve(path, followsLast: false, ref real, out string place)
+            ? Run(Caller!.Files.CreateSymbolicLink(place, Marshal.PtrToStringUTF8((nint)target)!)) : -1;
 
     public static int ReadLink(byte* path, byte* buffer, int length, ref bool real)
     {
@@ -62,75 +47,15 @@ internal static unsafe partial class SystemCalls
         return count;
     }
 
-    public static int MkDir(byte* path, int mode, ref bool real)
-    {
-        if (!TryResolve(path, followsLast: false, ref real, out string place))
-        {
-            return -1;
-        }
+    public static int MkDir(byte* path, int mode, ref bool real) =>
+        TryResolve(path, followsLast: false, ref real, out string place) ? Run(Caller!.Files.CreateFolder(place, mode & ~Umask)) : -1;
 
-        // The disk also creates the parents that exist only in the real file system.
-        int error = Exists(place) ? ErrorNumber.FileExists
-            : !Exists(DiskPath.DirectoryOf(place)) ? ErrorNumber.NoSuchFile
-            : IsReadOnly(place) ? ErrorNumber.ReadOnlyFileSystem
-            : Caller!.Disk.Wait((disk, token) => disk.CreateDirectoryAsync(place, token));
-        if (error != 0)
-        {
-            return Fail(error);
-        }
+    public static int Unlink(byte* path, ref bool real) =>
+        TryResolve(path, followsLast: false, ref real, out string place) ? Run(Caller!.Files.Unlink(place)) : -1;
 
-        Initialize(MachineFiles.Node(Caller!.Machine, place), mode);
-        Notify(place, FileChanges.Created | FileChanges.IsFolder);
-        return 0;
-    }
-
-    public static int Unlink(byte* path, ref bool real)
-    {
-        if (!TryResolve(path, followsLast: false, ref real, out string place))
-        {
-            return -1;
-        }
-
-        int error = MachineFiles.IsFolder(Caller!.Machine, place) ? ErrorNumber.IsDirectory
-            : MachineFiles.Find(Caller.Machine, place) is null ? MissingPathError(place)
-            : IsReadOnly(place) ? ErrorNumber.ReadOnlyFileSystem
-            : Caller.Disk.Wait((disk, token) => disk.DeleteAsync(place, token));
-        if (error != 0)
-        {
-            return Fail(error);
-        }
-
-        Notify(place, FileChanges.Deleted);
-        return 0;
-    }
-
-    public static int Rename(byte* oldPath, byte* newPath, ref bool real)
-    {
-        if (!TryResolve(oldPath, followsLast: false, ref real, out string source)
-            || !TryResolve(newPath, followsLast: false, ref real, out string target))
-        {
-            return -1;
-        }
-
-        bool isFolder = MachineFiles.IsFolder(Caller!.Machine, source) && !IsReal($"/{source}");
-        int error = !isFolder && MachineFiles.Find(Caller.Machine, source) is null ? MissingPathError(source)
-            : !isFolder && (target.Length == 0 || MachineFiles.IsFolder(Caller.Machine, target)) ? ErrorNumber.IsDirectory
-            : isFolder && MachineFiles.Find(Caller.Machine, target) is not null ? ErrorNumber.NotDirectory
-            : target.StartsWith($"{source}/", StringComparison.Ordinal) ? ErrorNumber.InvalidArgument
-            : IsReadOnly(source) || IsReadOnly(target) ? ErrorNumber.ReadOnlyFileSystem
-            : Move(source, target, isFolder);
-        if (error != 0)
-        {
-            return Fail(error);
-        }
-
-        // The cookie pairs the two events. No two renames end in the same step.
-        int cookie = (int)Caller.Machine.World.Scheduler.Steps;
-        FileChanges kind = isFolder ? FileChanges.IsFolder : FileChanges.None;
-        Notify(source, FileChanges.MovedFrom | kind, cookie);
-        Notify(target, FileChanges.MovedTo | kind, cookie);
-        return 0;
-    }
+    public static int Rename(byte* oldPath, byte* newPath, ref bool real) =>
+        TryResolve(oldPath, followsLast: false, ref real, out string source)
+            && TryResolve(newPath, followsLast: false, ref real, out string target) ? Run(Caller!.Files.Rename(source, target)) : -1;
 
     public static nint OpenDir(byte* path, ref bool real)
     {
@@ -195,26 +120,13 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    private static int Move(string source, string target, bool isFolder)
-    {
-        DiskCalls calls = Caller!.Disk;
-        string parent = Path.GetDirectoryName(target) ?? string.Empty;
-        bool isOnlyReal = parent.Length > 0 && !MachineFiles.Exists(Caller.Machine, parent) && IsReal($"/{parent}");
-        int error = isOnlyReal ? calls.Wait((disk, token) => disk.CreateDirectoryAsync(parent, token)) : 0;
-        return error != 0 ? error
-            : isFolder ? calls.MoveFolder(source, target)
-            : calls.Wait((disk, token) => disk.RenameAsync(source, target, token));
-    }
-
     private static string[] RealNames(string folder) => Unsimulated<string[]>(() =>
     {
         var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
         return Directory.Exists(folder) ? [.. new DirectoryInfo(folder).GetFileSystemInfos("*", all).Select(entry => entry.Name)] : [];
     });
 
-    private static bool IsReadOnly(string place) => Caller!.Shared.IsReadOnly(Caller.Machine, place);
-
-    private static bool Exists(string place) => MachineFiles.Exists(Caller!.Machine, place) || IsReal($"/{place}");
+    private static bool Exists(string place) => Caller!.Files.Exists(place);
 
     /// <summary>Returns the path on the simulated disk, or null if the real file system handles the call.</summary>
     private static string? SimulatedPath(byte* path, ref bool real)
@@ -244,7 +156,4 @@ internal static unsafe partial class SystemCalls
     /// <summary>Whether the real system would take the path to another place, because of a simulated link or working folder.</summary>
     private static bool IsRedirected(byte* path, string place) =>
         *path != '/' || MachineFiles.PathOf(Marshal.PtrToStringUTF8((nint)path)!) != place;
-
-    /// <summary>Programs never modify real files.</summary>
-    private static int MissingPathError(string place) => IsReal($"/{place}") ? ErrorNumber.ReadOnlyFileSystem : ErrorNumber.NoSuchFile;
 }

@@ -1,10 +1,8 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Linux.Sockets;
-using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting;
 
@@ -157,51 +155,21 @@ internal static unsafe partial class SystemCalls
 
     private static int ReadAt(HostedFile open, byte* buffer, int count, long offset)
     {
-        if (open is not { File: { } file, IsReadable: true })
-        {
-            return Fail(open.IsReadable ? ErrorNumber.IsDirectory : ErrorNumber.BadDescriptor);
-        }
-
-        if (LibcFiles.CheckTransfer(open, writes: false, buffer, count, offset) is var invalid and not 0)
+        if (open.IsReadable && ProgramFiles.CheckAlignment(open, writes: false, (long)buffer, count, offset) is var invalid and not 0)
         {
             return Fail(invalid);
         }
 
         byte[] bytes = new byte[count];
-        int error = Caller!.Disk.Read(file, offset, bytes, out int read);
-        bytes.AsSpan(0, read).CopyTo(new Span<byte>(buffer, count));
-        if (read > 0)
-        {
-            Notify(open, FileChanges.Accessed);
-        }
-
-        return error != 0 ? Fail(error) : read;
+        int read = Run(Caller!.Files.Read(open, offset, bytes));
+        bytes.AsSpan(0, Math.Max(0, read)).CopyTo(new Span<byte>(buffer, count));
+        return read;
     }
 
-    private static int WriteAt(HostedFile open, byte* buffer, int count, long offset)
-    {
-        if (open is not { File: { } file, IsWritable: true })
-        {
-            return Fail(ErrorNumber.BadDescriptor);
-        }
-
-        if (LibcFiles.CheckTransfer(open, writes: true, buffer, count, offset) is var invalid and not 0)
-        {
-            return Fail(invalid);
-        }
-
-        Caller!.Shared.Writers.CheckWrite(Caller.Machine, open.Path);
-        byte[] bytes = new ReadOnlySpan<byte>(buffer, count).ToArray();
-        int error = LibcFiles.Place(open, offset, start => Caller!.Disk.Wait((_, token) => file.WriteAsync(start, bytes, token)));
-        if (error != 0)
-        {
-            return Fail(error);
-        }
-
-        Touch(open.Inode);
-        Notify(open, FileChanges.Modified);
-        return open.WritesThrough && Flush(open) != 0 ? -1 : count;
-    }
+    private static int WriteAt(HostedFile open, byte* buffer, int count, long offset) =>
+        open.IsWritable && ProgramFiles.CheckAlignment(open, writes: true, (long)buffer, count, offset) is var invalid and not 0
+            ? Fail(invalid)
+            : Run(Caller!.Files.Write(open, offset, new ReadOnlySpan<byte>(buffer, count).ToArray(), mayBeShort: false));
 
     [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_PRead")]
     private static partial int RealRead(nint descriptor, byte* buffer, int count, long offset);

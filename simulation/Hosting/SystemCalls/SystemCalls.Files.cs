@@ -4,8 +4,6 @@ using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Processes;
-using SimGraph.Runtime.Disk;
-using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting;
 
@@ -49,55 +47,12 @@ internal static unsafe partial class SystemCalls
 
     private static nint OpenSimulated(HostedProcess process, string place, int flags, int mode)
     {
-        bool isHere = MachineFiles.Exists(process.Machine, place);
-        if (!isHere && (flags & Created) == 0)
-        {
-            return Fail(ErrorNumber.NoSuchFile);
-        }
+        int converted = (flags & AccessMode) | Bit(Created, OpenFlags.Create) | Bit(CreatedNew, OpenFlags.Create | OpenFlags.Exclusive)
+            | Bit(Truncated, OpenFlags.Truncate) | Bit(Synchronous, OpenFlags.DataSync);
+        HostedFile? file = null;
+        return Run(process.Files.Open(place, converted, mode & ~Umask, opened => file = opened)) < 0 ? -1 : process.Descriptors.Add(file!);
 
-        if (isHere && ((flags & CreatedNew) != 0 || MachineFiles.Find(process.Machine, place)?.LinkTarget is not null))
-        {
-            return Fail((flags & CreatedNew) != 0 ? ErrorNumber.FileExists : ErrorNumber.TooManyLinks);
-        }
-
-        if ((!isHere || (flags & (AccessMode | Truncated)) != 0) && IsReadOnly(place))
-        {
-            return Fail(ErrorNumber.ReadOnlyFileSystem);
-        }
-
-        if (MachineFiles.IsFolder(process.Machine, place))
-        {
-            return (flags & AccessMode) == 0 ? process.Descriptors.Add(new HostedFile(place, null, null)) : Fail(ErrorNumber.IsDirectory);
-        }
-
-        FileOpenMode how = (flags & CreatedNew) != 0 ? FileOpenMode.CreateNew
-            : (flags & Created) != 0 ? FileOpenMode.OpenOrCreate
-            : FileOpenMode.Existing;
-        bool isFolderReal = !isHere && IsReal(Path.GetDirectoryName($"/{place}") ?? "/");
-        int error = process.Disk.Open(place, how, (flags & Truncated) != 0, isFolderReal, out IFile? file);
-        if (error != 0)
-        {
-            return Fail(error);
-        }
-
-        DiskInode? inode = MachineFiles.Find(process.Machine, place);
-        if (!isHere)
-        {
-            Initialize(inode, mode);
-            Notify(place, FileChanges.Created);
-        }
-        else if ((flags & Truncated) != 0)
-        {
-            Touch(inode);
-            Notify(place, FileChanges.Modified);
-        }
-
-        return process.Descriptors.Add(new HostedFile(place, file, inode)
-        {
-            IsReadable = (flags & AccessMode) != WriteOnly,
-            IsWritable = (flags & AccessMode) != 0,
-            WritesThrough = (flags & Synchronous) != 0,
-        });
+        int Bit(int framework, int linux) => (flags & framework) != 0 ? linux : 0;
     }
 
     public static int Close(nint descriptor, ref bool real)
@@ -138,43 +93,13 @@ internal static unsafe partial class SystemCalls
         return Flush(open);
     }
 
-    private static int Release(HostedFile open) =>
-        --open.References == 0 && Caller!.Disk.Close(open.File!) is var error and not 0 ? Fail(error) : 0;
+    private static int Release(HostedFile open) => --open.References == 0 ? Run(ProgramFiles.Close(open)) : 0;
 
-    private static int Flush(HostedFile open)
-    {
-        int error = Caller!.Disk.Wait(
-            (disk, token) => open.File is { } file ? file.FlushAsync(token) : disk.FlushDirectoryAsync(open.Path, token));
-        if (error == 0 && open is { File: { } written, HasDurableName: false })
-        {
-            // The parent folder may have been renamed or removed since the file was opened.
-            string folder = DiskPath.DirectoryOf(MachineFiles.CurrentPathOf(Caller.Machine, open) ?? written.Path);
-            error = Caller.Disk.Wait((disk, token) => disk.FlushDirectoryAsync(folder, token));
-            error = error == ErrorNumber.NoSuchFile ? 0 : error;
-            open.HasDurableName = error == 0;
-        }
+    private static int Flush(HostedFile open) => Run(Caller!.Files.Flush(open));
 
-        return error != 0 ? Fail(error) : 0;
-    }
-
-    public static int FTruncate(nint descriptor, long length, ref bool real)
-    {
-        if (File(descriptor, ref real) is not { File: { } file } open)
-        {
-            return real ? 0 : Fail(ErrorNumber.BadDescriptor);
-        }
-
-        int error = length < 0 || !open.IsWritable ? ErrorNumber.InvalidArgument
-            : Caller!.Disk.Wait((_, token) => file.SetLengthAsync(length, token));
-        if (error != 0)
-        {
-            return Fail(error);
-        }
-
-        Touch(open.Inode);
-        Notify(open, FileChanges.Modified);
-        return 0;
-    }
+    public static int FTruncate(nint descriptor, long length, ref bool real) =>
+        File(descriptor, ref real) is { File: not null } open ? Run(Caller!.Files.Truncate(open, length))
+            : real ? 0 : Fail(ErrorNumber.BadDescriptor);
 
     public static long LSeek(nint descriptor, long offset, int whence, ref bool real)
     {
@@ -231,21 +156,14 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    private static bool IsReal(string path)
-    {
-        byte[] text = [.. System.Text.Encoding.UTF8.GetBytes(path), 0];
-        fixed (byte* first = text)
-        {
-            return RealAccess(first, 0) == 0;
-        }
-    }
+    /// <summary>Completes an operation. Returns its count, or -1 after setting the errno.</summary>
+    private static int Run(FileOperation operation) => (int)Caller!.Disk.Run(operation) is var result && result < 0 ? Fail(-result) : result;
+
+    private static bool IsReal(string path) => RealFiles.Exists(path);
 
     [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_FSync")]
     private static partial int RealFSync(nint descriptor);
 
     [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_Open", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
     private static partial nint RealOpen(string path, int flags, int mode);
-
-    [LibraryImport("libc", EntryPoint = "access")]
-    private static partial int RealAccess(byte* path, int mode);
 }

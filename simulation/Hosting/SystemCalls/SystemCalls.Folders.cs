@@ -1,5 +1,4 @@
 using System.Text;
-using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 
@@ -7,24 +6,8 @@ namespace SimGraph.Hosting;
 
 internal static unsafe partial class SystemCalls
 {
-    public static int RmDir(byte* path, ref bool real)
-    {
-        if (!TryResolve(path, followsLast: false, ref real, out string place))
-        {
-            return -1;
-        }
-
-        int error = MachineFiles.Find(Caller!.Machine, place) is not null ? ErrorNumber.NotDirectory
-            : IsReal($"/{place}") || IsReadOnly(place) ? ErrorNumber.ReadOnlyFileSystem
-            : Caller.Disk.MoveFolder(place, target: null);
-        if (error != 0)
-        {
-            return Fail(error == ErrorNumber.FileExists ? ErrorNumber.DirectoryNotEmpty : error);
-        }
-
-        Notify(place, FileChanges.Deleted | FileChanges.IsFolder);
-        return 0;
-    }
+    public static int RmDir(byte* path, ref bool real) =>
+        TryResolve(path, followsLast: false, ref real, out string place) ? Run(Caller!.Files.RemoveFolder(place)) : -1;
 
     // The framework makes each path absolute before using it, so the real working folder need not change.
     public static int ChDir(byte* path, ref bool real)

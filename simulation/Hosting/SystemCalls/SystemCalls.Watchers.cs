@@ -1,7 +1,6 @@
 using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting;
 
@@ -17,7 +16,9 @@ internal static unsafe partial class SystemCalls
         }
 
         var watcher = new FileWatcher();
-        process.Descriptors.Watchers.Add(watcher);
+        List<FileWatcher> watchers = process.Descriptors.Watchers;
+        watchers.Add(watcher);
+        process.Files.Watcher ??= (place, what, cookie) => watchers.ForEach(one => one.Notify(place, what, cookie));
         return process.Descriptors.Add(watcher);
     }
 
@@ -46,28 +47,5 @@ internal static unsafe partial class SystemCalls
     {
         WaitFor(() => watcher.HasEvents, "changes of files");
         return watcher.Read(buffer) is var count and > 0 ? count : Fail(ErrorNumber.InvalidArgument);
-    }
-
-    /// <summary>Reports a change to the watchers. A changed name also counts as a write to its folder.</summary>
-    private static void Notify(string path, FileChanges what, int cookie = 0)
-    {
-        if ((what & (FileChanges.Created | FileChanges.Deleted | FileChanges.MovedFrom | FileChanges.MovedTo)) != 0)
-        {
-            Touch(MachineFiles.Node(Caller!.Machine, Path.GetDirectoryName(path)!));
-        }
-
-        foreach (FileWatcher watcher in Caller!.Descriptors.Watchers)
-        {
-            watcher.Notify(path, what, cookie);
-        }
-    }
-
-    private static void Notify(HostedFile file, FileChanges what)
-    {
-        HostedProcess process = Caller!;
-        if (process.Descriptors.Watchers.Count > 0 && MachineFiles.CurrentPathOf(process.Machine, file) is { } path)
-        {
-            Notify(path, what);
-        }
     }
 }

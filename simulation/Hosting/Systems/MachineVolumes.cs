@@ -1,4 +1,4 @@
-// The content of a volume is copied to the machine's simulated disk, where it is durable from the start. The program can then change,
+// The content of a volume is placed on the machine's simulated disk, where it is durable from the start. The program can then change,
 // rename and delete it, and all disk faults apply to it, while the real source is only ever read.
 
 using SimGraph.Hosting.Linux.Files;
@@ -85,22 +85,24 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
         if (source is null)
         {
             Image.CreateDirectory(target);
-            return;
         }
 
-        foreach ((string path, FileSystemInfo entry) in VolumeContent.Of(source))
+        foreach ((string path, string real, RealFiles.Status status) in source is null ? [] : VolumeContent.Of(source))
         {
             string place = MachineFiles.PathOf($"/{target}{path}");
-            if (entry is DirectoryInfo { LinkTarget: null })
+            if (status.Type == NodeStatus.Folder)
             {
                 Image.CreateDirectory(place);
+                Image.FindDirectory(place)!.Mode = status.Permissions;
             }
             else
             {
-                byte[] bytes = VolumeContent.LengthOf(entry) > 0 ? File.ReadAllBytes(entry.FullName) : [];
-                Image.Preload(place, bytes).LinkTarget = entry.LinkTarget;
+                DiskInode file = Image.Preload(place, VolumeContent.Read(real, status));
+                (file.Mode, file.LinkTarget) = (status.Permissions, status.Type == NodeStatus.Link ? new FileInfo(real).LinkTarget : null);
             }
         }
+
+        Image.FindDirectory(target)?.IsVolume = true;
     }
 
     private void Discard(string folder)

@@ -26,20 +26,22 @@ internal static class MachineFiles
     public static string Decode(string path) => path.Replace(Backslash, '\\');
 
     /// <summary>Follows the simulated symbolic links in a path. Returns an errno, or 0 even if the result does not exist.</summary>
-    public static int Resolve(Machine machine, string path, bool followsLast, out string place)
+    public static int Resolve(Machine machine, string path, bool followsLast, out string place) => Resolve(
+        machine, lower: null, path.Length == 0 ? path : Path.GetFullPath(path), followsLast, out place);
+
+    /// <summary>Resolves a full path as Linux does, and also follows the links of a lower layer.</summary>
+    public static int Resolve(Machine machine, LowerFiles? lower, string path, bool followsLast, out string place)
     {
         place = string.Empty;
-        if (path.Length == 0)
-        {
-            return ErrorNumber.NoSuchFile;
-        }
-
-        var names = new Stack<string>(Enumerable.Reverse(PathOf(path).Split('/', StringSplitOptions.RemoveEmptyEntries)));
+        DiskDirectory? folder = machine.Disk.Image.FindDirectory(place);
+        var names = new Stack<string>();
+        Push(path);
         for (int links = 0; names.TryPop(out string? name);)
         {
             if (name is "." or "..")
             {
                 place = name == "." ? place : DiskPath.DirectoryOf(place);
+                folder = machine.Disk.Image.FindDirectory(place);
                 continue;
             }
 
@@ -50,29 +52,38 @@ internal static class MachineFiles
 
             string next = DiskPath.Join(place, name);
             bool needsFolder = names.Count > 0 || path.EndsWith('/');
-            DiskInode? file = Find(machine, next);
-            if (file?.LinkTarget is { } target && (needsFolder || followsLast))
+            DiskNode? node = folder?.Visible.GetValueOrDefault(name);
+            if ((needsFolder || followsLast) && (node is null ? lower?.LinkAt(next) : node.LinkTarget) is { } target)
             {
                 if (++links > LinksMax)
                 {
                     return ErrorNumber.TooManyLinks;
                 }
 
-                next = target.StartsWith('/') ? string.Empty : place;
-                foreach (string part in Enumerable.Reverse(target.Split('/', StringSplitOptions.RemoveEmptyEntries)))
-                {
-                    names.Push(part.Replace('\\', Backslash));
-                }
-            }
-            else if (file is not null && needsFolder)
-            {
-                return ErrorNumber.NotDirectory;
+                place = target.StartsWith('/') ? string.Empty : place;
+                folder = machine.Disk.Image.FindDirectory(place);
+                Push(target);
+                continue;
             }
 
-            place = next;
+            int error = !needsFolder || node is DiskDirectory ? 0 : node is null ? lower?.CheckFolder(next) ?? 0 : ErrorNumber.NotDirectory;
+            if (error != 0 && (names.Count > 0 || error != ErrorNumber.NoSuchFile))
+            {
+                return error;
+            }
+
+            (place, folder) = (next, node as DiskDirectory);
         }
 
-        return 0;
+        return path.Length == 0 ? ErrorNumber.NoSuchFile : 0;
+
+        void Push(string text)
+        {
+            foreach (string part in Enumerable.Reverse(text.Replace('\\', Backslash).Split('/', StringSplitOptions.RemoveEmptyEntries)))
+            {
+                names.Push(part);
+            }
+        }
     }
 
     /// <summary>The file or folder; null for the root, which belongs to the real file system.</summary>

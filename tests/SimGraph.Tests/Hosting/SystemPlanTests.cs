@@ -53,7 +53,7 @@ public sealed class SystemPlanTests
             file.SetLength(VolumeContent.BytesMax + 1);
         }
 
-        AssertRefused("a", "has more than 64 MiB", A with { Volumes = [new("/data", folder.Path)] });
+        AssertRefused("a", "has more than 256 MiB", A with { Volumes = [new("/data", folder.Path)] });
     }
 
     [Fact]

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Files;
+namespace SimGraph.Hosting.Linux.Files;
 
 /// <summary>The bits of an inotify mask.</summary>
 [Flags]

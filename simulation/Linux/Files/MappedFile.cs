@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Files;
+namespace SimGraph.Hosting.Linux.Files;
 
 /// <summary>
 /// The memory that backs all views of one file. Stores make no system call, so they are detected by comparison after each step, and become

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace SimGraph.Hosting.Files;
+namespace SimGraph.Hosting.Linux.Files;
 
 /// <summary>Real memory that can be mapped at several addresses, so that overlapping views see each other's stores at once.</summary>
 internal sealed unsafe partial class SharedMemory

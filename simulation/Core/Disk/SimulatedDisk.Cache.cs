@@ -1,0 +1,24 @@
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Simulation.Disk;
+
+/// <content>Lets native programs skip the latency of calls that Linux answers from its caches.</content>
+public sealed partial class SimulatedDisk
+{
+    /// <summary>Whether no fault can strike a call that starts now, so that skipping the call skips no fault.</summary>
+    /// <param name="error">The fault that fails this kind of call.</param>
+    /// <param name="path">The path of the call.</param>
+    internal bool IsUndisturbed(DiskFaultKind error, string path) =>
+        !MayStrike(error) && !MayStrike(DiskFaultKind.BitRot) && !MayStrike(DiskFaultKind.Stall)
+        && _stalls.UntilTicks(path) <= _world.Scheduler.NowTicks && !_world.Trace.Triggers.CountsSites;
+
+    /// <summary>Reads at once and without faults.</summary>
+    internal int ReadCached(DiskInode inode, string path, long offset, Span<byte> buffer)
+    {
+        int count = inode.Visible.Read(offset, buffer);
+        Emit(TraceKind.Read, offset, count, path);
+        return count;
+    }
+
+    private bool MayStrike(DiskFaultKind kind) => _requests.IsPending(kind) || Faults.PartsPerMillion(kind) > 0;
+}
