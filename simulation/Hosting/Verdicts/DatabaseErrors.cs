@@ -2,7 +2,7 @@ namespace SimGraph.Hosting.Verdicts;
 
 /// <summary>
 /// Recognizes the errors of database clients that a fault can cause. Violated constraints, deadlocks and serialization failures also occur
-/// in a healthy system, and corruption is never acceptable, so no fault explains those.
+/// in a healthy system, so no fault explains those.
 /// </summary>
 internal static class DatabaseErrors
 {
@@ -14,11 +14,12 @@ internal static class DatabaseErrors
 
     public static bool FitsFault(Exception exception)
     {
-        // A slow disk makes the owner of a lock keep it until other connections time out.
-        const int Busy = 5, Locked = 6, InputOutput = 10, Full = 13, CannotOpen = 14;
+        // A slow disk makes the owner of a lock keep it until other connections time out. SQLite reports a failed read as corruption.
+        const int Busy = 5, Locked = 6, InputOutput = 10, Corrupt = 11, Full = 13, CannotOpen = 14;
         if (Members.Is(exception, "System.Data.Common.DbException"))
         {
-            return Members.Read(exception, "SqliteErrorCode") is int code ? code is Busy or Locked or InputOutput or Full or CannotOpen
+            return Members.Read(exception, "SqliteErrorCode") is int code
+                ? code is Busy or Locked or InputOutput or Corrupt or Full or CannotOpen
                 : Members.Read(exception, "SqlState") is string state ? StartsWithAny(state, States)
                 : exception.GetType().FullName == "Npgsql.NpgsqlException";
         }

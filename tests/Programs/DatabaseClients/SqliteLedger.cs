@@ -9,6 +9,7 @@ namespace SimGraph.DatabaseClients;
 internal static class SqliteLedger
 {
     private const int Port = 7000;
+    private const int FailuresMax = 50;
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Answers each number, after its commit, with the count of entries up to that number.</summary>
@@ -25,14 +26,14 @@ internal static class SqliteLedger
 
     public static async Task AuditAsync(string host, int entries)
     {
-        for (int next = 1; next <= entries;)
+        for (int next = 1, failures = 0; next <= entries;)
         {
             try
             {
                 using var client = new TcpClient();
                 await client.ConnectAsync(host, Port).WaitAsync(AnswerTimeout);
                 NetworkStream stream = client.GetStream();
-                for (byte[] answer = new byte[sizeof(int)]; next <= entries; next++)
+                for (byte[] answer = new byte[sizeof(int)]; next <= entries; next++, failures = 0)
                 {
                     await stream.WriteAsync(BitConverter.GetBytes(next));
                     await stream.ReadExactlyAsync(answer).AsTask().WaitAsync(AnswerTimeout);
@@ -42,7 +43,7 @@ internal static class SqliteLedger
                     }
                 }
             }
-            catch (Exception exception) when (exception is IOException or SocketException or TimeoutException)
+            catch (Exception exception) when (exception is IOException or SocketException or TimeoutException && ++failures < FailuresMax)
             {
                 await Task.Delay(AnswerTimeout);
             }
@@ -51,7 +52,8 @@ internal static class SqliteLedger
 
     private static void Serve(TcpClient client, string journalMode, string synchronous)
     {
-        const int Busy = 5, InputOutput = 10, Full = 13, CannotOpen = 14;
+        // A failed read also looks like corruption. Real corruption lasts, so the client gives up.
+        const int Busy = 5, InputOutput = 10, Corrupt = 11, Full = 13, CannotOpen = 14;
         using var stream = new NetworkStream(client.Client, ownsSocket: true);
         try
         {
@@ -60,7 +62,7 @@ internal static class SqliteLedger
             database.Run("create table if not exists entries(number integer primary key, at, data)");
             if (database.Run("pragma integrity_check") is not "ok" and var damage)
             {
-                throw new InvalidDataException($"the ledger is damaged: {damage}");
+                throw new IOException($"the ledger is damaged: {damage}");
             }
 
             for (byte[] request = new byte[sizeof(int)]; ;)
@@ -73,7 +75,7 @@ internal static class SqliteLedger
             }
         }
         catch (Exception exception)
-            when (exception is IOException or SqliteException { SqliteErrorCode: Busy or InputOutput or Full or CannotOpen })
+            when (exception is IOException or SqliteException { SqliteErrorCode: Busy or InputOutput or Corrupt or Full or CannotOpen })
         {
             Console.WriteLine(exception.Message);
         }
