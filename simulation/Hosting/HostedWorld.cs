@@ -88,7 +88,7 @@ public sealed class HostedWorld
     public bool ReusesProcesses { get; init; } = true;
 
     /// <summary>
-    /// Native libraries (<c>e_sqlite3</c>) and unsupported calls (<c>libc!fork</c>) that reach the real system instead of ending the run.
+    /// Native libraries (<c>libgit2</c>) and unsupported calls (<c>libc!fork</c>) that reach the real system instead of ending the run.
     /// Their effects are real, no faults are injected into them, and a seed may no longer be reproducible.
     /// </summary>
     public IReadOnlyList<string> AllowedCalls { get; init; } = [];

@@ -50,6 +50,9 @@ internal sealed class FileMappings(Machine machine)
     /// <summary>Called after the process has ended.</summary>
     public void Free()
     {
+        // A warm process would otherwise reach the kernel's limit on mappings.
+        _views.ForEach(static view => SharedMemory.UnmapView(view.Address, view.Length));
+        _views.Clear();
         _files.ForEach(static file => file.Free());
         _files.Clear();
     }

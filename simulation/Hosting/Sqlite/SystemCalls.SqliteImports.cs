@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
+using System.Text;
 using SimGraph.Hosting.Libc;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Sqlite;
+using SimGraph.Hosting.Systems;
 
 namespace SimGraph.Hosting;
 
@@ -92,17 +94,36 @@ internal static unsafe partial class SystemCalls
 
         private static NativeFunction Adapt(NativeFunction function) => function.Names.Split(' ')[0] switch
         {
-            "open" => function with
-            {
-                Handler = (a, ref real) => a.Text(0) == "/dev/urandom" ? RandomDevice
-                    : SqliteFiles.Call(function, a, opens: true, ref real),
-            },
-            "stat" or "lstat" or "access" or "unlink" =>
-                function with { Handler = (a, ref real) => SqliteFiles.Call(function, a, opens: false, ref real) },
+            "open" => function with { Handler = (a, ref _) => OpenDatabase(function, a) },
+            "stat" or "lstat" or "access" or "unlink" => function with { Handler = (a, ref _) => CallWithPath(function, a) },
             "read" => function with { Handler = (a, ref real) => a.Int(0) == RandomDevice ? ReadRandom(a) : function.Handler(a, ref real) },
             "close" => function with { Handler = (a, ref real) => a.Int(0) == RandomDevice ? 0 : function.Handler(a, ref real) },
             _ => function,
         };
+
+        private static long OpenDatabase(NativeFunction function, NativeArguments a)
+        {
+            if (a.Text(0) == "/dev/urandom")
+            {
+                return RandomDevice;
+            }
+
+            if (!DatabaseCopies.TryCopy(Caller!.Machine, DatabaseCopies.Map(Caller, a.Text(0))))
+            {
+                EndAsUnsupported("open", $" for a real database of more than {VolumeContent.BytesMax >> 20} MiB, such as {a.Text(0)}");
+            }
+
+            return CallWithPath(function, a);
+        }
+
+        private static long CallWithPath(NativeFunction function, NativeArguments a)
+        {
+            fixed (byte* path = Encoding.UTF8.GetBytes($"{DatabaseCopies.Map(Caller!, a.Text(0))}\0"))
+            {
+                long* values = stackalloc[] { (long)path, a[1], a[2], 0, 0, 0, 0 };
+                return Execute(function, values);
+            }
+        }
 
         private static long ReadRandom(NativeArguments a)
         {

@@ -71,6 +71,11 @@ internal static unsafe partial class SystemCalls
 
     public static int Access(byte* path, int mode, ref bool real)
     {
+        if (TryResolve(path, followsLast: true, ref real, out string place) && IsDeletedCopy(place))
+        {
+            return Fail(ErrorNumber.NoSuchFile);
+        }
+
         _ = SimulatedPath(path, ref real);
         return 0;
     }
@@ -110,6 +115,11 @@ internal static unsafe partial class SystemCalls
         if (MachineFiles.Node(Caller!.Machine, place) is { } node)
         {
             return Caller.Shared.Faults.FailsStat(Caller.Machine, place) ? Fail(ErrorNumber.InputOutput) : FillStatus(node, place, status);
+        }
+
+        if (IsDeletedCopy(place))
+        {
+            return Fail(ErrorNumber.NoSuchFile);
         }
 
         real = !IsRedirected(path, place);

@@ -77,8 +77,9 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
+        IEnumerable<string> lower = RealNames($"/{place}").Where(name => !IsDeletedCopy(MachineFiles.PathOf($"/{place}/{name}")));
         return process.Descriptors.Add(
-            new FolderListing(MachineFiles.List(process.Machine, place, RealNames($"/{place}")), (nint)NativeMemory.Alloc(LongestName)));
+            new FolderListing(MachineFiles.List(process.Machine, place, lower), (nint)NativeMemory.Alloc(LongestName)));
     }
 
     public static int ReadDir(nint listing, DirectoryEntry* entry, ref bool real)
@@ -125,6 +126,8 @@ internal static unsafe partial class SystemCalls
         var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
         return Directory.Exists(folder) ? [.. new DirectoryInfo(folder).GetFileSystemInfos("*", all).Select(entry => entry.Name)] : [];
     });
+
+    private static bool IsDeletedCopy(string place) => ReplacedFiles.Hides(Caller!.Machine, place) && !Exists(place);
 
     private static bool Exists(string place) => Caller!.Files.Exists(place);
 

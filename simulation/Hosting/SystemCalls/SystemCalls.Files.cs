@@ -25,7 +25,7 @@ internal static unsafe partial class SystemCalls
             return -1;
         }
 
-        if (MachineFiles.Exists(Caller!.Machine, place) || !IsReal($"/{place}"))
+        if (MachineFiles.Exists(Caller!.Machine, place) || !Caller.Files.Lower.Exists(place))
         {
             return OpenSimulated(Caller, place, flags, mode);
         }

@@ -1,6 +1,7 @@
 // The content of a volume is placed on the machine's simulated disk, where it is durable from the start. The program can then change,
 // rename and delete it, and all disk faults apply to it, while the real source is only ever read.
 
+using SimGraph.Hosting.Files;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
@@ -67,7 +68,11 @@ internal sealed class MachineVolumes(HostedService service, SimulatedDisk disk)
     }
 
     /// <summary>Deletes everything outside the volumes, as replacing a container does. No process may be using the disk.</summary>
-    public void DiscardOtherFiles() => Discard(string.Empty);
+    public void DiscardOtherFiles()
+    {
+        Discard(string.Empty);
+        ReplacedFiles.Of(Image).RemoveWhere(place => !_volumes.Any(mount => IsWithin(place, mount.Place)));
+    }
 
     private static bool IsWithin(string path, string folder) =>
         path.StartsWith(folder, StringComparison.Ordinal) && (path.Length == folder.Length || path[folder.Length] == '/');

@@ -16,7 +16,8 @@ internal sealed class PooledConnections
 
     /// <summary>Whether a timer only maintains connection pools, or the handlers of <c>IHttpClientFactory</c>.</summary>
     public static bool IsMaintenance(Delegate callback) => callback.Method.DeclaringType is { FullName: { } name } type
-        && (name.StartsWith(PoolManager, StringComparison.Ordinal) || type.Namespace == "Microsoft.Extensions.Http");
+        && (name.StartsWith(PoolManager, StringComparison.Ordinal) || type.Namespace == "Microsoft.Extensions.Http"
+            || name == "Microsoft.Data.Sqlite.SqliteConnectionFactory");
 
     /// <summary>Called between steps. A pool starts its timer before it opens its first socket.</summary>
     public void Track(HostedProcess process)

@@ -33,6 +33,8 @@ internal sealed unsafe partial class SharedMemory
     public nint Map(long offset, long length, int protection, int flags) =>
         Map(0, length, protection, flags, _descriptor, offset) is var address and not -1 ? address : 0;
 
+    public static void UnmapView(nint address, long length) => _ = Unmap(address, length);
+
     /// <summary>Frees the pages, including those of views that a crashed program left mapped.</summary>
     public void Free()
     {

@@ -64,6 +64,7 @@ internal static class SqliteChecks
         const string Insert = "insert into orders values(1); select count(*) from orders";
         Console.WriteLine($"existing: {Use(Insert)} {Use(Insert)} {Use(Insert)}");
         File.Delete(path);
+        Console.WriteLine($"deleted: {File.Exists(path)} {Directory.GetFiles(Path.GetDirectoryName(path)!).Length}");
         Console.WriteLine($"tables after deleting: {Use("select count(*) from sqlite_schema")}");
     }
 
