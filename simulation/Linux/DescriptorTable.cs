@@ -4,19 +4,40 @@ namespace SimGraph.Hosting.Linux;
 /// <param name="first">The lowest number of a new descriptor. Those between 2 and this one are real.</param>
 internal sealed class DescriptorTable(int first)
 {
+    private const int StandardCount = 3;
+
     private readonly Dictionary<int, (OpenFile File, bool ClosesOnExec)> _open = [];
     private int _takenBelow;
 
-    /// <summary>Takes over one reference, and returns the lowest free number.</summary>
-    public int Add(OpenFile file, bool closesOnExec = false)
+    /// <summary>RLIMIT_NOFILE: the numbers of new descriptors must be below this one.</summary>
+    public int Limit { get; set; } = 65_536;
+
+    public bool IsFull => FirstFree() >= Limit;
+
+    /// <summary>The lowest free number that is not below <paramref name="lowest"/>.</summary>
+    public int FirstFree(int lowest = 0)
     {
         _takenBelow = Math.Max(_takenBelow, first);
-        while (!_open.TryAdd(_takenBelow, (file, closesOnExec)))
+        while (_open.ContainsKey(_takenBelow))
         {
             _takenBelow++;
         }
 
-        return _takenBelow++;
+        int number = lowest < StandardCount ? Math.Max(lowest, 0) : Math.Max(lowest, _takenBelow);
+        while (_open.ContainsKey(number))
+        {
+            number = number + 1 == StandardCount ? _takenBelow : number + 1;
+        }
+
+        return number;
+    }
+
+    /// <summary>Takes over one reference, and returns the lowest free number.</summary>
+    public int Add(OpenFile file, bool closesOnExec = false)
+    {
+        int number = FirstFree();
+        Put(number, file, closesOnExec);
+        return number;
     }
 
     /// <summary>Takes over one reference, for a number that is free.</summary>
@@ -25,22 +46,27 @@ internal sealed class DescriptorTable(int first)
     public T? Get<T>(int number)
         where T : OpenFile => _open.GetValueOrDefault(number).File as T;
 
-    /// <summary>Returns an errno, or 0.</summary>
-    public ValueTask<int> CloseAsync(int number)
-    {
-        if (!_open.Remove(number, out (OpenFile File, bool ClosesOnExec) entry))
-        {
-            return new(ErrorNumber.BadDescriptor);
-        }
+    /// <summary>The open numbers in ascending order.</summary>
+    public List<int> Numbers() => [.. _open.Keys.Order()];
 
-        _takenBelow = Math.Min(_takenBelow, number);
-        return --entry.File.References == 0 ? entry.File.CloseAsync() : default;
+    public bool ClosesOnExec(int number) => _open.GetValueOrDefault(number).ClosesOnExec;
+
+    public void SetClosesOnExec(int number, bool closes) => _open[number] = (_open[number].File, closes);
+
+    /// <summary>Frees a number, and hands its reference to the caller. Returns null if it is not open.</summary>
+    public OpenFile? Remove(int number)
+    {
+        _takenBelow = number >= first ? Math.Min(_takenBelow, number) : _takenBelow;
+        return _open.Remove(number, out (OpenFile File, bool ClosesOnExec) entry) ? entry.File : null;
     }
+
+    /// <summary>Frees the number at once. Returns an errno, or 0.</summary>
+    public ValueTask<int> CloseAsync(int number) => Remove(number)?.ReleaseAsync() ?? new(ErrorNumber.BadDescriptor);
 
     /// <summary>Closes the descriptors at an <c>execve</c>, or all of them at an exit.</summary>
     public async ValueTask CloseAllAsync(bool isExec)
     {
-        foreach (int number in _open.Where(entry => entry.Value.ClosesOnExec || !isExec).Select(static entry => entry.Key).Order().ToList())
+        foreach (int number in Numbers().Where(number => !isExec || ClosesOnExec(number)))
         {
             await CloseAsync(number);
         }
@@ -49,7 +75,7 @@ internal sealed class DescriptorTable(int first)
     /// <summary>Returns the table of a child process.</summary>
     public DescriptorTable Fork()
     {
-        var copy = new DescriptorTable(first);
+        var copy = new DescriptorTable(first) { Limit = Limit };
         foreach ((int number, (OpenFile file, bool closesOnExec)) in _open)
         {
             file.References++;

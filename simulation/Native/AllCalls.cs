@@ -8,6 +8,8 @@ internal static class AllCalls
     private static CallTable Create()
     {
         var table = new CallTable();
+        Descriptors.DescriptorCalls.Register(table);
+        Sockets.SocketCalls.Register(table);
         return table;
     }
 }

@@ -16,11 +16,10 @@ internal sealed class ProcessDescriptors(Machine machine, IProgramOutput output)
 
     private const int StandardOutput = 1;
     private const int First = 100_000;
-    private readonly Dictionary<nint, object> _open = [];
+    private readonly DescriptorTable _table = new(First);
     private readonly Dictionary<nint, string> _origins = [];
     private readonly ConsoleStream _output = new(machine, output, isError: false);
     private readonly ConsoleStream _error = new(machine, output, isError: true);
-    private nint _next = First;
 
     /// <summary>Whether each open descriptor records the stack that opened it. This is slow.</summary>
     public bool KeepsOrigins { get; init; }
@@ -38,22 +37,23 @@ internal sealed class ProcessDescriptors(Machine machine, IProgramOutput output)
     /// <summary>How many descriptors the process has opened so far.</summary>
     public int Opened { get; private set; }
 
+    /// <summary>A number is never used again, so reports can identify a descriptor by it.</summary>
     public nint Add(object descriptor)
     {
-        Opened++;
-        _open.Add(_next, descriptor);
+        int number = First + Opened++;
+        _table.Put(number, descriptor as OpenFile ?? new Handle(descriptor));
         if (KeepsOrigins)
         {
-            _origins.Add(_next, StackText.OfCaller());
+            _origins.Add(number, StackText.OfCaller());
         }
 
-        return _next++;
+        return number;
     }
 
     /// <summary>Describes each open descriptor for a report, with the stack that opened it.</summary>
     public IEnumerable<(nint Number, string What, string? Origin)> Describe() =>
-        from open in _open
-        let what = open.Value switch
+        from number in _table.Numbers()
+        let what = Get<object>(number) switch
         {
             HostedSocket socket => $"{socket}",
             HostedFile file => $"file /{file.Path}",
@@ -61,29 +61,29 @@ internal sealed class ProcessDescriptors(Machine machine, IProgramOutput output)
             _ => null,
         }
         where what is not null
-        select (open.Key, what, _origins.GetValueOrDefault(open.Key));
+        select ((nint)number, what, _origins.GetValueOrDefault(number));
 
     public T? Get<T>(nint number)
-        where T : class => _open.GetValueOrDefault(number) as T;
+        where T : class => number == (int)number ? Unwrap(_table.Get<OpenFile>((int)number)) as T : null;
 
-    public HostedSocket? Socket(nint number) => _open.GetValueOrDefault(number) as HostedSocket;
+    public HostedSocket? Socket(nint number) => Get<HostedSocket>(number);
 
-    public FileWatcher? Watcher(nint number) => _open.GetValueOrDefault(number) as FileWatcher;
+    public FileWatcher? Watcher(nint number) => Get<FileWatcher>(number);
 
-    public FolderListing? Listing(nint number) => _open.GetValueOrDefault(number) as FolderListing;
+    public FolderListing? Listing(nint number) => Get<FolderListing>(number);
 
-    public HostedFile? File(nint number) => _open.GetValueOrDefault(number) as HostedFile;
+    public HostedFile? File(nint number) => Get<HostedFile>(number);
 
     /// <summary>Returns null if the descriptor is not a console stream.</summary>
     public ConsoleStream? Console(nint number) => number switch
     {
         StandardOutput => _output,
         StandardError => _error,
-        _ => _open.GetValueOrDefault(number) as ConsoleStream,
+        _ => Get<ConsoleStream>(number),
     };
 
     /// <summary>Whether the descriptor is standard input or a duplicate of it, which is stored as <see cref="Stream.Null"/>.</summary>
-    public bool IsInput(nint number) => number == 0 || _open.GetValueOrDefault(number) == Stream.Null;
+    public bool IsInput(nint number) => number == 0 || Get<Stream>(number) == Stream.Null;
 
     public void FlushConsole()
     {
@@ -91,5 +91,13 @@ internal sealed class ProcessDescriptors(Machine machine, IProgramOutput output)
         _error.Flush();
     }
 
-    public bool Remove(nint number, out object? descriptor) => _open.Remove(number, out descriptor);
+    public bool Remove(nint number, out object? descriptor) => (descriptor = Unwrap(_table.Remove((int)number))) is not null;
+
+    private static object? Unwrap(OpenFile? file) => file is Handle handle ? handle.Value : file;
+
+    /// <summary>Something other than a file that the framework or a library identifies by a descriptor.</summary>
+    private sealed class Handle(object value) : OpenFile
+    {
+        public object Value => value;
+    }
 }

@@ -73,27 +73,10 @@ internal static unsafe partial class SystemCalls
 
         *entry = default;
         string hostName = Marshal.PtrToStringUTF8((nint)name)!;
-        uint[] addresses = process.Shared.Names?.Invoke(process.Machine, hostName)
-            ?? (MachineAddresses.Of(process.Machine.World, hostName) is { } address ? [address] : []);
-        if (addresses.Length == 0)
+        uint[]? addresses = NameServer.Resolve(process, hostName, () => process.WaitDuring(SystemCallFault.DnsStall));
+        if (addresses is null or [])
         {
-            process.OnError();
-            return HostNotFound;
-        }
-
-        if (addresses is not [var only] || !MachineAddresses.IsLocal(process.Machine, only))
-        {
-            process.WaitDuring(SystemCallFault.DnsStall);
-            if (process.Shared.Faults.Strikes(process.Machine, SystemCallFault.DnsFailure))
-            {
-                process.OnError();
-                return TryAgain;
-            }
-
-            if (process.Shared.Faults.Strikes(process.Machine, SystemCallFault.DeadAddress))
-            {
-                addresses = [MachineAddresses.Silent, .. addresses];
-            }
+            return addresses is null ? TryAgain : HostNotFound;
         }
 
         entry->IPAddressList = (byte*)NativeMemory.AllocZeroed((nuint)addresses.Length, AddressBytes);

@@ -1,16 +1,12 @@
 using SimGraph.Hosting.Files;
-using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Processes;
 
 namespace SimGraph.Hosting;
 
 internal static unsafe partial class SystemCalls
 {
-    private const short PollIn = 1;
-    private const short PollOut = 4;
-    private const short PollError = 8;
-    private const short PollHangUp = 16;
-
     /// <summary>An entry of <c>poll</c>.</summary>
     public struct PollEvent
     {
@@ -93,18 +89,10 @@ internal static unsafe partial class SystemCalls
         uint triggered = 0;
         for (uint i = 0; i < count; i++)
         {
-            if (process.Descriptors.Socket(events[i].FileDescriptor) is { } socket)
-            {
-                int ready = (socket.CanRead ? PollIn : 0) | (socket.CanWrite ? PollOut : 0);
-                int always = (socket.Error != 0 ? PollError : 0) | (socket.IsHungUp ? PollHangUp : 0);
-                events[i].TriggeredEvents = (short)((events[i].Events & ready) | always);
-                triggered += events[i].TriggeredEvents != 0 ? 1u : 0;
-            }
-            else if (process.Descriptors.Watcher(events[i].FileDescriptor) is { } watcher)
-            {
-                events[i].TriggeredEvents = (short)(watcher.HasEvents ? events[i].Events & PollIn : 0);
-                triggered += events[i].TriggeredEvents != 0 ? 1u : 0;
-            }
+            PollEvents ready = process.Descriptors.Socket(events[i].FileDescriptor)?.Poll
+                ?? (process.Descriptors.Watcher(events[i].FileDescriptor) is { HasEvents: true } ? PollEvents.In : 0);
+            events[i].TriggeredEvents = (short)(ready & ((PollEvents)events[i].Events | PollEvents.Always));
+            triggered += events[i].TriggeredEvents != 0 ? 1u : 0;
         }
 
         return triggered;

@@ -3,7 +3,7 @@ using SimGraph.Hosting.Linux.Sockets;
 namespace SimGraph.Hosting;
 
 /// <summary>
-/// Every socket option can be set and read back. Timeouts, linger, address reuse, broadcast and dual mode also have their effect.
+/// Every socket option can be set and read back. Timeouts, linger, keep-alive, address reuse, broadcast and dual mode also take effect.
 /// </summary>
 internal static unsafe partial class SystemCalls
 {
@@ -14,7 +14,7 @@ internal static unsafe partial class SystemCalls
             return Missing(real);
         }
 
-        *error = TakeError(found);
+        *error = Result(found.TakeError());
         return 0;
     }
 
@@ -145,10 +145,7 @@ internal static unsafe partial class SystemCalls
         }
 
         *length = sizeof(int);
-        *(int*)value = option == SocketOption.Type ? (found is UdpSocket ? Dgram : Stream)
-            : option == SocketOption.IsListening ? (found is StreamSocket { IsListening: true } ? 1 : 0)
-            : option == SocketOption.ExclusiveAddressUse ? (found.ReusesAddress ? 0 : 1)
-            : found.Options.GetValueOrDefault(option, option.Default);
+        *(int*)value = option == SocketOption.ExclusiveAddressUse ? (found.ReusesAddress ? 0 : 1) : found[option];
         return 0;
     }
 

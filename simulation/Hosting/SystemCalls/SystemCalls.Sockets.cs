@@ -28,7 +28,7 @@ internal static unsafe partial class SystemCalls
         {
             (InterNetwork or InterNetworkV6, Stream, _) => new TcpSocket(process, addressFamily == InterNetworkV6),
             (InterNetwork or InterNetworkV6, Dgram, 0 or Udp) => new UdpSocket(process, addressFamily == InterNetworkV6),
-            (Unix, _, _) => new UnixSocket(process) { IsStream = socketType == Stream },
+            (Unix, _, _) => new UnixSocket(process) { Type = socketType },
             _ => null,
         };
         if (created is null)
@@ -42,55 +42,16 @@ internal static unsafe partial class SystemCalls
 
     public static int Bind(nint socket, int protocolType, byte* address, int length, ref bool real) => Find(socket, ref real) switch
     {
-        TcpSocket tcp => BindTcp(tcp, address),
-        UdpSocket udp => BindUdp(udp, address),
-        UnixSocket unix => BindUnix(unix, SocketAddress.ReadUnix(address, length)),
+        TcpSocket tcp => Result(tcp.Bind(new(address, length))),
+        UdpSocket udp => Result(udp.Bind(new(address, length))),
+        UnixSocket unix => BindUnix(unix, SocketAddress.ReadUnix(new(address, length))),
         _ => Missing(real),
     };
-
-    private static int BindTcp(TcpSocket found, byte* address)
-    {
-        (uint host, int port) = SocketAddress.Read(address);
-        int error = !MachineAddresses.CanBind(Caller!.Machine, host) ? ErrorNumber.AddressNotAvailable
-            : found.LocalPort != 0 ? ErrorNumber.InvalidArgument
-            : Caller.Ports.IsInUse(found, host, port) ? ErrorNumber.AddressInUse
-            : 0;
-        if (error != 0)
-        {
-            return Pal(error);
-        }
-
-        (found.LocalAddress, found.LocalPort) = (host, port == 0 ? TakePort() : port);
-        return 0;
-    }
 
     public static int Listen(nint socket, int backlog, ref bool real)
     {
         Caller?.OnListen();
-        return Find(socket, ref real) switch
-        {
-            TcpSocket tcp => ListenTcp(tcp, backlog),
-            UdpSocket => Pal(ErrorNumber.NotSupported),
-            UnixSocket unix => ListenUnix(unix, backlog),
-            _ => Missing(real),
-        };
-    }
-
-    private static int ListenTcp(TcpSocket found, int backlog)
-    {
-        if (found.IsConnected || found.IsConnecting)
-        {
-            return Pal(ErrorNumber.InvalidArgument);
-        }
-
-        found.LocalPort = found.LocalPort == 0 ? TakePort() : found.LocalPort;
-        if (!found.IsListening && Caller!.Ports.IsInUse(found, found.LocalAddress, found.LocalPort))
-        {
-            return Pal(ErrorNumber.AddressInUse);
-        }
-
-        found.Listen(backlog);
-        return 0;
+        return Find(socket, ref real) is { } found ? Result(found.Listen(backlog)) : Missing(real);
     }
 
     public static int Accept(nint socket, byte* address, int* length, nint* accepted, ref bool real)
@@ -101,30 +62,28 @@ internal static unsafe partial class SystemCalls
             return Missing(real);
         }
 
-        StreamSocket? next = null;
-        while (found.IsListening && !found.TryAccept(out next))
+        int error;
+        StreamSocket? next;
+        do
         {
-            if (!WaitUntil(found, () => found.CanRead || !found.IsListening, found.ReceiveTimeout, "a connection"))
-            {
-                return Pal(ErrorNumber.TryAgain);
-            }
+            error = found.Accept(out next);
+        }
+        while (error == ErrorNumber.TryAgain && WaitUntil(found, found.CanAccept, found.ReceiveTimeout, "a connection"));
+
+        if (next is not null)
+        {
+            *accepted = Caller!.Descriptors.Add(next);
+            PutAddress(SocketAddress.Of(next, ofPeer: true), address, length);
         }
 
-        if (next is null)
-        {
-            return Pal(ErrorNumber.InvalidArgument);
-        }
-
-        *accepted = Caller!.Descriptors.Add(next);
-        SocketAddress.Write(next, ofPeer: true, address, length);
-        return 0;
+        return Result(error);
     }
 
     public static int Connect(nint socket, byte* address, int length, ref bool real) => Find(socket, ref real) switch
     {
-        TcpSocket tcp => ConnectTcp(tcp, address),
-        UdpSocket udp => ConnectUdp(udp, address),
-        UnixSocket unix => ConnectUnix(unix, SocketAddress.ReadUnix(address, length)),
+        TcpSocket tcp => Result(ConnectTcp(tcp, new(address, length))),
+        UdpSocket udp => Result(udp.Connect(new(address, length))),
+        UnixSocket unix => Result(ConnectUnix(unix, SocketAddress.ReadUnix(new(address, length)))),
         _ => Missing(real),
     };
 
@@ -135,56 +94,19 @@ internal static unsafe partial class SystemCalls
         return Connect(socket, address, length, ref real);
     }
 
-    private static int ConnectTcp(TcpSocket found, byte* address)
+    private static int ConnectTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {
-        (uint host, int port) = SocketAddress.ReadTarget(address);
-        int error = found.IsConnected || found.IsListening ? ErrorNumber.AlreadyConnected
-            : found.IsConnecting ? ErrorNumber.AlreadyInProgress
-            : !found.CanReach(host) ? ErrorNumber.InvalidArgument
-            : 0;
-        if (error != 0 || MachineAddresses.Find(Caller!.Machine, host, port) is not { } target)
-        {
-            return Pal(error != 0 ? error : ErrorNumber.HostUnreachable);
-        }
-
-        found.LocalPort = found.LocalPort == 0 ? TakePort() : found.LocalPort;
-        found.Connect(host, target);
-        return WaitUntil(found, () => !found.IsConnecting, found.SendTimeout, "a peer to answer") ? TakeError(found)
-            : Pal(ErrorNumber.InProgress);
+        int error = socket.Connect(address);
+        return error == ErrorNumber.InProgress && WaitUntil(socket, () => !socket.IsConnecting, socket.SendTimeout, "a peer to answer")
+            ? socket.Connect(address)
+            : error;
     }
 
     public static int Shutdown(nint socket, int how, ref bool real)
     {
         const int Receive = 0;
         const int Send = 1;
-        if (Find(socket, ref real) is not { } found)
-        {
-            return Missing(real);
-        }
-
-        if (found is TcpSocket { IsConnected: false } tcp)
-        {
-            // Dispose uses shutdown to wake a blocked accept or connect.
-            bool isOpening = tcp.IsListening || tcp.IsConnecting;
-            if (isOpening && (how != Send || tcp.IsConnecting))
-            {
-                tcp.Disconnect();
-            }
-
-            return isOpening ? 0 : Pal(ErrorNumber.NotConnected);
-        }
-
-        if (how != Receive)
-        {
-            found.CompleteWrites();
-        }
-
-        if (how != Send)
-        {
-            found.EndReading();
-        }
-
-        return 0;
+        return Find(socket, ref real) is { } found ? Result(found.Shutdown(reads: how != Send, writes: how != Receive)) : Missing(real);
     }
 
     public static int Disconnect(nint socket, ref bool real)
@@ -200,7 +122,7 @@ internal static unsafe partial class SystemCalls
             return Missing(real);
         }
 
-        SocketAddress.Write(found, ofPeer: false, address, length);
+        PutAddress(SocketAddress.Of(found, ofPeer: false), address, length);
         return 0;
     }
 
@@ -216,12 +138,15 @@ internal static unsafe partial class SystemCalls
             return Pal(ErrorNumber.NotConnected);
         }
 
-        SocketAddress.Write(found, ofPeer: true, address, length);
+        PutAddress(SocketAddress.Of(found, ofPeer: true), address, length);
         return 0;
     }
 
-    // The simulated network cannot assign a port to a socket that binds to port 0 before it listens, so the port is allocated here.
-    private static int TakePort() => Caller!.Machine.World.Network.HostOf(Caller.Machine).TakePort();
+    private static void PutAddress(byte[] address, byte* target, int* length)
+    {
+        *length = target is null ? 0 : Math.Min(*length, address.Length);
+        address.AsSpan(0, *length).CopyTo(new Span<byte>(target, *length));
+    }
 
     private static HostedSocket? Find(nint socket, ref bool real)
     {
@@ -232,7 +157,7 @@ internal static unsafe partial class SystemCalls
 
     private static int Missing(bool real) => real ? 0 : Pal(ErrorNumber.BadDescriptor);
 
-    private static int TakeError(HostedSocket socket) => socket.TakeError() is var error and not 0 ? Pal(error) : 0;
+    private static int Result(int error) => error == 0 ? 0 : Pal(error);
 
     private static void CloseSocket(HostedSocket socket)
     {

@@ -7,8 +7,6 @@ internal static unsafe partial class SystemCalls
 {
     private const int Peek = 2;
     private const int DontWait = 0x1000;
-    private const int InstantReadsAtEnd = 100;
-    private const int ReadAtEndMilliseconds = 10;
 
     /// <summary>An <c>iovec</c>: one buffer of a message.</summary>
     public struct IOVector
@@ -91,7 +89,7 @@ internal static unsafe partial class SystemCalls
         var parts = new ReadOnlySpan<IOVector>(message->IOVectors, message->IOVectorCount);
         Span<byte> target = parts is [var only] ? new Span<byte>(only.Base, (int)only.Count)
             : new byte[Math.Min(LengthOf(parts), Math.Max(found.Available, CopyBlockBytes))];
-        int error = Receive(found, target, flags, out int count);
+        int error = Result(ReceiveBytes(found, target, flags, out int count));
         *received = parts.Length == 1 ? count : Scatter(target[..count], parts);
         return error;
     }
@@ -117,66 +115,40 @@ internal static unsafe partial class SystemCalls
     }
 
     private static int Send(StreamSocket socket, ReadOnlySpan<byte> bytes, int flags, out int sent) =>
-        SendBytes(socket, bytes, flags, out sent) is var error and not 0 ? Pal(error) : 0;
+        Result(SendBytes(socket, bytes, flags, out sent));
 
     /// <summary>A blocking send returns early only after a timeout or an error. Returns an errno if nothing was sent.</summary>
     private static int SendBytes(StreamSocket socket, ReadOnlySpan<byte> bytes, int flags, out int sent)
     {
         sent = 0;
         RequireStream(socket);
-        if (socket is UnixSocket { IsConnected: false })
+        int error;
+        do
         {
-            return ErrorNumber.NotConnected;
+            error = socket.Send(bytes, ref sent);
         }
+        while (error == ErrorNumber.TryAgain && (flags & DontWait) == 0
+            && WaitUntil(socket, socket.CanSend, socket.SendTimeout, "a peer to read"));
 
-        while (socket.Error == 0 && !socket.IsBroken && !socket.IsClosed)
-        {
-            if (bytes.IsEmpty || (socket.CanWrite && (sent += socket.Send(bytes[sent..])) == bytes.Length))
-            {
-                return 0;
-            }
-
-            if (!socket.CanWrite && ((flags & DontWait) != 0
-                || !WaitUntil(socket, () => socket.CanWrite || socket.IsClosed, socket.SendTimeout, "a peer to read")))
-            {
-                return sent > 0 ? 0 : ErrorNumber.TryAgain;
-            }
-        }
-
-        return sent > 0 ? 0 : socket.Error != 0 ? socket.TakeError() : ErrorNumber.BrokenPipe;
+        return sent > 0 ? 0 : error;
     }
-
-    private static int Receive(StreamSocket socket, Span<byte> target, int flags, out int received) =>
-        ReceiveBytes(socket, target, flags, out received) is var error and not 0 ? Pal(error) : 0;
 
     /// <summary>Returns an errno, or 0.</summary>
     private static int ReceiveBytes(StreamSocket socket, Span<byte> target, int flags, out int received)
     {
-        received = 0;
-        if (socket is { IsConnected: false, Error: 0 } and not TcpSocket { IsConnecting: true })
+        int error;
+        do
         {
-            return socket is UnixSocket ? ErrorNumber.InvalidArgument : ErrorNumber.NotConnected;
+            error = socket.Receive(target, (flags & Peek) != 0, out received);
+        }
+        while (error == ErrorNumber.TryAgain && WaitUntilReadable(socket, flags));
+
+        if (error == 0 && socket.IsSpinning)
+        {
+            s_threads!.Wait(static () => false, (int)StreamSocket.SpinTime.TotalMilliseconds, "a read after the end of a stream");
         }
 
-        if (!WaitUntilReadable(socket, flags))
-        {
-            return ErrorNumber.TryAgain;
-        }
-
-        // A reset after the end of the stream concerns only sends.
-        if (socket.Available == 0 && socket.Error is not (0 or ErrorNumber.BrokenPipe))
-        {
-            return socket.TakeError();
-        }
-
-        received = socket.Receive(target, (flags & Peek) != 0);
-        if (received == 0 && !target.IsEmpty && ++socket.ReadsAtEnd > InstantReadsAtEnd)
-        {
-            // A busy loop. Time must pass, so that the program's timeouts can end it, as they do on a real machine.
-            s_threads!.Wait(static () => false, ReadAtEndMilliseconds, "a read after the end of a stream");
-        }
-
-        return 0;
+        return error;
     }
 
     private static long LengthOf(ReadOnlySpan<IOVector> parts)
@@ -205,18 +177,6 @@ internal static unsafe partial class SystemCalls
     }
 
     /// <summary>Returns false if the call would block but must not, or has timed out.</summary>
-    private static bool WaitUntilReadable(HostedSocket socket, int flags)
-    {
-        // Another thread may take the data before this one runs again.
-        while (!socket.CanRead && !socket.IsClosed)
-        {
-            if ((flags & DontWait) != 0
-                || !WaitUntil(socket, () => socket.CanRead || socket.IsClosed, socket.ReceiveTimeout, "a peer to write"))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
+    private static bool WaitUntilReadable(HostedSocket socket, int flags) =>
+        (flags & DontWait) == 0 && WaitUntil(socket, socket.CanReceive, socket.ReceiveTimeout, "a peer to write");
 }

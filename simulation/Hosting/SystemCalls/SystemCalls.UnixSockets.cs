@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Linux.Sockets;
 
 namespace SimGraph.Hosting;
@@ -32,12 +31,15 @@ internal static unsafe partial class SystemCalls
     }
 
     public static int FcntlGetPipeSz(nint pipe, ref bool real) =>
-        Find(pipe, ref real) is { } found ? found.Options.GetValueOrDefault(SocketOption.ReceiveBuffer, SocketOption.ReceiveBuffer.Default)
-            : real ? 0 : Fail(ErrorNumber.BadDescriptor);
+        Find(pipe, ref real) is UnixSocket { IsPipe: true } found ? found.PipeBytes : real ? 0 : Fail(ErrorNumber.BadDescriptor);
 
     public static int FcntlSetPipeSz(nint pipe, int size, ref bool real)
     {
-        Find(pipe, ref real)?.Options[SocketOption.ReceiveBuffer] = size;
+        if (Find(pipe, ref real) is UnixSocket { IsPipe: true } found)
+        {
+            found.PipeBytes = size;
+        }
+
         return 0;
     }
 
@@ -48,80 +50,26 @@ internal static unsafe partial class SystemCalls
         return 0;
     }
 
-    // The name is an empty file on the simulated disk. As on Linux, it outlives a crash and makes the next bind fail.
     private static int BindUnix(UnixSocket socket, string name)
     {
         RequireStream(socket);
-        if (socket.Name.Length > 0 || name.Length == 0)
-        {
-            return Pal(ErrorNumber.InvalidArgument);
-        }
-
-        object key = name;
-        if (name[0] != '\0')
-        {
-            bool real = false;
-            int invalid = MachineFiles.Resolve(socket.Process.Machine, name, followsLast: false, out string place);
-            nint file = invalid != 0 ? Fail(invalid)
-                : Exists(place) ? Fail(ErrorNumber.FileExists)
-                : OpenSimulated(Caller!, place, Created | CreatedNew | WriteOnly, AllPermissions);
-            if (file < 0)
-            {
-                int error = GetErrNo(ref real);
-                return Pal(error == ErrorNumber.FileExists ? ErrorNumber.AddressInUse : error);
-            }
-
-            key = Caller!.Descriptors.File(file)!.Inode ?? key;
-            _ = Close(file, ref real);
-        }
-
-        return socket.TryBind(name, key) ? 0 : Pal(ErrorNumber.AddressInUse);
+        return Result((int)-Caller!.Disk.Run(socket.Bind(name, PathOfSocket(name), Umask)));
     }
 
-    private static int ListenUnix(UnixSocket socket, int backlog)
-    {
-        if (socket.Name.Length == 0 || socket.IsConnected)
-        {
-            return Pal(ErrorNumber.InvalidArgument);
-        }
-
-        socket.Listen(backlog);
-        return 0;
-    }
+    private static string PathOfSocket(string name) => name is [] or ['\0', ..] ? name : Path.GetFullPath(name);
 
     private static int ConnectUnix(UnixSocket socket, string name)
     {
         RequireStream(socket);
-        if (socket.IsConnected)
+        int error;
+        UnixSocket? listener;
+        do
         {
-            return Pal(ErrorNumber.AlreadyConnected);
+            error = socket.Connect(PathOfSocket(name), out listener);
         }
+        while (error == ErrorNumber.TryAgain && WaitUntil(socket, () => !listener!.IsBacklogFull, socket.SendTimeout, "a peer to accept"));
 
-        object? key = name is [] or ['\0', ..] ? name
-            : MachineFiles.Resolve(socket.Process.Machine, name, followsLast: true, out string place) == 0
-                ? MachineFiles.Node(socket.Process.Machine, place)
-                : null;
-        if (key is null)
-        {
-            return Pal(IsReal(name) ? ErrorNumber.ConnectionRefused : ErrorNumber.NoSuchFile);
-        }
-
-        UnixSocket? listener = socket.Process.UnixSockets.GetValueOrDefault(key);
-        while (listener is { IsBacklogFull: true })
-        {
-            if (!WaitUntil(socket, () => !listener.IsBacklogFull, socket.SendTimeout, "a peer to accept"))
-            {
-                return Pal(ErrorNumber.TryAgain);
-            }
-        }
-
-        if (listener is not { IsListening: true })
-        {
-            return Pal(ErrorNumber.ConnectionRefused);
-        }
-
-        socket.Connect(listener);
-        return 0;
+        return error == ErrorNumber.NoSuchFile && IsReal(name) ? ErrorNumber.ConnectionRefused : error;
     }
 
     private static void RequireStream(HostedSocket socket)

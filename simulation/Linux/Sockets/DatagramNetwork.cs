@@ -42,6 +42,12 @@ internal sealed class DatagramNetwork(World world)
     {
         Machine from = sender.Process.Machine;
         Trace(TraceKind.Send, from, datagram);
+        if ((datagram.Target, datagram.TargetPort) == (NameServer.Address, NameServer.Port))
+        {
+            Schedule(LinkOf(from, from), datagram.Bytes.Length, 0, () => NameServer.Answer(sender, datagram));
+            return;
+        }
+
         uint target = MachineAddresses.IsLoopback(datagram.Target) ? MachineAddresses.Of(from) : datagram.Target;
         foreach (Machine to in world.Machines.Where(to => target == MachineAddresses.Broadcast || target == MachineAddresses.Of(to)))
         {

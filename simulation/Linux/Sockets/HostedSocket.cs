@@ -7,6 +7,9 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
 
     public bool IsV6 => isV6;
 
+    /// <summary>SO_TYPE: 1 for a stream, 2 for datagrams.</summary>
+    public int Type { get; init; } = 1;
+
     /// <summary>The timeout of blocking receives, in milliseconds.</summary>
     public int ReceiveTimeout { get; set; } = Timeout.Infinite;
 
@@ -53,10 +56,19 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
     /// <summary>The current readiness, which is reported when the socket is registered with the event port.</summary>
     public SocketEvents Ready => (CanRead ? SocketEvents.Read : SocketEvents.None) | (CanWrite ? SocketEvents.Write : SocketEvents.None);
 
+    /// <summary>The readiness that <c>poll</c> reports.</summary>
+    public virtual PollEvents Poll => (CanRead ? PollEvents.In : 0) | (CanWrite ? PollEvents.Out : 0) | (Error != 0 ? PollEvents.Error : 0)
+        | (IsHungUp ? PollEvents.HangUp : 0) | (IsAtEnd ? PollEvents.ReadHangUp : 0);
+
+    /// <summary>Whether no more bytes arrive.</summary>
+    protected abstract bool IsAtEnd { get; }
+
     /// <summary>The value of an option, or its default.</summary>
     public int this[SocketOption option]
     {
-        get => Options.GetValueOrDefault(option, option.Default);
+        get => option == SocketOption.Type ? Type
+            : option == SocketOption.IsListening ? (this is StreamSocket { IsListening: true } ? 1 : 0)
+            : Options.GetValueOrDefault(option, option.Default);
         set
         {
             // Linux doubles a buffer size, to leave room for its bookkeeping.
@@ -87,6 +99,10 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
     /// <summary>A socket that is bound to a loopback address cannot send to another machine.</summary>
     public bool CanReach(uint target) => !MachineAddresses.IsLoopback(LocalAddress) || MachineAddresses.IsLocal(Process.Machine, target);
 
+    public bool CanReceive() => CanRead || IsClosed;
+
+    public bool CanSend() => CanWrite || IsClosed;
+
     /// <summary>Returns and clears the pending error.</summary>
     public int TakeError()
     {
@@ -102,7 +118,26 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
             process.OnEvents(this, events);
         }
 
+        Notify(events);
         process.CheckWaits();
+    }
+
+    /// <summary>Returns an errno, or 0, as do the other operations. None of them blocks.</summary>
+    public virtual int Listen(int backlog) => ErrorNumber.NotSupported;
+
+    public virtual int Shutdown(bool reads, bool writes)
+    {
+        if (writes)
+        {
+            CompleteWrites();
+        }
+
+        if (reads)
+        {
+            EndReading();
+        }
+
+        return 0;
     }
 
     /// <summary>Shuts down the sending direction.</summary>
@@ -120,6 +155,12 @@ internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFi
 
     /// <summary>Data that the program has already written is still sent.</summary>
     public abstract void Close();
+
+    public override ValueTask<int> CloseAsync()
+    {
+        Close();
+        return default;
+    }
 
     protected virtual void OnOptionChanged()
     {

@@ -39,6 +39,15 @@ internal sealed class ReceivedBytes
         return done;
     }
 
+    /// <summary>Takes the bytes of one <see cref="Add"/>, and discards those that do not fit.</summary>
+    public int TakeMessage(Span<byte> target, bool peeks)
+    {
+        int length = _chunks.TryPeek(out byte[]? first) ? first.Length : 0;
+        int count = Take(target[..Math.Min(target.Length, length)], peeks: true);
+        Drop(peeks ? 0 : length);
+        return count;
+    }
+
     private void Drop(int count)
     {
         Length -= count;

@@ -7,33 +7,33 @@ namespace SimGraph.Hosting.Linux.Sockets;
 /// Reads and writes a Linux <c>sockaddr</c>: family and port, then an IPv4 address at byte 4 or an IPv6 address at byte 8. IPv6 sockets use
 /// machine addresses in the form <c>::ffff:a.b.c.d</c>, and also accept <c>::</c> and <c>::1</c>.
 /// </summary>
-internal static unsafe class SocketAddress
+internal static class SocketAddress
 {
-    private const byte FamilyUnix = 1;
-    private const byte FamilyV4 = 2;
-    private const byte FamilyV6 = 10;
+    public const byte FamilyUnix = 1;
+    public const byte FamilyV4 = 2;
+    public const byte FamilyV6 = 10;
     private const int LengthV4 = 16;
     private const int LengthV6 = 28;
     private const int MappedAt = 20;
 
-    public static (uint Address, int Port) Read(byte* bytes)
+    public static (uint Address, int Port) Read(ReadOnlySpan<byte> bytes)
     {
         bool isV4 = bytes[0] == FamilyV4;
-        uint address = BinaryPrimitives.ReadUInt32BigEndian(new ReadOnlySpan<byte>(bytes + (isV4 ? 4 : MappedAt), 4));
-        int port = BinaryPrimitives.ReadUInt16BigEndian(new ReadOnlySpan<byte>(bytes + 2, 2));
+        uint address = BinaryPrimitives.ReadUInt32BigEndian(bytes[(isV4 ? 4 : MappedAt)..]);
+        int port = BinaryPrimitives.ReadUInt16BigEndian(bytes[2..]);
         if (isV4)
         {
             return (address, port);
         }
 
-        var prefix = new ReadOnlySpan<byte>(bytes + 8, MappedAt - 8);
+        ReadOnlySpan<byte> prefix = bytes[8..MappedAt];
         bool isMapped = prefix.TrimStart((byte)0) is [0xFF, 0xFF];
         bool isSpecial = !prefix.ContainsAnyExcept((byte)0) && address <= MachineAddresses.LoopbackV6;
         return (isMapped || isSpecial ? address : MachineAddresses.UnknownV6, port);
     }
 
     /// <summary>Reads the address of a peer, where the wildcard means this machine.</summary>
-    public static (uint Address, int Port) ReadTarget(byte* bytes)
+    public static (uint Address, int Port) ReadTarget(ReadOnlySpan<byte> bytes)
     {
         (uint address, int port) = Read(bytes);
         bool isV6 = bytes[0] != FamilyV4 && bytes[MappedAt - 1] == 0;
@@ -41,49 +41,39 @@ internal static unsafe class SocketAddress
     }
 
     /// <summary>The path in a <c>sockaddr_un</c>, or the abstract name with its leading zero.</summary>
-    public static string ReadUnix(byte* bytes, int length)
+    public static string ReadUnix(ReadOnlySpan<byte> bytes)
     {
-        string name = Encoding.UTF8.GetString(bytes + 2, length - 2);
+        string name = Encoding.UTF8.GetString(bytes[2..]);
         return name.StartsWith('\0') ? name : name.Split('\0')[0];
     }
 
-    /// <summary>Writes the address of a socket, or that of its peer.</summary>
-    public static void Write(HostedSocket socket, bool ofPeer, byte* bytes, int* length)
+    /// <summary>Returns the address of a socket, or that of its peer.</summary>
+    public static byte[] Of(HostedSocket socket, bool ofPeer)
     {
         if (socket is not UnixSocket unix)
         {
-            (uint address, int port) = ofPeer ? (socket.RemoteAddress, socket.RemotePort) : (socket.LocalAddress, socket.LocalPort);
-            Write(socket.IsV6, address, port, bytes, length);
-            return;
+            return ofPeer ? Of(socket.IsV6, socket.RemoteAddress, socket.RemotePort) : Of(socket.IsV6, socket.LocalAddress, socket.LocalPort);
         }
 
         string name = ofPeer ? unix.Peer!.Name : unix.Name;
-        byte[] encoded = [FamilyUnix, 0, .. Encoding.UTF8.GetBytes(name is [] or ['\0', ..] ? name : name + '\0')];
-        *length = Math.Min(*length, encoded.Length);
-        encoded.AsSpan(0, *length).CopyTo(new Span<byte>(bytes, *length));
+        return [FamilyUnix, 0, .. Encoding.UTF8.GetBytes(name is [] or ['\0', ..] ? name : name + '\0')];
     }
 
-    public static void Write(bool isV6, uint address, int port, byte* bytes, int* length)
+    public static byte[] Of(bool isV6, uint address, int port)
     {
-        int needed = isV6 ? LengthV6 : LengthV4;
-        if (bytes is null || *length < needed)
-        {
-            return;
-        }
-
-        var target = new Span<byte>(bytes, needed);
-        target.Clear();
-        *length = needed;
+        byte[] target = new byte[isV6 ? LengthV6 : LengthV4];
         target[0] = isV6 ? FamilyV6 : FamilyV4;
-        BinaryPrimitives.WriteUInt16BigEndian(target[2..], (ushort)port);
+        BinaryPrimitives.WriteUInt16BigEndian(target.AsSpan(2), (ushort)port);
         if (!isV6)
         {
-            BinaryPrimitives.WriteUInt32BigEndian(target[4..], address);
+            BinaryPrimitives.WriteUInt32BigEndian(target.AsSpan(4), address);
         }
         else if (address != 0)
         {
             target[MappedAt - 2] = target[MappedAt - 1] = address == MachineAddresses.LoopbackV6 ? (byte)0 : (byte)0xFF;
-            BinaryPrimitives.WriteUInt32BigEndian(target[MappedAt..], address);
+            BinaryPrimitives.WriteUInt32BigEndian(target.AsSpan(MappedAt), address);
         }
+
+        return target;
     }
 }

@@ -2,14 +2,13 @@
 // calls back when something arrives. Every network fault reaches the program as the corresponding Linux error.
 
 using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Linux.Sockets;
 
 /// <summary>A TCP socket of a hosted program. Only the running thread accesses it.</summary>
-internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocket(process, isV6), IKernelSocket
+internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : StreamSocket(process, isV6), IKernelSocket
 {
     private const int BufferBytes = 256 * 1024;
 
@@ -56,86 +55,12 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
 
     TimeSpan? IKernelSocket.UserTimeout => this[SocketOption.UserTimeout] is > 0 and var limit ? TimeSpan.FromMilliseconds(limit) : null;
 
-    private bool IsAtEnd => _hasEnded || _isReset || _readsCompleted;
+    protected override bool HasPeer => IsConnected || IsConnecting;
+
+    protected override bool IsAtEnd => _hasEnded || _isReset || _readsCompleted;
 
     public override string ToString() => IsListening ? $"listening socket of port {LocalPort}"
         : $"socket of port {LocalPort}, connected to port {RemotePort}";
-
-    public void Listen(int backlog)
-    {
-        if (!IsListening)
-        {
-            Process.Ports.Add(this);
-        }
-
-        (_backlogLimit, _isReset, Error) = (LimitOf(backlog), false, 0);
-    }
-
-    /// <summary>Adds a connection to the backlog. Its socket inherits the options of this one.</summary>
-    public void Admit(SimulatedConnection connection)
-    {
-        var route = (TcpRoute)connection.Route!;
-        var accepted = new TcpSocket(Process, IsV6)
-        {
-            LocalAddress = route.Target,
-            LocalPort = LocalPort,
-            RemoteAddress = route.Source,
-            RemotePort = connection.RemoteAddress.Port,
-            Linger = Linger,
-            ReceiveTimeout = ReceiveTimeout,
-            SendTimeout = SendTimeout,
-            _isInBacklog = true,
-            _turns = route.Turns,
-        };
-        foreach ((SocketOption option, int value) in Options)
-        {
-            accepted.Options.Add(option, value);
-        }
-
-        accepted.Enter(connection);
-        _backlog.Enqueue(accepted);
-        RaiseEvents(SocketEvents.Read);
-    }
-
-    public override bool TryAccept(out StreamSocket? accepted)
-    {
-        _backlog.TryDequeue(out TcpSocket? next);
-        next?._isInBacklog = false;
-        return (accepted = next) is not null;
-    }
-
-    /// <summary>Starts connecting. <see cref="IsConnecting"/> becomes false when the attempt ends.</summary>
-    public void Connect(uint address, NetworkAddress target)
-    {
-        (LocalAddress, RemoteAddress, RemotePort) = (SourceFor(address), address, target.Port);
-        (IsConnecting, _isReset) = (true, false);
-        Process.Kernel.Run("connect", token => ConnectAsync(target, token));
-    }
-
-    public override int Receive(Span<byte> target, bool peeks)
-    {
-        int count = _received.Take(target, peeks);
-        if (_connection?.Readable > 0 && _rest is not { IsScheduled: true })
-        {
-            OnChanged();
-        }
-
-        return count;
-    }
-
-    public override int Send(ReadOnlySpan<byte> bytes)
-    {
-        using var spared = new SparedFaults(this);
-        int sent = _connection!.Send(bytes);
-        if (sent > 0)
-        {
-            _keepAlive!.OnTraffic();
-            _turns?.OnSent(_connection, Process.Shared.Faults);
-        }
-
-        _isBlocked = _connection.IsWriteWaiting;
-        return sent;
-    }
 
     public override void CompleteWrites()
     {
@@ -223,6 +148,36 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
 
     protected override void OnOptionChanged() => _keepAlive?.Update();
 
+    protected override int Take(Span<byte> target, bool peeks)
+    {
+        int count = _received.Take(target, peeks);
+        if (_connection?.Readable > 0 && _rest is not { IsScheduled: true })
+        {
+            OnChanged();
+        }
+
+        return count;
+    }
+
+    protected override int Put(ReadOnlySpan<byte> bytes)
+    {
+        if (!CanWrite)
+        {
+            return 0;
+        }
+
+        using var spared = new SparedFaults(this);
+        int sent = _connection!.Send(bytes);
+        if (sent > 0)
+        {
+            _keepAlive!.OnTraffic();
+            _turns?.OnSent(_connection, Process.Shared.Faults);
+        }
+
+        _isBlocked = _connection.IsWriteWaiting;
+        return sent;
+    }
+
     private bool TakeArrivedBytes(SimulatedConnection connection)
     {
         long before = BytesReceived;
@@ -245,75 +200,6 @@ internal sealed class TcpSocket(MachineProgram process, bool isV6) : StreamSocke
         }
 
         return BytesReceived > before;
-    }
-
-    private async Task ConnectAsync(NetworkAddress target, CancellationToken cancellationToken)
-    {
-        using var cancelling = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        _cancelConnect = cancelling.Cancel;
-        try
-        {
-            if (IsConnecting)
-            {
-                var connection = (SimulatedConnection)await BeginConnect(target).RunAsync(cancelling.Token);
-                if (IsConnecting)
-                {
-                    Enter(connection);
-                }
-                else
-                {
-                    connection.Abort();
-                }
-            }
-        }
-        catch (NetworkException failure)
-        {
-            IsConnecting = false;
-            Break(failure.Error == NetworkError.Refused ? ErrorNumber.ConnectionRefused : ErrorNumber.HostUnreachable);
-        }
-        catch (OperationCanceledException)
-        {
-            // The socket is closed.
-        }
-        finally
-        {
-            _cancelConnect = null;
-        }
-    }
-
-    private ConnectAttempt BeginConnect(NetworkAddress target)
-    {
-        using var spared = new SparedFaults(this);
-        Machine machine = Process.Machine;
-        ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, target, target, LocalPort)!;
-        _turns = new ConnectionTurns(machine, machine.World.Machines.First(server => server.Name == target.Host));
-        attempt.Route = new TcpRoute(machine, LocalAddress, RemoteAddress, _turns);
-        return attempt;
-    }
-
-    private void Enter(SimulatedConnection connection)
-    {
-        (IsConnecting, IsConnected, _isBlocked) = (false, true, true);
-        _connection = connection;
-        _keepAlive = new KeepAlive(this, connection);
-        connection.Socket = this;
-        _keepAlive.OnTraffic();
-        OnChanged();
-    }
-
-    private void StopOpening()
-    {
-        IsConnecting = false;
-        _cancelConnect?.Invoke();
-        if (IsListening)
-        {
-            Process.Ports.Remove(this);
-            _backlogLimit = null;
-            while (_backlog.TryDequeue(out TcpSocket? waiting))
-            {
-                waiting.Close();
-            }
-        }
     }
 
     private void Break(int error)

@@ -1,7 +1,7 @@
 namespace SimGraph.Hosting.Linux.Sockets;
 
 /// <summary>A UDP socket. Sending never blocks; datagrams that do not fit into the receive buffer are dropped.</summary>
-internal sealed class UdpSocket(MachineProgram process, bool isV6) : HostedSocket(process, isV6)
+internal sealed class UdpSocket : HostedSocket
 {
     // As on Linux by default, the buffer holds 256 small datagrams.
     private const int BufferBytes = 212_992;
@@ -9,11 +9,12 @@ internal sealed class UdpSocket(MachineProgram process, bool isV6) : HostedSocke
 
     private readonly Queue<Datagram> _received = new();
     private int _used;
+    private uint _boundAddress;
     private bool _hasEnded;
+    private bool _writesCompleted;
 
-    public bool AllowsBroadcast => Options.GetValueOrDefault(SocketOption.Broadcast) != 0;
-
-    public bool WritesCompleted { get; private set; }
+    public UdpSocket(MachineProgram process, bool isV6)
+        : base(process, isV6) => Type = 2;
 
     public override int Available => _received.TryPeek(out Datagram? next) ? next.Bytes.Length : 0;
 
@@ -21,12 +22,70 @@ internal sealed class UdpSocket(MachineProgram process, bool isV6) : HostedSocke
 
     public override bool CanWrite => true;
 
+    protected override bool IsAtEnd => _hasEnded;
+
     public override string ToString() => $"UDP socket of port {LocalPort}";
 
-    public void Connect(uint address, int port)
+    public int Bind(ReadOnlySpan<byte> address)
     {
-        (RemoteAddress, RemotePort, IsConnected) = (address, port, true);
-        LocalAddress = SourceFor(RemoteAddress);
+        (uint host, int port) = SocketAddress.Read(address);
+        int error = LocalPort != 0 ? ErrorNumber.InvalidArgument
+            : !MachineAddresses.CanBind(Process.Machine, host) ? ErrorNumber.AddressNotAvailable
+            : Process.Shared.Datagrams.TryBind(this, host, port) ? 0
+            : ErrorNumber.AddressInUse;
+        _boundAddress = error == 0 ? host : _boundAddress;
+        return error;
+    }
+
+    /// <summary>An address of the family AF_UNSPEC removes the peer.</summary>
+    public int Connect(ReadOnlySpan<byte> address)
+    {
+        if (address[0] == 0)
+        {
+            (LocalAddress, RemoteAddress, RemotePort, IsConnected) = (_boundAddress, 0, 0, false);
+            return 0;
+        }
+
+        (uint host, int port) = SocketAddress.ReadTarget(address);
+        int error = !TryAutobind() ? ErrorNumber.AddressNotAvailable : CanReach(host) ? 0 : ErrorNumber.InvalidArgument;
+        if (error == 0)
+        {
+            (LocalAddress, RemoteAddress, RemotePort, IsConnected) = (SourceFor(host), host, port, true);
+        }
+
+        return error;
+    }
+
+    /// <param name="bytes">The payload, which the socket keeps.</param>
+    /// <param name="address">Empty for the connected peer.</param>
+    public int Send(byte[] bytes, ReadOnlySpan<byte> address)
+    {
+        (uint host, int port) = address.IsEmpty ? (RemoteAddress, RemotePort) : SocketAddress.ReadTarget(address);
+        int error = address.IsEmpty && !IsConnected ? ErrorNumber.DestinationRequired
+            : port == 0 || (!CanReach(host) && host != MachineAddresses.Broadcast) ? ErrorNumber.InvalidArgument
+            : bytes.Length > Datagram.BytesMax ? ErrorNumber.MessageTooLong
+            : host == MachineAddresses.Broadcast && this[SocketOption.Broadcast] == 0 ? ErrorNumber.AccessDenied
+            : _writesCompleted ? ErrorNumber.BrokenPipe
+            : !TryAutobind() ? ErrorNumber.AddressNotAvailable
+            : TakeError();
+        if (error == 0)
+        {
+            Process.Shared.Datagrams.Send(this, new Datagram(SourceFor(host), LocalPort, host, port, bytes));
+        }
+
+        return error;
+    }
+
+    /// <summary>Returns EAGAIN until <see cref="HostedSocket.CanReceive"/>. There is no datagram after a shutdown.</summary>
+    public int Receive(bool peeks, out Datagram? next)
+    {
+        next = null;
+        if (Error == 0 && _received.TryPeek(out next) && !peeks)
+        {
+            _used -= _received.Dequeue().Bytes.Length + OverheadBytes;
+        }
+
+        return next is null && !CanReceive() ? ErrorNumber.TryAgain : TakeError();
     }
 
     public bool Accepts(Datagram datagram) => LocalPort == datagram.TargetPort && Covers(datagram.Target)
@@ -46,16 +105,6 @@ internal sealed class UdpSocket(MachineProgram process, bool isV6) : HostedSocke
         return true;
     }
 
-    public Datagram? Take(bool peeks)
-    {
-        if (_received.TryPeek(out Datagram? next) && !peeks)
-        {
-            _used -= _received.Dequeue().Bytes.Length + OverheadBytes;
-        }
-
-        return next;
-    }
-
     /// <summary>Simulates an ICMP "port unreachable" reply from the peer.</summary>
     public void ReportRefusal()
     {
@@ -63,7 +112,7 @@ internal sealed class UdpSocket(MachineProgram process, bool isV6) : HostedSocke
         RaiseEvents(SocketEvents.Read | SocketEvents.Error);
     }
 
-    public override void CompleteWrites() => WritesCompleted = true;
+    public override void CompleteWrites() => _writesCompleted = true;
 
     public override void EndReading()
     {
@@ -77,4 +126,6 @@ internal sealed class UdpSocket(MachineProgram process, bool isV6) : HostedSocke
         Watch = null;
         Process.Shared.Datagrams.Release(this);
     }
+
+    private bool TryAutobind() => LocalPort != 0 || Process.Shared.Datagrams.TryBind(this, 0, 0);
 }

@@ -1,3 +1,6 @@
+using System.Numerics;
+using SimGraph.Hosting.Linux.Files;
+
 namespace SimGraph.Hosting.Linux.Sockets;
 
 /// <summary>A Unix domain stream socket. It writes directly into its peer's buffer, so network faults do not affect it.</summary>
@@ -6,17 +9,33 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
     // The default of net.core.wmem_default.
     private const int BufferBytes = 212_992;
 
+    // PIPE_BUF: a pipe does not split a write of up to this length.
+    private const int AtomicBytes = 4096;
+
     private readonly ReceivedBytes _received = new();
     private readonly Queue<StreamSocket> _backlog = new();
     private int? _backlogLimit;
     private object? _key;
     private bool _hasEnded;
+    private int _capacity = BufferBytes;
 
     /// <summary>False for other socket types. The framework creates such a socket to detect support, so only using it is refused.</summary>
-    public bool IsStream { get; init; } = true;
+    public bool IsStream => Type == 1;
+
+    /// <summary>The process that the peer sees in SO_PEERCRED.</summary>
+    public int Owner { get; set; }
 
     /// <summary>Whether this is an end of an anonymous pipe, which the framework also uses through a socket.</summary>
     public bool IsPipe { get; private init; }
+
+    public bool IsWriteEnd { get; private init; }
+
+    /// <summary>The capacity of a pipe, which Linux rounds up to a power of two.</summary>
+    public int PipeBytes
+    {
+        get => _capacity;
+        set => _capacity = Peer!._capacity = (int)BitOperations.RoundUpToPowerOf2((uint)Math.Clamp(value, AtomicBytes, 1 << 30));
+    }
 
     /// <summary>A path, an abstract name (which begins with a zero), or empty.</summary>
     public string Name { get; private set; } = string.Empty;
@@ -33,66 +52,93 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
 
     public override bool CanRead => Available > 0 || _hasEnded || _backlog.Count > 0;
 
-    public override bool CanWrite => !IsListening && (Peer is null || IsBroken || Peer.Available < BufferBytes);
+    public override bool CanWrite => !IsListening && (Peer is null || IsBroken || Room >= (IsPipe ? AtomicBytes : 1));
 
     public override bool IsHungUp => !IsListening && (Peer is null || (_hasEnded && IsBroken));
+
+    public override PollEvents Poll => !IsPipe ? base.Poll
+        : IsWriteEnd ? (Room >= AtomicBytes ? PollEvents.Out : 0) | (IsBroken ? PollEvents.Error : 0)
+        : (Available > 0 ? PollEvents.In : 0) | (_hasEnded ? PollEvents.HangUp : 0);
+
+    protected override bool IsAtEnd => _hasEnded;
+
+    private int Room => Math.Max(0, _capacity - Peer!.Available);
 
     public static (UnixSocket Reader, UnixSocket Writer) CreatePipe(MachineProgram process)
     {
         var reader = new UnixSocket(process) { IsPipe = true, IsConnected = true };
-        reader.Peer = new UnixSocket(process) { IsPipe = true, IsConnected = true, Peer = reader };
+        reader.Peer = new UnixSocket(process) { IsPipe = true, IsWriteEnd = true, IsConnected = true, Peer = reader };
+        reader.PipeBytes = 64 * 1024;
         return (reader, reader.Peer);
+    }
+
+    /// <summary>A pair of any type other than a stream keeps the boundaries of its messages.</summary>
+    public static (UnixSocket First, UnixSocket Second) CreatePair(MachineProgram process, int type, int owner)
+    {
+        var first = new UnixSocket(process) { Type = type, Owner = owner, IsConnected = true };
+        first.Peer = new UnixSocket(process) { Type = type, Owner = owner, IsConnected = true, Peer = first };
+        return (first, first.Peer);
     }
 
     public override string ToString() => IsPipe ? "pipe" : $"Unix socket {(Name.Length > 0 ? Name : Peer?.Name)}".Replace('\0', '@');
 
-    /// <param name="name">The address to bind to.</param>
-    /// <param name="key">The inode of the socket file, or the abstract name.</param>
-    public bool TryBind(string name, object key)
+    /// <summary>A path becomes a file on the simulated disk. As on Linux, it outlives a crash and makes the next bind fail.</summary>
+    /// <param name="name">A path or an abstract name.</param>
+    /// <param name="path">The same, but a path is complete.</param>
+    /// <param name="umask">The permissions that the file does not get.</param>
+    public FileOperation Bind(string name, string path, int umask)
     {
-        if (!Process.UnixSockets.TryAdd(key, this))
+        const int AllPermissions = 0b111_111_111;
+        if (Name.Length > 0 || name is [] or ['\0', ..])
         {
-            return false;
+            return FileOperation.Ends(Name.Length > 0 || name.Length == 0 ? ErrorNumber.InvalidArgument : Claim(name, name));
         }
 
-        (Name, _key) = (name, key);
-        return true;
-    }
-
-    public void Listen(int backlog) => _backlogLimit = LimitOf(backlog);
-
-    public void Connect(UnixSocket listener)
-    {
-        Peer = new UnixSocket(Process) { Name = listener.Name, Peer = this, IsConnected = true };
-        IsConnected = true;
-        listener._backlog.Enqueue(Peer);
-        listener.RaiseEvents(SocketEvents.Read);
-    }
-
-    public override bool TryAccept(out StreamSocket? accepted) => _backlog.TryDequeue(out accepted);
-
-    public override int Receive(Span<byte> target, bool peeks)
-    {
-        bool wasFull = Available == BufferBytes;
-        int count = _received.Take(target, peeks);
-        if (wasFull)
+        int error = Resolve(path, followsLast: false, out string place);
+        return error != 0 ? FileOperation.Ends(error) : FileOperation.Waits(async () =>
         {
-            Peer!.RaiseEvents(SocketEvents.Write);
+            long result = await Process.Files.RunAsync(Process.Files.CreateSocket(place, AllPermissions & ~umask));
+            return result == 0 ? -Claim(name, (object?)MachineFiles.Find(Process.Machine, place) ?? place)
+                : result == -ErrorNumber.FileExists ? -ErrorNumber.AddressInUse
+                : result;
+        });
+    }
+
+    public override int Listen(int backlog)
+    {
+        if (Name.Length == 0 || IsConnected)
+        {
+            return ErrorNumber.InvalidArgument;
         }
 
-        return count;
+        _backlogLimit = LimitOf(backlog);
+        return 0;
     }
 
-    public override int Send(ReadOnlySpan<byte> bytes)
+    /// <summary>Returns EAGAIN while the backlog of <paramref name="listener"/> is full.</summary>
+    /// <param name="name">A path or an abstract name.</param>
+    /// <param name="listener">The socket that is bound to the name.</param>
+    public int Connect(string name, out UnixSocket? listener)
     {
-        int count = Math.Min(bytes.Length, BufferBytes - Peer!.Available);
-        if (count > 0)
+        object? key = name is [] or ['\0', ..] ? name
+            : Resolve(name, followsLast: true, out string place) == 0 ? MachineFiles.Node(Process.Machine, place)
+            : null;
+        listener = key is null ? null : Process.UnixSockets.GetValueOrDefault(key);
+        int error = IsConnected ? ErrorNumber.AlreadyConnected
+            : key is null ? ErrorNumber.NoSuchFile
+            : listener is not { IsListening: true } ? ErrorNumber.ConnectionRefused
+            : !IsStream ? ErrorNumber.WrongProtocolType
+            : listener.IsBacklogFull ? ErrorNumber.TryAgain
+            : 0;
+        if (error == 0)
         {
-            Peer._received.Add(bytes[..count]);
-            Peer.RaiseEvents(SocketEvents.Read);
+            Peer = new UnixSocket(Process) { Name = listener!.Name, Owner = listener.Owner, Peer = this, IsConnected = true };
+            IsConnected = true;
+            listener._backlog.Enqueue(Peer);
+            listener.RaiseEvents(SocketEvents.Read);
         }
 
-        return count;
+        return error;
     }
 
     public override void CompleteWrites() => Peer?.EndReading();
@@ -125,5 +171,58 @@ internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process,
             ((UnixSocket)waiting).Peer!.Error = ErrorNumber.ConnectionReset;
             waiting.Close();
         }
+    }
+
+    protected override bool TryAccept(out StreamSocket? accepted)
+    {
+        bool wasFull = IsBacklogFull;
+        _backlog.TryDequeue(out accepted);
+        if (wasFull)
+        {
+            Process.CheckWaits();
+        }
+
+        return accepted is not null;
+    }
+
+    protected override int Take(Span<byte> target, bool peeks)
+    {
+        bool wasFull = Peer is { CanWrite: false };
+        int count = IsStream ? _received.Take(target, peeks) : _received.TakeMessage(target, peeks);
+        if (wasFull)
+        {
+            Peer!.RaiseEvents(SocketEvents.Write);
+        }
+
+        return count;
+    }
+
+    protected override int Put(ReadOnlySpan<byte> bytes)
+    {
+        int count = !IsStream ? (Room > 0 ? bytes.Length : 0)
+            : IsPipe && bytes.Length <= AtomicBytes && Room < bytes.Length ? 0
+            : Math.Min(bytes.Length, Room);
+        if (count > 0)
+        {
+            Peer!._received.Add(bytes[..count]);
+            Peer.RaiseEvents(SocketEvents.Read);
+        }
+
+        return count;
+    }
+
+    private int Resolve(string path, bool followsLast, out string place) =>
+        MachineFiles.Resolve(Process.Machine, Process.Files.Lower, path, followsLast, out place);
+
+    // The key is the inode of the socket file, or the abstract name.
+    private int Claim(string name, object key)
+    {
+        if (!Process.UnixSockets.TryAdd(key, this))
+        {
+            return ErrorNumber.AddressInUse;
+        }
+
+        (Name, _key) = (name, key);
+        return 0;
     }
 }

@@ -1,0 +1,4 @@
+namespace SimGraph.Hosting.Linux;
+
+/// <summary>The standard input of a program, which is always at its end.</summary>
+internal sealed class EmptyInput : OpenFile;

@@ -1,0 +1,201 @@
+using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+
+namespace SimGraph.Hosting.Linux.Sockets;
+
+/// <content>Binding, listening and connecting.</content>
+internal sealed partial class TcpSocket
+{
+    private bool _owesConnectResult;
+
+    public int Bind(ReadOnlySpan<byte> address)
+    {
+        (uint host, int port) = SocketAddress.Read(address);
+        int error = !MachineAddresses.CanBind(Process.Machine, host) ? ErrorNumber.AddressNotAvailable
+            : LocalPort != 0 ? ErrorNumber.InvalidArgument
+            : Process.Ports.IsInUse(this, host, port) ? ErrorNumber.AddressInUse
+            : 0;
+        if (error == 0)
+        {
+            (LocalAddress, LocalPort) = (host, port);
+            Autobind();
+        }
+
+        return error;
+    }
+
+    public override int Listen(int backlog)
+    {
+        if (IsConnected || IsConnecting)
+        {
+            return ErrorNumber.InvalidArgument;
+        }
+
+        Autobind();
+        if (!IsListening)
+        {
+            if (Process.Ports.IsInUse(this, LocalAddress, LocalPort))
+            {
+                return ErrorNumber.AddressInUse;
+            }
+
+            Process.Ports.Add(this);
+        }
+
+        (_backlogLimit, _isReset, Error) = (LimitOf(backlog), false, 0);
+        return 0;
+    }
+
+    /// <summary>
+    /// Starts connecting, and returns EINPROGRESS. <see cref="IsConnecting"/> becomes false when the attempt ends, and the next call
+    /// returns its result.
+    /// </summary>
+    public int Connect(ReadOnlySpan<byte> address)
+    {
+        if (_owesConnectResult && !IsConnecting)
+        {
+            _owesConnectResult = false;
+            return Error != 0 ? TakeError() : IsConnected ? 0 : ErrorNumber.ConnectionAborted;
+        }
+
+        (uint host, int port) = SocketAddress.ReadTarget(address);
+        int error = IsConnected || IsListening ? ErrorNumber.AlreadyConnected
+            : IsConnecting ? ErrorNumber.AlreadyInProgress
+            : !CanReach(host) ? ErrorNumber.InvalidArgument
+            : 0;
+        if (error != 0 || MachineAddresses.Find(Process.Machine, host, port) is not { } target)
+        {
+            return error != 0 ? error : ErrorNumber.HostUnreachable;
+        }
+
+        Autobind();
+        (LocalAddress, RemoteAddress, RemotePort) = (SourceFor(host), host, port);
+        (IsConnecting, _isReset, _owesConnectResult) = (true, false, true);
+        Process.Kernel.Run("connect", token => ConnectAsync(target, token));
+        return ErrorNumber.InProgress;
+    }
+
+    public override int Shutdown(bool reads, bool writes)
+    {
+        if (IsConnected)
+        {
+            return base.Shutdown(reads, writes);
+        }
+
+        // Programs use shutdown to wake a blocked accept or connect.
+        bool isOpening = IsListening || IsConnecting;
+        if (IsConnecting || (IsListening && reads))
+        {
+            Disconnect();
+        }
+
+        return isOpening ? 0 : ErrorNumber.NotConnected;
+    }
+
+    /// <summary>Adds a connection to the backlog. Its socket inherits the options of this one.</summary>
+    public void Admit(SimulatedConnection connection)
+    {
+        var route = (TcpRoute)connection.Route!;
+        var accepted = new TcpSocket(Process, IsV6)
+        {
+            LocalAddress = route.Target,
+            LocalPort = LocalPort,
+            RemoteAddress = route.Source,
+            RemotePort = connection.RemoteAddress.Port,
+            Linger = Linger,
+            ReceiveTimeout = ReceiveTimeout,
+            SendTimeout = SendTimeout,
+            _isInBacklog = true,
+            _turns = route.Turns,
+        };
+        foreach ((SocketOption option, int value) in Options)
+        {
+            accepted.Options.Add(option, value);
+        }
+
+        accepted.Enter(connection);
+        _backlog.Enqueue(accepted);
+        RaiseEvents(SocketEvents.Read);
+    }
+
+    protected override bool TryAccept(out StreamSocket? accepted)
+    {
+        _backlog.TryDequeue(out TcpSocket? next);
+        next?._isInBacklog = false;
+        return (accepted = next) is not null;
+    }
+
+    // The simulated network cannot assign a port to a socket that binds to port 0 before it listens, so the port is allocated here.
+    private void Autobind() => LocalPort = LocalPort != 0 ? LocalPort : Process.Machine.World.Network.HostOf(Process.Machine).TakePort();
+
+    private async Task ConnectAsync(NetworkAddress target, CancellationToken cancellationToken)
+    {
+        using var cancelling = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        _cancelConnect = cancelling.Cancel;
+        try
+        {
+            if (IsConnecting)
+            {
+                var connection = (SimulatedConnection)await BeginConnect(target).RunAsync(cancelling.Token);
+                if (IsConnecting)
+                {
+                    Enter(connection);
+                }
+                else
+                {
+                    connection.Abort();
+                }
+            }
+        }
+        catch (NetworkException failure)
+        {
+            IsConnecting = false;
+            Break(failure.Error == NetworkError.Refused ? ErrorNumber.ConnectionRefused : ErrorNumber.HostUnreachable);
+        }
+        catch (OperationCanceledException)
+        {
+            // The socket is closed.
+        }
+        finally
+        {
+            _cancelConnect = null;
+        }
+    }
+
+    private ConnectAttempt BeginConnect(NetworkAddress target)
+    {
+        using var spared = new SparedFaults(this);
+        Machine machine = Process.Machine;
+        ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, target, target, LocalPort)!;
+        _turns = new ConnectionTurns(machine, machine.World.Machines.First(server => server.Name == target.Host));
+        attempt.Route = new TcpRoute(machine, LocalAddress, RemoteAddress, _turns);
+        return attempt;
+    }
+
+    private void Enter(SimulatedConnection connection)
+    {
+        (IsConnecting, IsConnected, _isBlocked) = (false, true, true);
+        _connection = connection;
+        _keepAlive = new KeepAlive(this, connection);
+        connection.Socket = this;
+        _keepAlive.OnTraffic();
+        OnChanged();
+    }
+
+    private void StopOpening()
+    {
+        IsConnecting = false;
+        _cancelConnect?.Invoke();
+        if (IsListening)
+        {
+            Process.Ports.Remove(this);
+            _backlogLimit = null;
+            while (_backlog.TryDequeue(out TcpSocket? waiting))
+            {
+                waiting.Close();
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Linux.Sockets;
+
+namespace SimGraph.Hosting.Native.Descriptors;
+
+/// <summary><c>fcntl</c> and <c>ioctl</c>. No descriptor is a terminal.</summary>
+internal static class ControlCalls
+{
+    // The commands of fcntl.
+    private const int Duplicate = 0, GetDescriptorFlags = 1, SetDescriptorFlags = 2, GetStatusFlags = 3, SetStatusFlags = 4;
+    private const int GetLock = 5, SetLock = 6, WaitForLock = 7, SetOwner = 8, GetOwner = 9;
+    private const int GetOpenLock = 36, SetOpenLock = 37, WaitForOpenLock = 38;
+    private const int DuplicateClosingOnExec = 1030, SetPipeSize = 1031, GetPipeSize = 1032;
+
+    // The requests of ioctl.
+    private const int BytesToSend = 0x5411, BytesToRead = 0x541B, SetNonBlocking = 0x5421;
+    private const int KeepOnExec = 0x5450, CloseOnExec = 0x5451, SetAsync = 0x5452;
+
+    private const int ReadOnly = 0, WriteOnly = 1, ReadWrite = 2, Async = 0x2000;
+
+    // The default of fs.pipe-max-size.
+    private const int PipeBytesMax = 1 << 20;
+
+    public static void Register(CallTable table)
+    {
+        table.AddBlocking("fcntl", static call => new(Fcntl(call, DescriptorCalls.FileOf(call))));
+        table.Add("ioctl", static call => Ioctl(call, DescriptorCalls.FileOf(call)));
+    }
+
+    private static long Fcntl(SystemCall call, OpenFile? file) => ((int)call.B, file) switch
+    {
+        (Duplicate or DuplicateClosingOnExec, _) => DescriptorCalls.Duplicate(call, (int)call.C, (int)call.B != Duplicate),
+        (_, null) when !DescriptorCalls.IsReal((int)call.A) => -ErrorNumber.BadDescriptor,
+        (GetDescriptorFlags or SetDescriptorFlags or GetStatusFlags or SetStatusFlags, null) => SystemCall.Real,
+        (GetDescriptorFlags, _) => call.Process.Descriptors.ClosesOnExec((int)call.A) ? 1 : 0,
+        (SetDescriptorFlags, _) => SetClosesOnExec(call, (call.C & 1) != 0),
+        (GetStatusFlags, not null) => FlagsOf(file) | (file.IsNonBlocking ? DescriptorCalls.NonBlocking : 0),
+        (SetStatusFlags, _) when (call.C & Async) != 0 => call.Program.Refuse(call, "O_ASYNC"),
+        (SetStatusFlags, not null) => SetFlags(file, (int)call.C),
+        (SetOwner or GetOwner, _) => 0,
+        (GetPipeSize, UnixSocket { IsPipe: true } pipe) => pipe.PipeBytes,
+        (SetPipeSize, UnixSocket { IsPipe: true } pipe) => Resize(pipe, (uint)call.C),
+        (GetPipeSize or SetPipeSize, _) => -ErrorNumber.BadDescriptor,
+        _ => -ErrorNumber.InvalidArgument,
+    };
+
+    private static long Ioctl(SystemCall call, OpenFile? file) => ((int)call.B, file) switch
+    {
+        (_, null) when !DescriptorCalls.IsReal((int)call.A) => -ErrorNumber.BadDescriptor,
+        (BytesToRead or SetNonBlocking or KeepOnExec or CloseOnExec, null) => SystemCall.Real,
+        (KeepOnExec or CloseOnExec, _) => SetClosesOnExec(call, (int)call.B == CloseOnExec),
+        (SetNonBlocking, not null) => SetBlocking(file, call.Thread.Read<int>(call.C) != 0),
+        (SetAsync, _) => call.Thread.Read<int>(call.C) == 0 ? 0 : call.Program.Refuse(call, "FIOASYNC"),
+        (BytesToRead or BytesToSend, StreamSocket { IsListening: true }) => -ErrorNumber.InvalidArgument,
+        (BytesToRead, UnixSocket { IsWriteEnd: true } pipe) => Store(call, pipe.Peer!.Available),
+        (BytesToRead, HostedSocket socket) => Store(call, socket.Available),
+        (BytesToRead, HostedFile { Inode: { } inode } regular) => Store(call, (int)(inode.Visible.Length - regular.Position)),
+        (BytesToSend, HostedSocket) => Store(call, 0),
+        _ => -ErrorNumber.NotTerminal,
+    };
+
+    private static int FlagsOf(OpenFile file) => file switch
+    {
+        HostedFile regular => regular.LibcFlags.GetValueOrDefault() & ~(OpenFlags.NonBlocking | OpenFlags.CloseOnExecute),
+        ConsoleStream or UnixSocket { IsWriteEnd: true } => WriteOnly,
+        EmptyInput or UnixSocket { IsPipe: true } => ReadOnly,
+        _ => ReadWrite,
+    };
+
+    private static long Resize(UnixSocket pipe, uint bytes)
+    {
+        if (bytes > PipeBytesMax)
+        {
+            return -ErrorNumber.NotPermitted;
+        }
+
+        pipe.PipeBytes = (int)bytes;
+        (pipe.IsWriteEnd ? pipe : pipe.Peer!).RaiseEvents(SocketEvents.Write);
+        return pipe.PipeBytes;
+    }
+
+    private static long SetClosesOnExec(SystemCall call, bool closes)
+    {
+        call.Process.Descriptors.SetClosesOnExec((int)call.A, closes);
+        return 0;
+    }
+
+    private static long SetFlags(OpenFile file, int flags)
+    {
+        const int Changeable = OpenFlags.Append | OpenFlags.Direct;
+        if (file is HostedFile regular)
+        {
+            regular.LibcFlags = (regular.LibcFlags & ~Changeable) | (flags & Changeable);
+        }
+
+        return SetBlocking(file, (flags & OpenFlags.NonBlocking) != 0);
+    }
+
+    private static long SetBlocking(OpenFile file, bool isNonBlocking)
+    {
+        file.IsNonBlocking = isNonBlocking;
+        return 0;
+    }
+
+    private static long Store(SystemCall call, int value)
+    {
+        call.Thread.Write(call.C, value);
+        return 0;
+    }
+}

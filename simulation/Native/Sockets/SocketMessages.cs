@@ -1,0 +1,117 @@
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Native.Descriptors;
+
+namespace SimGraph.Hosting.Native.Sockets;
+
+/// <summary>The calls that send and receive with addresses and message headers.</summary>
+internal static class SocketMessages
+{
+    // The layout of an mmsghdr, which begins with a msghdr.
+    private const int NameLengthAt = 8, ControlLengthAt = 40, FlagsAt = 48, CountAt = 56, EntryBytes = 64;
+    private const int EntriesMax = 1024;
+    private const int WaitForOne = 0x10000;
+    private const int PacketInformationBytesMax = 40;
+
+    private static readonly SocketOption PacketInformation = SocketOption.OfLinux(0, 8);
+    private static readonly SocketOption PacketInformationV6 = SocketOption.OfLinux(41, 49);
+
+    public static void Register(CallTable table)
+    {
+        SocketCalls.AddBlocking(table, "sendto", static (call, socket) =>
+            SendAsync(call, socket, new Buffers(call.Thread, call.B, call.C), (int)call.D, call.E, (int)call.F));
+        SocketCalls.AddBlocking(table, "recvfrom", ReceiveFromAsync);
+        SocketCalls.AddBlocking(table, "sendmsg", static (call, socket) => SendMessageAsync(call, socket, call.B, (int)call.C));
+        SocketCalls.AddBlocking(table, "recvmsg", static (call, socket) => ReceiveMessageAsync(call, socket, call.B, (int)call.C));
+        SocketCalls.AddBlocking(table, "sendmmsg", static (call, socket) => RepeatAsync(call, socket, SendMessageAsync));
+        SocketCalls.AddBlocking(table, "recvmmsg", static (call, socket) =>
+            call.E != 0 ? new(call.Program.Refuse(call, "a timeout")) : RepeatAsync(call, socket, ReceiveMessageAsync));
+    }
+
+    private static ValueTask<long> SendAsync(SystemCall call, HostedSocket socket, Buffers source, int flags, long name, int nameLength)
+    {
+        byte[] address = [];
+        int error = !source.IsValid ? ErrorNumber.InvalidArgument
+            : name == 0 || nameLength == 0 || socket is TcpSocket ? 0
+            : AddressArguments.Read(call, socket, name, nameLength, out address);
+        if (error == 0 && address.Length > 0 && socket is UnixSocket unix)
+        {
+            // Only stream sockets can be bound, so no socket receives a message that is sent to a name.
+            error = !unix.IsStream ? ErrorNumber.NoSuchFile : unix.IsConnected ? ErrorNumber.AlreadyConnected : ErrorNumber.NotSupported;
+        }
+
+        return error != 0 ? new(-error) : SocketTransfer.SendAsync(call, socket, source, flags, address);
+    }
+
+    private static ValueTask<long> SendMessageAsync(SystemCall call, HostedSocket socket, long address, int flags)
+    {
+        Header header = call.Thread.Read<Header>(address);
+        Buffers source = Buffers.OfVectors(call.Thread, header.Vectors, header.VectorCount);
+        return header.ControlLength != 0 && socket is UnixSocket ? new(call.Program.Refuse(call, "passing descriptors or credentials"))
+            : SendAsync(call, socket, source, flags, header.Name, header.NameLength);
+    }
+
+    private static async ValueTask<long> ReceiveFromAsync(SystemCall call, HostedSocket socket)
+    {
+        var target = new Buffers(call.Thread, call.B, call.C);
+        Datagram? datagram = null;
+        long result = !target.IsValid ? -ErrorNumber.InvalidArgument
+            : await SocketTransfer.ReceiveAsync(call, socket, target, (int)call.D, taken => datagram = taken);
+        return result >= 0 && call.E != 0 && AddressArguments.Write(call, SourceOf(socket, datagram), call.E, call.F) is < 0 and var error
+            ? error
+            : result;
+    }
+
+    private static async ValueTask<long> ReceiveMessageAsync(SystemCall call, HostedSocket socket, long address, int flags)
+    {
+        Header header = call.Thread.Read<Header>(address);
+        Buffers target = Buffers.OfVectors(call.Thread, header.Vectors, header.VectorCount);
+        Datagram? datagram = null;
+        long result = !target.IsValid ? -ErrorNumber.InvalidArgument
+            : await SocketTransfer.ReceiveAsync(call, socket, target, flags, taken => datagram = taken);
+        if (result < 0)
+        {
+            return result;
+        }
+
+        _ = header.Name == 0 ? 0 : AddressArguments.Write(call, SourceOf(socket, datagram), header.Name, address + NameLengthAt);
+        byte[] control = new byte[Math.Clamp(header.ControlLength, 0, PacketInformationBytesMax)];
+        if (datagram is null || socket[socket.IsV6 ? PacketInformationV6 : PacketInformation] == 0
+            || datagram.WritePacketInformation(socket.IsV6, control) is not (> 0 and var length))
+        {
+            length = 0;
+        }
+
+        // Control messages are padded to whole words.
+        length = Math.Min((length + 7) & ~7, control.Length);
+        call.Thread.Write(header.Control, control.AsSpan(0, length));
+        call.Thread.Write(address + ControlLengthAt, (long)length);
+        call.Thread.Write(address + FlagsAt, datagram?.Bytes.Length > target.Length ? SocketTransfer.Truncated : 0);
+        return result;
+    }
+
+    private static async ValueTask<long> RepeatAsync(
+        SystemCall call, HostedSocket socket, Func<SystemCall, HostedSocket, long, int, ValueTask<long>> transfer)
+    {
+        int done = 0;
+        for (int flags = (int)call.D; done < Math.Min((uint)call.C, EntriesMax) && (done == 0 || socket.Error == 0); done++)
+        {
+            long entry = call.B + (done * EntryBytes);
+            long result = await transfer(call, socket, entry, flags);
+            if (result < 0)
+            {
+                return done > 0 ? done : result;
+            }
+
+            call.Thread.Write(entry + CountAt, (int)result);
+            flags |= (flags & WaitForOne) != 0 ? SocketTransfer.DontWait : 0;
+        }
+
+        return done;
+    }
+
+    private static byte[] SourceOf(HostedSocket socket, Datagram? datagram) =>
+        datagram is null ? [] : SocketAddress.Of(socket.IsV6, datagram.Source, datagram.SourcePort);
+
+    private readonly record struct Header(long Name, int NameLength, long Vectors, long VectorCount, long Control, long ControlLength);
+}
