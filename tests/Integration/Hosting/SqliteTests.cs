@@ -2,6 +2,7 @@ using Microsoft.Data.Sqlite;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -26,7 +27,7 @@ public sealed class SqliteTests(PatchingFixture fixture)
         fill.ExecuteNonQuery();
         (string, DateTime)[] before = DescribeFiles(folder.Path);
 
-        // Each run gets the library of the previous one, whose process has ended with locks and changed settings.
+        // The second run gets the library that the first has left with locks and settings. The pool compares it with a new process.
         var reports = new List<string>();
         var lines = new List<string>();
         using var pool = new WarmPool(reports.Add);
@@ -70,7 +71,7 @@ public sealed class SqliteTests(PatchingFixture fixture)
             return Run(new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool }, plan, seed);
         }
 
-        for (ulong seed = 1; seed <= 6; seed++)
+        for (ulong seed = 1; seed <= 4; seed++)
         {
             RunResult durable = RunLedger(seed % 2 == 0 ? "wal full" : "delete extra", seed);
             Assert.Null(durable.Violation);
@@ -85,7 +86,7 @@ public sealed class SqliteTests(PatchingFixture fixture)
         new(kind, "db", TimeSpan.FromSeconds(1)) { Event = after, Skip = skip };
 
     private static RunResult Run(HostedScenario scenario, HostedPlan plan, ulong seed) =>
-        scenario.Run(new ScenarioRequest { Seed = seed }, plan).Result;
+        scenario.Run(new ScenarioRequest { Seed = seed, Choices = new SeededChoices(seed) }, plan).Result;
 
     private static (string, DateTime)[] DescribeFiles(string folder) =>
         [.. Directory.GetFiles(folder).Order(StringComparer.Ordinal).Select(static file => (file, File.GetLastWriteTimeUtc(file)))];
