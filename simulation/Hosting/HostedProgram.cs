@@ -5,7 +5,9 @@ using SimGraph.Hosting.Processes;
 namespace SimGraph.Hosting;
 
 /// <summary>A program and its arguments.</summary>
-/// <param name="Path">An assembly with <c>Main</c>, an apphost, a project or C# file to build, or a folder with one of these.</param>
+/// <param name="Path">
+/// An assembly with <c>Main</c>, an apphost, a project or C# file to build, a folder with one of these, or a native Linux x64 program.
+/// </param>
 /// <param name="Arguments">The arguments passed to <c>Main</c>.</param>
 public sealed record HostedProgram(string Path, params IReadOnlyList<string> Arguments)
 {

@@ -10,6 +10,7 @@ internal static class AllCalls
         var table = new CallTable();
         Descriptors.DescriptorCalls.Register(table);
         Sockets.SocketCalls.Register(table);
+        Processes.ProcessCalls.Register(table);
         return table;
     }
 }

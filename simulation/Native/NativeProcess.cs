@@ -1,28 +1,179 @@
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Native.Processes;
+using SimGraph.Hosting.Native.Tracing;
 
 namespace SimGraph.Hosting.Native;
 
-/// <summary>A process of a native program.</summary>
-internal sealed class NativeProcess(NativeProgram program, int id, DescriptorTable descriptors, string workingFolder)
+/// <summary>A process of a native program. Its real process is a child of the tracer, so it never sees a real SIGCHLD.</summary>
+internal sealed class NativeProcess
 {
     /// <summary>The user and group of all processes. Servers refuse to run as root.</summary>
     public const int User = 1000;
 
-    /// <summary>The lowest number of a new simulated descriptor. Those from 3 to below it are real files that are only read.</summary>
+    /// <summary>The descriptors from this one to below <see cref="FirstDescriptor"/> are real files that are only read.</summary>
+    public const int FirstRealDescriptor = 16;
+
+    /// <summary>The lowest number of a new simulated descriptor.</summary>
     public const int FirstDescriptor = 64;
 
-    public NativeProgram Program => program;
+    /// <summary>The wait status of a process that has received SIGCONT.</summary>
+    public const int ContinuedStatus = 0xFFFF;
+
+    /// <summary>The low byte of the wait status of a stopped process.</summary>
+    public const int StoppedStatus = 0x7F;
+
+    private readonly TaskCompletionSource<int> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private int _status;
+
+    public NativeProcess(NativeProgram program, int id, DescriptorTable descriptors, string workingFolder, NativeProcess? parent = null)
+    {
+        (Program, Id, Descriptors, WorkingFolder, Parent) = (program, id, descriptors, workingFolder, parent);
+        (Group, Session) = (parent?.Group ?? id, parent?.Session ?? id);
+        (Umask, Executable) = (parent?.Umask ?? 0b000_010_010, parent?.Executable ?? string.Empty);
+        Signals = new ProcessSignals(this, parent?.Signals);
+        Limits = parent is null ? [] : new(parent.Limits);
+    }
+
+    public NativeProgram Program { get; }
 
     /// <summary>The simulated process id.</summary>
-    public int Id => id;
+    public int Id { get; }
 
-    public DescriptorTable Descriptors => descriptors;
+    /// <summary>Null if the simulator has started the process, or if its parent has ended.</summary>
+    public NativeProcess? Parent { get; private set; }
+
+    public int Group { get; set; }
+
+    public int Session { get; set; }
+
+    public DescriptorTable Descriptors { get; }
 
     /// <summary>A full path.</summary>
-    public string WorkingFolder { get; set; } = workingFolder;
+    public string WorkingFolder { get; set; }
 
     /// <summary>The real path of the executable file.</summary>
-    public string Executable { get; set; } = "";
+    public string Executable { get; set; }
 
-    public int Umask { get; set; } = 0b000_010_010;
+    public int Umask { get; set; }
+
+    public ProcessSignals Signals { get; }
+
+    /// <summary>The resource limits that have been changed.</summary>
+    public Dictionary<int, (long Soft, long Hard)> Limits { get; }
+
+    /// <summary>The timers of <c>timer_create</c>, and that of <c>alarm</c>.</summary>
+    public SortedDictionary<int, NativeTimer> Timers { get; } = [];
+
+    /// <summary>The threads whose tasks have not ended.</summary>
+    public List<NativeThread> Threads { get; } = [];
+
+    /// <summary>The first real thread. It stays stopped after its exit, because the real process lives only as long as it does.</summary>
+    public Tracee? Leader { get; set; }
+
+    /// <summary>Nanoseconds. Only calls and readings of the clock take time.</summary>
+    public long CpuTime { get; set; }
+
+    public int SignalAtEndOfParent { get; set; }
+
+    public bool HasExecuted { get; set; }
+
+    public bool IsAlive { get; private set; } = true;
+
+    public bool IsStopped { get; private set; }
+
+    /// <summary>The wait status of a change that the parent has not collected.</summary>
+    public int? Report { get; set; }
+
+    /// <summary>Completes with the exit code, or 128 plus the signal, after the descriptors are closed.</summary>
+    public Task<int> Ended => _ended.Task;
+
+    /// <summary>Converts a wait status to what SIGCHLD and <c>waitid</c> report.</summary>
+    public SignalInfo Describe(int status)
+    {
+        const int Exited = 1, Killed = 2, Stopped = 5, Continued = 6;
+        (int code, int value) = status == ContinuedStatus ? (Continued, Native.Signals.Continue) : (status & 0xFF) switch
+        {
+            0 => (Exited, status >> 8),
+            StoppedStatus => (Stopped, status >> 8),
+            _ => (Killed, status),
+        };
+        return new SignalInfo(Native.Signals.Child, code, Id, value);
+    }
+
+    /// <summary>Ends the process with a wait status. Its last thread closes the descriptors, after any disk operation in progress.</summary>
+    public void Terminate(int status)
+    {
+        if (IsAlive)
+        {
+            _status = status;
+            KillRealProcess();
+            DisposeTimers(static _ => true);
+            Program.CheckWaits();
+        }
+    }
+
+    public void KillRealProcess()
+    {
+        if (IsAlive && Leader is { } leader)
+        {
+            Program.Tracer.Run(() =>
+            {
+                leader.KillProcess();
+                Threads.FindAll(thread => thread.Tracee != leader).ForEach(static thread => thread.Tracee.Reap());
+                leader.Reap();
+            });
+        }
+
+        IsAlive = false;
+    }
+
+    public void DisposeTimers(Func<int, bool> isSelected)
+    {
+        foreach (int id in Timers.Keys.Where(isSelected).ToList())
+        {
+            Timers[id].Dispose();
+            Timers.Remove(id);
+        }
+    }
+
+    public void Stop(int signal) => SetStopped(true, (signal << 8) | StoppedStatus);
+
+    public void Continue() => SetStopped(false, ContinuedStatus);
+
+    /// <summary>Called by the task of the last thread.</summary>
+    public async ValueTask FinishAsync()
+    {
+        await Descriptors.CloseAllAsync(isExec: false);
+        foreach (NativeProcess child in Program.Processes.FindAll(child => child.Parent == this))
+        {
+            child.Parent = null;
+            child.Signals.Send(new SignalInfo(child.SignalAtEndOfParent, Sender: Id));
+        }
+
+        Report = _status;
+        _ended.SetResult((_status & 0xFF) == 0 ? _status >> 8 : 128 + _status);
+        Program.Processes.RemoveAll(static process =>
+            process.Ended.IsCompleted && (process.Parent?.Signals.ActionOf(Native.Signals.Child).LeavesNoZombies ?? true));
+        Parent?.Signals.Send(Describe(_status));
+        Program.CheckWaits();
+    }
+
+    /// <summary>Notifies those who wait for the process that its machine has stopped.</summary>
+    public void Abandon() => _ended.TrySetResult(128 + Native.Signals.Kill);
+
+    private void SetStopped(bool isStopped, int status)
+    {
+        if (IsStopped == isStopped)
+        {
+            return;
+        }
+
+        (IsStopped, Report) = (isStopped, status);
+        if (Parent?.Signals is { } signals && !signals.ActionOf(Native.Signals.Child).IgnoresStoppedChildren)
+        {
+            signals.Send(Describe(status));
+        }
+
+        Program.CheckWaits();
+    }
 }

@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.Hosting.Programs;
 
 namespace SimGraph.Hosting.Checks;
 
@@ -15,7 +16,8 @@ internal static class DeclaredProbes
     {
         var names = new SortedSet<string>(StringComparer.Ordinal);
         var visited = new HashSet<string>(StringComparer.Ordinal);
-        var pending = new Stack<string>(programs.Where(static program => File.Exists(Beside(program, Package))));
+        var pending = new Stack<string>(
+            programs.Where(static program => File.Exists(Beside(program, Package)) && !ProgramFiles.IsNative(program)));
         while (pending.TryPop(out string? path))
         {
             if (!visited.Add(path) || !File.Exists(path))

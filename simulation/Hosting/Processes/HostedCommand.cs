@@ -14,4 +14,7 @@ internal sealed record HostedCommand(string Machine, string Program, IReadOnlyLi
 
     /// <summary>The folder that has the program's files in its container; null outside a container. The text form lacks it.</summary>
     public string? ImageFolder { get; init; }
+
+    /// <summary>The signal that asks a native program to stop. The text form lacks it.</summary>
+    public int StopSignal { get; init; } = 15;
 }

@@ -2,6 +2,7 @@ using System.Reflection.PortableExecutable;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using SimGraph.Hosting.Native.Processes;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Running;
@@ -10,7 +11,7 @@ namespace SimGraph.Hosting.Programs;
 
 /// <summary>
 /// Finds the assembly with <c>Main</c> in whatever <c>dotnet</c> runs: a project, a C# file, a folder, an apphost or a single-file program.
-/// Each project is built once.
+/// Each project is built once. A native program stays as it is.
 /// </summary>
 /// <param name="progress">Receives a message before each build.</param>
 /// <param name="built">The <see cref="Built"/> programs of another instance, which are not built again.</param>
@@ -18,7 +19,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
 {
     public const string Configuration = ".runtimeconfig.json";
 
-    private const string Forms = "pass a .dll, a project, a .cs file, an apphost, or a folder with one of them";
+    private const string Forms = "pass a .dll, a project, a .cs file, an apphost, a folder with one of them, or a native program";
     private const long ExecutableBytesMax = 1L << 30;
 
     private readonly Lock _gate = new();
@@ -34,6 +35,14 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
                 return _assemblies.ToDictionary(StringComparer.Ordinal);
             }
         }
+    }
+
+    /// <summary>Whether a resolved program is native code, and not an assembly.</summary>
+    public static bool IsNative(string program)
+    {
+        using FileStream file = File.OpenRead(program);
+        Span<byte> head = stackalloc byte[ExecutableFile.HeadBytes];
+        return ExecutableFile.IsProgram(head[..file.Read(head)]);
     }
 
     /// <summary>Replaces each program of a plan by its assembly, including those that upgrades and scripts start.</summary>
@@ -94,7 +103,8 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
         }
 
         return extension is ".sln" or ".slnx" ? throw new FormatException($"{path} is a solution; pass one of its projects")
-            : HeaderOf(path) is not null ? Checked(path) : AssemblyOf(ProgramOfExecutable(path), cancellation);
+            : HeaderOf(path) is not null ? Checked(path)
+            : ProgramOfExecutable(path) is { } contained ? AssemblyOf(contained, cancellation) : path;
     }
 
     // The order is that of `dotnet run` in a source folder, and then that of a built or published folder.
@@ -120,7 +130,8 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     private static IEnumerable<string> AssembliesWithConfiguration(string folder) => Directory.GetFiles(folder, $"*{Configuration}")
         .Order(StringComparer.Ordinal).Select(static file => $"{file[..^Configuration.Length]}.dll").Where(File.Exists);
 
-    private static string ProgramOfExecutable(string path)
+    /// <summary>Returns null for a native program.</summary>
+    private static string? ProgramOfExecutable(string path)
     {
         byte[] executable = ReadExecutable(path);
         return SingleFileBundle.FindManifest(executable) switch
@@ -132,8 +143,9 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
                 .Where(assembly => executable.AsSpan().IndexOf(Encoding.UTF8.GetBytes($"{Path.GetFileName(assembly)}\0")) >= 0)
                 .MaxBy(static assembly => assembly.Length)
                 ?? throw new FormatException($"the assembly of the apphost {path} is not in its folder; pass the .dll or its project"),
-            _ when executable is [0x7F, ..] => throw new FormatException(
-                $"{path} is native code, not a .NET assembly; if it was published with Native AOT, pass its project instead"),
+            _ when Path.GetFileName(path) == "dotnet" => throw new FormatException($"leave out {path}, and pass the program itself"),
+            _ when ExecutableFile.IsProgram(executable) => null,
+            _ when executable is [0x7F, ..] => throw new FormatException($"{path} is native code, but not a program for Linux on x64"),
             _ => throw new FormatException($"{path} is not a .NET program; {Forms}"),
         };
     }

@@ -1,3 +1,4 @@
+using System.IO.Hashing;
 using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
@@ -5,11 +6,12 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Programs;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>Identifies the build of hosted programs by a version of every assembly in their folders.</summary>
+/// <summary>Identifies the build of hosted programs by a version of every assembly in their folders, or a hash of native code.</summary>
 internal static partial class ProgramIdentity
 {
     /// <summary>The result covers both the simulator and the programs.</summary>
@@ -23,6 +25,12 @@ internal static partial class ProgramIdentity
 
         foreach (HostedCommand command in machines.Select(HostedCommandText.Parse))
         {
+            if (ProgramFiles.IsNative(command.Program))
+            {
+                modules[$"{command.Machine}/{Path.GetFileNameWithoutExtension(command.Program)}"] = HashOfFile(command.Program);
+                continue;
+            }
+
             foreach (string file in Directory.EnumerateFiles(Path.GetDirectoryName(command.Program)!, "*.dll"))
             {
                 if (ReadVersion(file) is { } version)
@@ -42,6 +50,14 @@ internal static partial class ProgramIdentity
         from module in build.Modules
         where module.Key == key
         select $"{key} {module.Value.ToString("N")[..8]}";
+
+    private static Guid HashOfFile(string path)
+    {
+        using FileStream file = File.OpenRead(path);
+        var hash = new XxHash128();
+        hash.Append(file);
+        return new Guid(hash.GetCurrentHash());
+    }
 
     private static Guid? ReadVersion(string file)
     {

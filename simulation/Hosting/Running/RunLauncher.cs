@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using SimGraph.Hosting.Native.Tracing;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
@@ -20,7 +21,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     private static readonly string[] MachineVariables =
     [
         "PATH", "HOME", "TMPDIR", "XDG_CACHE_HOME", "LD_LIBRARY_PATH", "TZDIR", "SSL_CERT_DIR", "SSL_CERT_FILE",
-        "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT",
+        "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", CallLog.Variable, TrappedInstructions.TrapsCpuidVariable,
     ];
 
     private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));

@@ -4,12 +4,13 @@
 using System.Reflection;
 using System.Runtime;
 using System.Runtime.InteropServices;
+using SimGraph.Hosting.Native;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Running;
 
-/// <summary>Enforces the <see cref="RunLimits"/> in the process of a run.</summary>
+/// <summary>Enforces the <see cref="RunLimits"/> in the process of a run, and ends that process if its parent has been killed.</summary>
 internal static partial class RunWatchdog
 {
     private const int ProcessCpuClock = 2;
@@ -20,9 +21,9 @@ internal static partial class RunWatchdog
     private static Run? s_run;
 
     /// <summary>Watches this run until the next one starts.</summary>
-    public static Run Watch(World world, ThreadControl threads, ParentChannel parent, TimeSpan limit)
+    public static Run Watch(World world, ThreadControl threads, NativeActivity natives, ParentChannel parent, TimeSpan limit)
     {
-        var run = new Run(world, threads, parent, new RunLimits(limit, CpuTime()));
+        var run = new Run(world, threads, natives, parent, new RunLimits(limit, CpuTime()));
         if (Interlocked.Exchange(ref s_run, run) is null)
         {
             new Thread(Serve) { IsBackground = true }.UnsafeStart();
@@ -33,9 +34,14 @@ internal static partial class RunWatchdog
 
     private static void Serve()
     {
+        // A pollfd for standard input, without events: it reports only that the parent's end is closed.
+        long input = 0;
         do
         {
-            _ = Sleep((uint)RunLimits.SampleInterval.TotalMicroseconds);
+            if (Poll(ref input, 1, (int)RunLimits.SampleInterval.TotalMilliseconds) > 0)
+            {
+                Exit(1);
+            }
         }
         while (Volatile.Read(ref s_run)!.Sample());
     }
@@ -50,6 +56,9 @@ internal static partial class RunWatchdog
     [LibraryImport("libc", EntryPoint = "clock_gettime")]
     private static partial int GetTime(int clock, Span<long> time);
 
+    [LibraryImport("libc", EntryPoint = "poll")]
+    private static partial int Poll(ref long descriptors, nuint count, int milliseconds);
+
     [LibraryImport("libc", EntryPoint = "usleep")]
     private static partial int Sleep(uint microseconds);
 
@@ -60,7 +69,7 @@ internal static partial class RunWatchdog
     private static partial void Exit(int code);
 
     /// <summary>The watch of one run.</summary>
-    internal sealed class Run(World world, ThreadControl threads, ParentChannel parent, RunLimits limits)
+    internal sealed class Run(World world, ThreadControl threads, NativeActivity natives, ParentChannel parent, RunLimits limits)
     {
         private volatile string? _overrun;
 
@@ -70,14 +79,15 @@ internal static partial class RunWatchdog
         /// <summary>Returns false if the process is ending.</summary>
         public bool Sample()
         {
-            limits.Sample(world.Scheduler.Steps, CpuTime(), parent.IsWaiting);
+            limits.Sample(world.Scheduler.Steps, CpuTime() + natives.SampleCpuTime(), parent.IsWaiting);
             _overrun ??= limits.Overrun;
             if (limits.StuckReason is not { } reason)
             {
                 return true;
             }
 
-            string subject = threads.Current is { } process ? $"the program of {process.Machine.Name}" : "the simulator";
+            string subject = threads.Current is { } process ? $"the program of {process.Machine.Name}"
+                : natives.Running is { } native ? $"{NativeMachines.NameOf(native)} on {native.Process.Program.Machine.Name}" : "the simulator";
             var stuck = new Violation(
                 ViolationClass.Liveness, RunLimits.Stuck, $"{subject} {reason} (`--run-limit` raises the limit)",
                 world.Scheduler.Steps, world.Now);

@@ -1,7 +1,9 @@
 // Virtual time alone does not show a hang: a program may sleep for days, and other machines may stay busy for ever. The workload hangs when
 // its own code does not run, and no timer of it will make it run. The watch schedules no events, so it does not change the run.
 
+using SimGraph.Hosting.Native;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Kernel;
 
@@ -10,8 +12,9 @@ namespace SimGraph.Hosting.Verdicts;
 /// <summary>Detects that the workload makes no progress.</summary>
 /// <param name="world">The world of the run.</param>
 /// <param name="processes">The processes of the run.</param>
+/// <param name="natives">The native programs of the run.</param>
 /// <param name="workload">The names of its machines. It hangs if all its running programs do.</param>
-internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> processes, IReadOnlyList<string> workload)
+internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> processes, NativeMachines natives, IReadOnlyList<string> workload)
 {
     /// <summary>Longer than TCP takes to give up a connection.</summary>
     public static readonly TimeSpan HangTime = TimeSpan.FromMinutes(30);
@@ -37,7 +40,7 @@ internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> proces
     public bool IsHung => world.Now - _hopelessSince >= HangTime;
 
     /// <summary>The name of a machine whose program hangs.</summary>
-    public string Subject => Running().FirstOrDefault()?.Machine.Name ?? workload[^1];
+    public string Subject => (Running().FirstOrDefault()?.Machine ?? RunningNatives().FirstOrDefault()?.Machine)?.Name ?? workload[^1];
 
     /// <summary>Called between steps.</summary>
     public void Sample()
@@ -64,7 +67,8 @@ internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> proces
     private bool IsQuiet()
     {
         HostedProcess[] running = [.. Running()];
-        if (running.Length == 0)
+        NativeProgram[] native = [.. RunningNatives()];
+        if (running.Length + native.Length == 0)
         {
             return false;
         }
@@ -73,12 +77,15 @@ internal sealed class HangWatch(World world, IReadOnlyList<HostedProcess> proces
             [.. running.SelectMany(static process => process.Waiting).Where(static thread => thread.Name != KestrelHeartbeat)];
         (long, TimeSpan) before = _seen;
         _seen = (
-            running.Sum(static process => process.Activity.Resumptions),
+            running.Sum(static process => process.Activity.Resumptions) + native.Sum(static program => program.Steps),
             threads.Select(static thread => thread.WaitingSince).DefaultIfEmpty().Max());
         return _seen == before && !threads.Any(static thread => thread.HasTimeout)
+            && native.All(static program => program.ArmedTimers == 0 && !program.Machine.IsPaused)
             && running.All(static process => !process.Machine.IsPaused
                 && CoreLibrary.TimersOf(process.Processor).All(static timer => PooledConnections.IsMaintenance(timer.Callback)));
     }
+
+    private IEnumerable<NativeProgram> RunningNatives() => natives.Running.Where(program => workload.Contains(program.Machine.Name));
 
     private IEnumerable<HostedProcess> Running() => processes.Where(process => process.IsAlive && workload.Contains(process.Machine.Name));
 }

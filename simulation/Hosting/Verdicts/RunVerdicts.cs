@@ -1,4 +1,6 @@
 using System.Globalization;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Native;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Systems;
@@ -15,31 +17,36 @@ internal sealed class RunVerdicts
     private readonly World _world;
     private readonly HostedPlan _plan;
     private readonly IReadOnlyList<HostedProcess> _processes;
+    private readonly NativeMachines _natives;
     private readonly ThreadControl _threads;
 
     // The machines whose programs are expected to end: the last one, or the workload and the check of a system.
     private readonly string[] _workload;
     private readonly FaultLog _faults;
     private readonly HangWatch _hangs;
-    private readonly RunWatchdog.Run? _limits;
+    private readonly RunWatchdog.Run _limits;
     private readonly HashSet<string> _tolerated = new(StringComparer.Ordinal);
 
     /// <param name="world">The world, before it runs.</param>
     /// <param name="request">The run.</param>
     /// <param name="processes">The live list of the run's processes.</param>
+    /// <param name="natives">The native programs of the run.</param>
     /// <param name="threads">Notifies this object of each step.</param>
     /// <param name="parent">Receives the report of a step that does not end.</param>
     public RunVerdicts(
-        World world, HostedRequest request, IReadOnlyList<HostedProcess> processes, ThreadControl threads, ParentChannel parent)
+        World world, HostedRequest request, IReadOnlyList<HostedProcess> processes, NativeMachines natives, ThreadControl threads,
+        ParentChannel parent)
     {
-        (_world, _plan, _processes, _threads) = (world, request.Plan, processes, threads);
+        (_world, _plan, _processes, _natives, _threads) = (world, request.Plan, processes, natives, threads);
         _workload = _plan.System is not { } system ? [HostedCommandText.Parse(_plan.Machines[^1]).Machine]
             : [.. system.Services.Where(service => SystemPlan.IsTest(system, service)).SelectMany(SystemPlan.MachinesOf)];
         world.Trace.Observer = _faults = new FaultLog(world, CheckProgress);
-        _hangs = new HangWatch(world, processes, _workload);
-        _limits = request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? null
-            : RunWatchdog.Watch(world, threads, parent, _plan.RunTimeout);
+        _hangs = new HangWatch(world, processes, natives, _workload);
+        _limits = RunWatchdog.Watch(
+            world, threads, natives.Activity, parent,
+            request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : _plan.RunTimeout);
         threads.Stepped = OnStep;
+        natives.Activity.Stepped = CheckProgress;
     }
 
     /// <summary>Whether there has been a fault that can make an operation fail.</summary>
@@ -57,17 +64,18 @@ internal sealed class RunVerdicts
 
     /// <param name="process">A process that has exited by itself.</param>
     /// <param name="exit">How it has exited.</param>
-    public void OnExit(HostedProcess process, HostedExit exit)
+    public void OnExit(MachineProgram process, HostedExit exit)
     {
         string name = process.Machine.Name;
         bool wasToldToStop = process.Machine.Process!.StopRequest.IsCancellationRequested;
+        int stoppedCode = process is NativeProgram native ? 128 + native.Command.StopSignal : TerminationSignal.ExitCode;
         if (exit.Failure is { } failure && !(wasToldToStop && IsCancellation(failure)) && IsOn(HostedChecks.Unhandled))
         {
             _world.Fail(
                 ViolationClass.Unhandled, $"{HostedChecks.Unhandled}.{failure.GetType().Name}",
                 $"the program of {name} failed: {StackText.Of(failure)}");
         }
-        else if (exit is { Failure: null, Code: not 0 } && !(wasToldToStop && exit.Code == TerminationSignal.ExitCode)
+        else if (exit is { Failure: null, Code: not 0 } && !(wasToldToStop && exit.Code == stoppedCode)
             && IsOn(HostedChecks.ExitCode))
         {
             _world.Fail(
@@ -76,7 +84,7 @@ internal sealed class RunVerdicts
         }
         else if (!wasToldToStop && !_workload.Contains(name) && IsServiceCheckOn(HostedChecks.ServerExit) && process.IsServer)
         {
-            string cause = process.Activity.BackgroundFailure is { } escaped
+            string cause = process is HostedProcess { Activity.BackgroundFailure: { } escaped }
                 ? $"\nBefore that, {escaped.Source} threw {StackText.Of(escaped.Exception)}" : string.Empty;
             _world.Fail(
                 ViolationClass.Safety, HostedChecks.ServerExit,
@@ -114,8 +122,9 @@ internal sealed class RunVerdicts
         // After the semicolon, the kernel lists its own tasks, which mean nothing to the author of a hosted program.
         Violation violation = result.Violation;
         IEnumerable<string> waits = _processes.Where(static process => process.IsAlive)
-            .OrderBy(process => !_workload.Contains(process.Machine.Name))
-            .SelectMany(process => new WaitReport(process, _threads, _faults).Lines());
+            .Concat<MachineProgram>(_natives.Running).OrderBy(program => !_workload.Contains(program.Machine.Name))
+            .SelectMany(program => program is HostedProcess process ? new WaitReport(process, _threads, _faults).Lines()
+                : NativeWaitReport.Lines((NativeProgram)program));
         return result with
         {
             Violation = violation with { Message = string.Join('\n', waits.Prepend(violation.Message.Split("; ")[0])) },
@@ -166,7 +175,7 @@ internal sealed class RunVerdicts
                 $"the program of {_hangs.Subject} has made no progress for {HangWatch.HangTime.TotalMinutes:0} virtual minutes, "
                     + $"and has no timer {HowToIgnore(HostedChecks.Hang)}");
         }
-        else if (_limits?.Overrun is { } overrun)
+        else if (_limits.Overrun is { } overrun)
         {
             _world.Fail(ViolationClass.Liveness, RunLimits.EndlessRun, overrun);
         }

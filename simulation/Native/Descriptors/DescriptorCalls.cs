@@ -13,7 +13,7 @@ internal static class DescriptorCalls
     public const int NonBlocking = 0x800;
     public const int ClosesOnExec = 0x80000;
 
-    private const int FirstReal = 3;
+    private const int FirstReal = NativeProcess.FirstRealDescriptor;
     private const int ConsoleBlockBytes = 1 << 20;
 
     public static void Register(CallTable table)

@@ -62,7 +62,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
         Refused(Write("run.sh", "#!/bin/sh"), "is not a .NET program; pass a .dll, a project");
         Refused(Write("empty.dll", string.Empty), "is not a .NET program");
         Refused(Write("All.sln", string.Empty), "pass one of its projects");
-        Refused("/bin/sh", "is native code");
+        Refused(Write("arm", "\u007FELF"), "is native code, but not a program for Linux on x64");
         Refused(typeof(Assert).Assembly.Location, "is a library without Main");
 
         string copy = Path.Join(_folder, "New.dll");

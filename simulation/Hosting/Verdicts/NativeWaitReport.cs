@@ -1,0 +1,20 @@
+using SimGraph.Hosting.Native;
+using SimGraph.Hosting.Running;
+
+namespace SimGraph.Hosting.Verdicts;
+
+/// <summary>Describes the calls in which the threads of a native program are blocked.</summary>
+internal static class NativeWaitReport
+{
+    private const int ThreadsMax = 12;
+
+    public static IEnumerable<string> Lines(NativeProgram program)
+    {
+        List<NativeThread> threads = [.. program.Processes.SelectMany(static process => process.Threads)];
+        IEnumerable<string> lines = threads.Take(ThreadsMax).Select(static thread => $"{NativeMachines.NameOf(thread)} "
+            + (thread.WaitsFor is { } what ? $"waits for {what} in {CallNames.Of(thread.LastCall)} since {FaultLog.Seconds(thread.WaitingSince)}"
+                : $"is in {CallNames.Of(thread.LastCall)}"));
+        return (threads.Count > ThreadsMax ? lines.Append($"there are {threads.Count - ThreadsMax} more threads.") : lines)
+            .Select(line => $"On {program.Machine.Name}, {line}");
+    }
+}

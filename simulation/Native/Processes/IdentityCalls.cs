@@ -1,0 +1,93 @@
+using System.Text;
+using SimGraph.Hosting.Linux;
+
+namespace SimGraph.Hosting.Native.Processes;
+
+/// <summary>The calls about the ids, groups and attributes of a process. It belongs to one user, who has no privileges.</summary>
+internal static class IdentityCalls
+{
+    private const int User = NativeProcess.User;
+    private const int NameBytes = 16;
+
+    public static void Register(CallTable table)
+    {
+        table.Add("getpid", static call => call.Process.Id);
+        table.Add("gettid", static call => call.Thread.Id);
+        table.Add("getppid", static call => call.Process.Parent?.Id ?? 1);
+        table.Add("getpgrp", static call => call.Process.Group);
+        table.Add("getpgid", static call => Find(call)?.Group ?? -ProcessErrors.NoSuchProcess);
+        table.Add("getsid", static call => Find(call)?.Session ?? -ProcessErrors.NoSuchProcess);
+        table.Add("setpgid", SetGroup);
+        table.Add("setsid", static call => call.Program.Processes.Exists(other => other.Group == call.Process.Id)
+            ? -ErrorNumber.NotPermitted : call.Process.Session = call.Process.Group = call.Process.Id);
+        table.Add("getuid geteuid getgid getegid setfsuid setfsgid", static _ => User);
+        table.Add("getresuid getresgid", static call =>
+        {
+            Array.ForEach([call.A, call.B, call.C], address => call.Thread.Write(address, User));
+            return 0;
+        });
+        table.Add("setuid setgid", static call => SetIds(call.A));
+        table.Add("setreuid setregid", static call => SetIds(call.A, call.B));
+        table.Add("setresuid setresgid", static call => SetIds(call.A, call.B, call.C));
+        table.Add("getgroups", static _ => 0);
+        table.Add("capget", static call => call.Thread.WriteOptional(call.B, 0, 0, 0));
+        table.Add("setgroups capset chroot sethostname unshare setns", static _ => -ErrorNumber.NotPermitted);
+        table.Add("prctl", Control);
+    }
+
+    private static NativeProcess? Find(SystemCall call) =>
+        call.Program.Processes.Find(other => other.Id == ((int)call.A == 0 ? call.Process.Id : (int)call.A));
+
+    private static long SetIds(params long[] ids) =>
+        Array.TrueForAll(ids, static id => (int)id == User || (int)id == -1) ? 0 : -ErrorNumber.NotPermitted;
+
+    private static long SetGroup(SystemCall call)
+    {
+        if (Find(call) is not { } process || (process != call.Process && process.Parent != call.Process))
+        {
+            return -ProcessErrors.NoSuchProcess;
+        }
+
+        int group = (int)call.B == 0 ? process.Id : (int)call.B;
+        if (process.Session == process.Id
+            || (group != process.Id && !call.Program.Processes.Exists(other => other.Group == group && other.Session == process.Session)))
+        {
+            return -ErrorNumber.NotPermitted;
+        }
+
+        process.Group = group;
+        return 0;
+    }
+
+    private static long Control(SystemCall call)
+    {
+        const int SetParentSignal = 1, GetParentSignal = 2, GetDumpable = 3, SetDumpable = 4, SetName = 15, GetName = 16, SetSeccomp = 22;
+        const int ReadCapability = 23, SetTimerSlack = 29, SetSubreaper = 36, SetNoNewPrivileges = 38, DisableHugePages = 41;
+        NativeThread thread = call.Thread;
+        switch ((int)call.A)
+        {
+            case SetParentSignal when call.B is >= 0 and <= Signals.Last:
+                call.Process.SignalAtEndOfParent = (int)call.B;
+                return 0;
+            case GetParentSignal:
+                thread.Write(call.B, call.Process.SignalAtEndOfParent);
+                return 0;
+            case SetName:
+                thread.Name = thread.ReadText(call.B);
+                return 0;
+            case GetName:
+                byte[] name = Encoding.UTF8.GetBytes((thread.Name ?? Path.GetFileName(call.Process.Executable)).PadRight(NameBytes, '\0'));
+                thread.Write(call.B, [.. name.AsSpan(0, NameBytes - 1), 0]);
+                return 0;
+            case GetDumpable:
+                return 1;
+            case SetDumpable or ReadCapability or SetTimerSlack or SetNoNewPrivileges or DisableHugePages:
+                return 0;
+            case SetSeccomp or SetSubreaper:
+                return call.Program.Refuse(call, $"option {call.A}");
+            default:
+                // The answer of a kernel that lacks the option.
+                return -ErrorNumber.InvalidArgument;
+        }
+    }
+}

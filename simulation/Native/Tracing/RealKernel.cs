@@ -1,0 +1,48 @@
+using System.Runtime.InteropServices;
+using System.Text;
+
+namespace SimGraph.Hosting.Native.Tracing;
+
+/// <summary>Makes real system calls in the simulator's own process.</summary>
+internal static unsafe partial class RealKernel
+{
+    public const int Read = 0;
+    public const int Open = 2;
+    public const int Close = 3;
+    public const int Map = 9;
+    public const int Unmap = 11;
+    public const int SignalAction = 13;
+    public const int Access = 21;
+    public const int Wait = 61;
+    public const int Kill = 62;
+    public const int Truncate = 77;
+    public const int ReadLink = 89;
+    public const int Trace = 101;
+    public const int Futex = 202;
+    public const int ClockTime = 228;
+    public const int KillThread = 234;
+    public const int Pipe = 293;
+    public const int ReadMemory = 310;
+    public const int WriteMemory = 311;
+    public const int CreateMemoryFile = 319;
+
+    /// <summary>Returns the result, or a negated errno.</summary>
+    public static long Call(long number, long a = 0, long b = 0, long c = 0, long d = 0, long e = 0, long f = 0) =>
+        Invoke(number, a, b, c, d, e, f) is var result and not -1 ? result : -Marshal.GetLastPInvokeError();
+
+    /// <summary>Makes a call whose first argument is a path.</summary>
+    public static long Call(long number, string path, long b = 0, long c = 0)
+    {
+        fixed (byte* text = Encoding.UTF8.GetBytes(path + '\0'))
+        {
+            return Call(number, (long)text, b, c);
+        }
+    }
+
+    /// <exception cref="TracingException">The result is an errno.</exception>
+    public static long Require(long result, string what) =>
+        result >= 0 ? result : throw new TracingException($"{what} failed: {Marshal.GetPInvokeErrorMessage((int)-result)}");
+
+    [LibraryImport("libc", EntryPoint = "syscall", SetLastError = true)]
+    private static partial long Invoke(long number, long a, long b, long c, long d, long e, long f);
+}
