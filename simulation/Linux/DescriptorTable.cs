@@ -57,7 +57,13 @@ internal sealed class DescriptorTable(int first)
     public OpenFile? Remove(int number)
     {
         _takenBelow = number >= first ? Math.Min(_takenBelow, number) : _takenBelow;
-        return _open.Remove(number, out (OpenFile File, bool ClosesOnExec) entry) ? entry.File : null;
+        OpenFile? file = _open.Remove(number, out (OpenFile File, bool ClosesOnExec) entry) ? entry.File : null;
+        if (file is Files.SeekableFile seekable)
+        {
+            seekable.DescriptorClosed?.Invoke(this, seekable);
+        }
+
+        return file;
     }
 
     /// <summary>Frees the number at once. Returns an errno, or 0.</summary>

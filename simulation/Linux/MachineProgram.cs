@@ -30,7 +30,7 @@ internal abstract class MachineProgram(Machine machine, IPlatform platform, Shar
     /// <summary>Owns the tasks that the kernel runs for the program.</summary>
     public TaskScope Kernel { get; } = new(platform.Tasks, "kernel");
 
-    public ProgramFiles Files => field ??= new ProgramFiles(this);
+    public FileOverlay Files => field ??= new FileOverlay(this);
 
     public ListeningPorts Ports { get; } = new();
 

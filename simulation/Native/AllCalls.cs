@@ -11,6 +11,7 @@ internal static class AllCalls
         Descriptors.DescriptorCalls.Register(table);
         Sockets.SocketCalls.Register(table);
         Processes.ProcessCalls.Register(table);
+        Files.FileCalls.Register(table);
         return table;
     }
 }

@@ -155,7 +155,7 @@ internal static unsafe partial class SystemCalls
 
     private static int ReadAt(HostedFile open, byte* buffer, int count, long offset)
     {
-        if (open.IsReadable && ProgramFiles.CheckAlignment(open, writes: false, (long)buffer, count, offset) is var invalid and not 0)
+        if (open.IsReadable && FileOverlay.CheckAlignment(open, writes: false, (long)buffer, count, offset) is var invalid and not 0)
         {
             return Fail(invalid);
         }
@@ -167,7 +167,7 @@ internal static unsafe partial class SystemCalls
     }
 
     private static int WriteAt(HostedFile open, byte* buffer, int count, long offset) =>
-        open.IsWritable && ProgramFiles.CheckAlignment(open, writes: true, (long)buffer, count, offset) is var invalid and not 0
+        open.IsWritable && FileOverlay.CheckAlignment(open, writes: true, (long)buffer, count, offset) is var invalid and not 0
             ? Fail(invalid)
             : Run(Caller!.Files.Write(open, offset, new ReadOnlySpan<byte>(buffer, count).ToArray(), mayBeShort: false));
 

@@ -93,7 +93,7 @@ internal static unsafe partial class SystemCalls
         return Flush(open);
     }
 
-    private static int Release(HostedFile open) => --open.References == 0 ? Run(ProgramFiles.Close(open)) : 0;
+    private static int Release(HostedFile open) => --open.References == 0 ? Run(FileOverlay.Close(open)) : 0;
 
     private static int Flush(HostedFile open) => Run(Caller!.Files.Flush(open));
 

@@ -8,7 +8,7 @@ internal sealed class FileLocks
     private readonly List<Held> _held = [];
 
     /// <summary>Takes or releases a lock. Returns false if another owner holds a conflicting lock.</summary>
-    public bool TryChange(MachineProgram process, HostedFile file, int operation)
+    public bool TryChange(MachineProgram process, SeekableFile file, int operation)
     {
         Release(file);
         if ((operation & Unlock) != 0)
@@ -16,18 +16,24 @@ internal sealed class FileLocks
             return true;
         }
 
-        bool isExclusive = (operation & Exclusive) != 0;
-        if (_held.Exists(other => other.File.Inode == file.Inode && (isExclusive || other.IsExclusive)))
+        if (!IsFree(process, file, operation))
         {
             return false;
         }
 
-        _held.Add(new Held(process, file, isExclusive));
+        _held.Add(new Held(process, file, (operation & Exclusive) != 0));
         return true;
     }
 
-    /// <summary>Also drops the locks of processes that have ended.</summary>
-    public void Release(HostedFile file) => _held.RemoveAll(held => held.File == file || !held.Process.IsAlive);
+    public bool IsFree(MachineProgram process, SeekableFile file, int operation) => !_held.Exists(other =>
+        other.IsValid && other.Process.Machine.Disk == process.Machine.Disk && other.File.Identity.Equals(file.Identity)
+        && ((operation & Exclusive) != 0 || other.IsExclusive));
 
-    private sealed record Held(MachineProgram Process, HostedFile File, bool IsExclusive);
+    /// <summary>Also drops the locks of closed files and of processes that have ended.</summary>
+    public void Release(SeekableFile file) => _held.RemoveAll(held => held.File == file || !held.IsValid);
+
+    private sealed record Held(MachineProgram Process, SeekableFile File, bool IsExclusive)
+    {
+        public bool IsValid => Process.IsAlive && File.References > 0;
+    }
 }

@@ -2,7 +2,7 @@ namespace SimGraph.Hosting.Linux.Files;
 
 /// <summary>
 /// A file call whose arguments have been checked. Many calls end there, without a step of the scheduler. The others have work that waits
-/// for the disk, which <see cref="ProgramFiles.RunAsync"/> executes on a task of the machine.
+/// for the disk, which <see cref="FileOverlay.RunAsync"/> executes on a task of the machine.
 /// </summary>
 /// <param name="Result">If there is no work: 0, a count, or a negated errno.</param>
 /// <param name="Work">Returns the result, or throws the error of the disk.</param>

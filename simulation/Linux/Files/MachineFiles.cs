@@ -20,7 +20,10 @@ internal static class MachineFiles
     private const char Backslash = '\uF05C';
 
     /// <summary>Converts a path of the program to a path on the simulated disk, without following links.</summary>
-    public static string PathOf(string path) => Path.GetFullPath(path).Trim('/').Replace('\\', Backslash);
+    public static string PathOf(string path) => Encode(Path.GetFullPath(path).Trim('/'));
+
+    /// <summary>Converts a name to the spelling of the simulated disk.</summary>
+    public static string Encode(string name) => name.Replace('\\', Backslash);
 
     /// <summary>Converts a name or path of the simulated disk back to the program's spelling.</summary>
     public static string Decode(string path) => path.Replace(Backslash, '\\');
@@ -79,7 +82,7 @@ internal static class MachineFiles
 
         void Push(string text)
         {
-            foreach (string part in Enumerable.Reverse(text.Replace('\\', Backslash).Split('/', StringSplitOptions.RemoveEmptyEntries)))
+            foreach (string part in Enumerable.Reverse(Encode(text).Split('/', StringSplitOptions.RemoveEmptyEntries)))
             {
                 names.Push(part);
             }

@@ -3,8 +3,8 @@ using SimGraph.Simulation.Disk;
 namespace SimGraph.Hosting.Linux.Files;
 
 /// <summary>
-/// The memory that backs all views of one file. Stores make no system call, so they are detected by comparison after each step, and become
-/// unflushed writes. The file itself changes only between steps, so memory and file never conflict.
+/// The memory that backs all views of one file. Stores make no system call, so they are detected by comparison, and become
+/// unflushed writes. For a .NET program this happens after each step, and the file changes only between steps.
 /// </summary>
 internal sealed class MappedFile(SimulatedDisk disk, DiskInode inode, string path)
 {
@@ -13,9 +13,16 @@ internal sealed class MappedFile(SimulatedDisk disk, DiskInode inode, string pat
     private readonly SharedMemory _memory = new();
     private readonly byte[] _page = new byte[PageBytes];
     private long _loadedMark = -1;
-    private bool _isWritable;
 
     public DiskInode Inode => inode;
+
+    public SharedMemory Memory => _memory;
+
+    /// <summary>Whether a view may have stores.</summary>
+    public bool IsWritable { get; set; }
+
+    /// <summary>The ranges that calls in flight may have changed in the file, but not yet in the memory.</summary>
+    public List<(long Start, long End)> Changing { get; } = [];
 
     /// <summary>Returns the address of a new view, or 0 if out of memory.</summary>
     public nint Map(long offset, long length, int protection, int flags)
@@ -23,7 +30,7 @@ internal sealed class MappedFile(SimulatedDisk disk, DiskInode inode, string pat
         if (offset + length > _memory.Length)
         {
             Store();
-            if (!_memory.TryGrow(offset + length))
+            if (!_memory.TryResize(offset + length))
             {
                 return 0;
             }
@@ -32,7 +39,7 @@ internal sealed class MappedFile(SimulatedDisk disk, DiskInode inode, string pat
             Load();
         }
 
-        _isWritable |= (protection & SharedMemory.Writable) != 0 && flags == SharedMemory.Shared;
+        IsWritable |= (protection & SharedMemory.Writable) != 0 && flags == SharedMemory.Shared;
         return _memory.Map(offset, length, protection, flags);
     }
 
@@ -48,15 +55,30 @@ internal sealed class MappedFile(SimulatedDisk disk, DiskInode inode, string pat
         _loadedMark = inode.Mark;
     }
 
+    /// <summary>Gives the memory the length of the file, and copies a range of the file to it.</summary>
+    public void Load(long start, long end)
+    {
+        if (_memory.Length != inode.Visible.Length && !_memory.TryResize(inode.Visible.Length))
+        {
+            throw new InsufficientMemoryException($"/{path} could not be mapped");
+        }
+
+        end = Math.Min(end, _memory.Length);
+        for (long offset = start; offset < end; offset += PageBytes)
+        {
+            inode.Visible.Read(offset, PageAt(offset, end));
+        }
+    }
+
     /// <summary>Writes dirty pages to the page cache of the simulated disk.</summary>
     public void Store()
     {
-        long end = _isWritable ? Math.Min(_memory.Length, inode.Visible.Length) : 0;
+        long end = IsWritable ? Math.Min(_memory.Length, inode.Visible.Length) : 0;
         for (long offset = 0; offset < end; offset += PageBytes)
         {
             Span<byte> page = PageAt(offset, end);
             inode.Visible.Read(offset, _page);
-            if (!page.SequenceEqual(_page.AsSpan(0, page.Length)))
+            if (!page.SequenceEqual(_page.AsSpan(0, page.Length)) && !IsChanging(offset))
             {
                 disk.Image.Write(inode, path, offset, page);
                 disk.EmitWrite(offset, page, path);
@@ -66,6 +88,8 @@ internal sealed class MappedFile(SimulatedDisk disk, DiskInode inode, string pat
     }
 
     public void Free() => _memory.Free();
+
+    private bool IsChanging(long page) => Changing.Exists(range => range.Start < page + PageBytes && page < range.End);
 
     private Span<byte> PageAt(long offset, long end) => _memory.Slice(offset, (int)Math.Min(PageBytes, end - offset));
 }

@@ -6,12 +6,15 @@ namespace SimGraph.Hosting.Linux.Files;
 /// <param name="Length">In bytes.</param>
 internal readonly record struct NodeStatus(int Mode, long Number, long Length)
 {
-    public const int TypeBits = 0xF000, PermissionBits = 0xFFF;
+    public const int TypeBits = 0xF000, PermissionBits = 0xFFF, AllPermissions = 0b111_111_111;
     public const int Pipe = 0x1000, Device = 0x2000, Folder = 0x4000, Regular = 0x8000, Link = 0xA000, Socket = 0xC000;
 
     public int Type => Mode & TypeBits;
 
     public int Links { get; init; } = 1;
+
+    /// <summary>For a device: 256 times its major number, plus its minor number.</summary>
+    public int DeviceNumber { get; init; }
 
     public DateTimeOffset? AccessedAt { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
 
 namespace SimGraph.Hosting.Linux.Files;
 
@@ -6,6 +7,11 @@ namespace SimGraph.Hosting.Linux.Files;
 internal static partial class RealFiles
 {
     public static bool Exists(string path) => Access(path, 0) == 0;
+
+    public static bool IsReadable(string path) => Access(path, 4) == 0;
+
+    /// <summary>Returns an invalid handle on failure. Unlike the framework, it takes no lock on the file.</summary>
+    public static SafeFileHandle OpenForReading(string path) => new(Open(path, OpenFlags.CloseOnExecute), ownsHandle: true);
 
     /// <summary>Returns null if the path does not exist, or cannot be reached.</summary>
     public static Status? StatusOf(string path, bool followsLink)
@@ -16,6 +22,9 @@ internal static partial class RealFiles
 
     [LibraryImport("libc", EntryPoint = "access", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Access(string path, int mode);
+
+    [LibraryImport("libc", EntryPoint = "open", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Open(string path, int flags);
 
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Stat(int folder, string path, int flags, int fields, out Status status);

@@ -8,18 +8,30 @@ internal sealed unsafe partial class SharedMemory
     public const int Writable = 2;
     public const int Shared = 1;
     private const int Readable = 1;
+    private const uint ClosesOnExec = 1;
 
-    private readonly int _descriptor = Create("simgraph", 0);
+    private readonly int _descriptor = Create("simgraph", ClosesOnExec);
     private nint _address;
 
     public long Length { get; private set; }
 
+    /// <summary>The real path through which another process opens the memory.</summary>
+    public string Path => $"/proc/{Environment.ProcessId}/fd/{_descriptor}";
+
+    /// <summary>The real inode number, by which the mappings of a process name the memory.</summary>
+    public long RealNumber => RealFiles.StatusOf(Path, followsLink: true)?.Inode ?? -1;
+
     public Span<byte> Slice(long offset, int count) => new((byte*)_address + offset, count);
 
-    public bool TryGrow(long length)
+    public bool TryResize(long length)
     {
-        nint address = Truncate(_descriptor, length) == 0 ? Map(0, length, Readable | Writable, Shared) : 0;
-        if (address == 0)
+        if (Truncate(_descriptor, length) != 0)
+        {
+            return false;
+        }
+
+        nint address = length == 0 ? 0 : Map(0, length, Readable | Writable, Shared);
+        if (address == 0 && length > 0)
         {
             return false;
         }
@@ -38,8 +50,15 @@ internal sealed unsafe partial class SharedMemory
     /// <summary>Frees the pages, including those of views that a crashed program left mapped.</summary>
     public void Free()
     {
-        Unmap();
         _ = Truncate(_descriptor, 0);
+        Close();
+    }
+
+    /// <summary>Leaves the pages to the views that other processes have mapped.</summary>
+    public void Close()
+    {
+        Unmap();
+        (_address, Length) = (0, 0);
         _ = Close(_descriptor);
     }
 

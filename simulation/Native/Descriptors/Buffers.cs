@@ -28,6 +28,9 @@ internal readonly struct Buffers
 
     public int Length { get; }
 
+    /// <summary>The union of the bits of all addresses and lengths, to check their alignment.</summary>
+    public long Bits => _parts.Aggregate(0L, static (bits, part) => bits | part);
+
     public bool IsValid => Length >= 0;
 
     public static Buffers OfVectors(NativeThread thread, long address, long count)

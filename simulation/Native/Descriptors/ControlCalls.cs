@@ -24,7 +24,9 @@ internal static class ControlCalls
 
     public static void Register(CallTable table)
     {
-        table.AddBlocking("fcntl", static call => new(Fcntl(call, DescriptorCalls.FileOf(call))));
+        table.AddBlocking("fcntl", static call => DescriptorCalls.FileOf(call) is var file && file is not null
+            && (int)call.B is GetLock or SetLock or WaitForLock or GetOpenLock or SetOpenLock or WaitForOpenLock
+                ? Files.LockCalls.LockRangeAsync(call, file) : new(Fcntl(call, file)));
         table.Add("ioctl", static call => Ioctl(call, DescriptorCalls.FileOf(call)));
     }
 
@@ -55,14 +57,14 @@ internal static class ControlCalls
         (BytesToRead or BytesToSend, StreamSocket { IsListening: true }) => -ErrorNumber.InvalidArgument,
         (BytesToRead, UnixSocket { IsWriteEnd: true } pipe) => Store(call, pipe.Peer!.Available),
         (BytesToRead, HostedSocket socket) => Store(call, socket.Available),
-        (BytesToRead, HostedFile { Inode: { } inode } regular) => Store(call, (int)(inode.Visible.Length - regular.Position)),
+        (BytesToRead, SeekableFile regular) => Store(call, (int)(regular.Length - regular.Position)),
         (BytesToSend, HostedSocket) => Store(call, 0),
         _ => -ErrorNumber.NotTerminal,
     };
 
     private static int FlagsOf(OpenFile file) => file switch
     {
-        HostedFile regular => regular.LibcFlags.GetValueOrDefault() & ~(OpenFlags.NonBlocking | OpenFlags.CloseOnExecute),
+        SeekableFile regular => regular.LibcFlags.GetValueOrDefault() & ~(OpenFlags.NonBlocking | OpenFlags.CloseOnExecute),
         ConsoleStream or UnixSocket { IsWriteEnd: true } => WriteOnly,
         EmptyInput or UnixSocket { IsPipe: true } => ReadOnly,
         _ => ReadWrite,
@@ -89,7 +91,7 @@ internal static class ControlCalls
     private static long SetFlags(OpenFile file, int flags)
     {
         const int Changeable = OpenFlags.Append | OpenFlags.Direct;
-        if (file is HostedFile regular)
+        if (file is SeekableFile regular)
         {
             regular.LibcFlags = (regular.LibcFlags & ~Changeable) | (flags & Changeable);
         }

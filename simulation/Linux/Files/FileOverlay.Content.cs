@@ -5,7 +5,7 @@ using SimGraph.Simulation.Disk;
 namespace SimGraph.Hosting.Linux.Files;
 
 /// <content>Opens, reads, writes and flushes files.</content>
-internal sealed partial class ProgramFiles
+internal sealed partial class FileOverlay
 {
     private const int SectorBytes = 512;
 
@@ -52,8 +52,8 @@ internal sealed partial class ProgramFiles
     public string UnnamedPlace() => $"tmp/#{Machine.World.Scheduler.Steps}";
 
     /// <summary>Checks the alignment that O_DIRECT requires. Returns an errno, or 0.</summary>
-    public static int CheckAlignment(HostedFile open, bool writes, long address, long count, long offset) =>
-        (open.LibcFlags & OpenFlags.Direct) > 0 && (address | count | offset) % SectorBytes != 0 && (writes || offset < open.File?.Length)
+    public static int CheckAlignment(SeekableFile open, bool writes, long address, long count, long offset) =>
+        (open.LibcFlags & OpenFlags.Direct) > 0 && (address | count | offset) % SectorBytes != 0 && (writes || offset < open.Length)
             ? ErrorNumber.InvalidArgument : 0;
 
     public FileOperation Read(HostedFile open, long offset, Memory<byte> buffer)
@@ -189,12 +189,12 @@ internal sealed partial class ProgramFiles
 
     private AsyncLock AppendLockOf(DiskInode inode) => _appends.TryGetValue(inode, out AsyncLock? known) ? known : _appends[inode] = new();
 
-    private HostedFile Describe(string place, SimulatedFile? file, int flags) => new(program, place, file, file?.Inode)
+    private static HostedFile Describe(string place, SimulatedFile? file, int flags)
     {
-        IsReadable = (flags & OpenFlags.AccessMode) != OpenFlags.WriteOnly,
-        IsWritable = (flags & OpenFlags.AccessMode) != 0,
-        WritesThrough = (flags & OpenFlags.DataSync) != 0,
-    };
+        var open = new HostedFile(place, file, file?.Inode) { WritesThrough = (flags & OpenFlags.DataSync) != 0 };
+        open.SetAccess(flags);
+        return open;
+    }
 
     private async ValueTask<HostedFile> OpenAsync(string place, int flags, int mode, bool isNew)
     {

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Disk;
 namespace SimGraph.Hosting.Linux.Files;
 
 /// <content>Creates, renames and removes names. The caller has applied its umask to each mode.</content>
-internal sealed partial class ProgramFiles
+internal sealed partial class FileOverlay
 {
     public FileOperation CreateFolder(string place, int mode) => Create(place, FileChanges.IsFolder, image =>
     {
@@ -14,7 +14,7 @@ internal sealed partial class ProgramFiles
 
     /// <summary>A link is an empty file with an attribute, so its name is as durable as that of any file.</summary>
     public FileOperation CreateSymbolicLink(string place, string target) => target.Length == 0 ? FileOperation.Ends(ErrorNumber.NoSuchFile)
-        : Create(place, FileChanges.None, image => CreateEmpty(image, place, AllPermissions).LinkTarget = target);
+        : Create(place, FileChanges.None, image => CreateEmpty(image, place, NodeStatus.AllPermissions).LinkTarget = target);
 
     /// <summary>Creates the name of a Unix socket. As on Linux, it outlives a crash. Fails with EEXIST if the name is taken.</summary>
     public FileOperation CreateSocket(string place, int mode) =>

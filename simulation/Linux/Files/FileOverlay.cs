@@ -10,9 +10,9 @@ namespace SimGraph.Hosting.Linux.Files;
 /// What the file calls of .NET and native programs do. A place is a resolved path on the simulated disk (see <see cref="MachineFiles"/>).
 /// Permissions are stored but not enforced, as for root, so that a run does not depend on the user who starts it.
 /// </summary>
-internal sealed partial class ProgramFiles(MachineProgram program)
+internal sealed partial class FileOverlay(MachineProgram program)
 {
-    private const int FolderPermissions = 0b111_101_101, FilePermissions = 0b110_100_100, AllPermissions = 0b111_111_111;
+    private const int FolderPermissions = 0b111_101_101, FilePermissions = 0b110_100_100;
 
     /// <summary>Reports a change of a place to the program's watchers, with the cookie that pairs the two halves of a rename.</summary>
     public Action<string, FileChanges, int>? Watcher { get; set; }
@@ -59,7 +59,8 @@ internal sealed partial class ProgramFiles(MachineProgram program)
         // The disk numbers only files. Programs compare the numbers of folders, for instance before they move one.
         NodeStatus status = node switch
         {
-            DiskInode { LinkTarget: { } target } link => new(NodeStatus.Link | AllPermissions, link.Id, Encoding.UTF8.GetByteCount(target)),
+            DiskInode { LinkTarget: { } target } link =>
+                new(NodeStatus.Link | NodeStatus.AllPermissions, link.Id, Encoding.UTF8.GetByteCount(target)),
             DiskInode file => new(
                 (file.IsSocket ? NodeStatus.Socket : NodeStatus.Regular) | (file.Mode ?? FilePermissions), file.Id, file.Visible.Length),
             _ => new(NodeStatus.Folder | (node?.Mode ?? FolderPermissions), (long)(StableHash.Of(place) >> 1), 0),

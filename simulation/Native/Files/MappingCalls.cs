@@ -1,0 +1,88 @@
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Linux.Files;
+
+namespace SimGraph.Hosting.Native.Files;
+
+/// <summary>Maps files into processes. A process opens the simulator's real memory through /proc, maps it and closes it again.</summary>
+internal static class MappingCalls
+{
+    private const int Shared = 1, Anonymous = 0x20, PageBytes = 4096;
+
+    public static void Register(CallTable table)
+    {
+        table.Add("mmap", Map);
+        table.AddBlocking("msync", SynchronizeAsync);
+    }
+
+    /// <summary>Makes a real <c>mmap</c> of a real file, with the arguments of <paramref name="call"/> except for the descriptor.</summary>
+    public static long Map(SystemCall call, string path, bool isWritable)
+    {
+        long descriptor = call.Thread.Inject("open", call.Thread.Stage(path), isWritable ? OpenFlags.ReadWrite : 0);
+        if (descriptor < 0)
+        {
+            return call.Program.Refuse(call, $"of a file that the process cannot open (errno {-descriptor})");
+        }
+
+        long address = call.Thread.Inject("mmap", call.A, call.B, call.C, call.D, descriptor, call.F);
+        call.Thread.Inject("close", descriptor);
+        return address;
+    }
+
+    private static long Map(SystemCall call)
+    {
+        if ((call.D & Anonymous) != 0 || call.Process.Descriptors.Get<OpenFile>((int)call.E) is not { } open)
+        {
+            return SystemCall.Real;
+        }
+
+        bool isShared = (call.D & Shared) != 0, writes = isShared && (call.C & SharedMemory.Writable) != 0;
+        switch (open)
+        {
+            case SeekableFile file when !file.IsReadable || (writes && !file.IsWritable):
+                return -ErrorNumber.AccessDenied;
+            case RealFile file:
+                return Map(call, file.RealPath, isWritable: false);
+            case MemoryFile file:
+                return Map(call, file.Node.Memory.Path, file.IsWritable);
+            case DeviceFile { Place: DeviceFile.Zero }:
+                return call.Thread.Substitute("mmap", call.A, call.B, call.C, call.D | Anonymous, -1, 0);
+            case HostedFile { Inode: not null } file:
+                // Finding stores costs a comparison of the whole file, so a read-only shared view stays so: mprotect fails with EACCES.
+                MappedFile mapped = NativeFiles.Of(call.Program).Views.Add(file);
+                mapped.IsWritable |= writes;
+                return Map(call, mapped.Memory.Path, writes);
+            default:
+                return -ErrorNumber.NoDevice;
+        }
+    }
+
+    // Without MS_SYNC, Linux flushes nothing.
+    private static async ValueTask<long> SynchronizeAsync(SystemCall call)
+    {
+        const int Waits = 4;
+        IReadOnlyList<MappedFile> files = NativeFiles.Of(call.Program).Views.All;
+        if ((call.C & Waits) == 0 || call.A % PageBytes != 0 || files.Count == 0)
+        {
+            return SystemCall.Real;
+        }
+
+        long[] touched = [.. MemoryMaps.Of(call.Process).Where(one => one.End > call.A && one.Start < call.A + call.B).Select(one => one.Memory)];
+        foreach (MappedFile mapped in files.Where(file => touched.Contains(file.Memory.RealNumber)).ToList())
+        {
+            if (call.Program.Machine.Disk.Image.Files().Find(file => file.Inode == mapped.Inode).Path is not { } place)
+            {
+                continue;
+            }
+
+            (OpenFile? file, int error) = await OpenCalls.OpenAsync(call.Program, place, flags: 0, mode: 0);
+            long result = file is HostedFile open ? await StorageCalls.FlushAsync(call, open) : -error;
+            await (file?.ReleaseAsync() ?? default);
+            if (result < 0)
+            {
+                return result;
+            }
+        }
+
+        return 0;
+    }
+}

@@ -1,0 +1,17 @@
+using SimGraph.Hosting.Linux.Files;
+
+namespace SimGraph.Hosting.Native.Files;
+
+/// <summary>One of the <see cref="SystemFiles"/>, with the content that it had when it was opened.</summary>
+internal sealed class TextFile(string place, NodeStatus status, byte[] content) : PlainFile(place)
+{
+    public override NodeStatus Status => status;
+
+    public override int Read(long offset, Span<byte> buffer)
+    {
+        ReadOnlySpan<byte> rest = content.AsSpan((int)Math.Min(offset, content.Length));
+        int count = Math.Min(rest.Length, buffer.Length);
+        rest[..count].CopyTo(buffer);
+        return count;
+    }
+}
