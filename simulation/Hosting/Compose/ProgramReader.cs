@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using SimGraph.Hosting.Presets;
+using static SimGraph.Hosting.Compose.ServiceProgram;
 
 namespace SimGraph.Hosting.Compose;
 
@@ -18,7 +20,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         ComposeNode changes = new LongForms(variables).OfService(LongForms.Wrap(program, "build"));
 
         // An entry point names a file of the previous image.
-        string[] dropped = changes["build"] is null ? [] : ["build", "entrypoint"];
+        string[] dropped = (changes["build"] ?? changes["image"]) is null ? [] : ["build", "entrypoint"];
         return service.WithEntries(service.AsMapping().Where(entry => !dropped.Contains(entry.Key)))
             .MergedWith(changes with { Overrides = false });
     }
@@ -56,14 +58,6 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         return Start(service, place, image with { Dockerfile = dockerfile }, _contexts[context]);
     }
 
-    /// <summary>The one place that decides what stands in for an image that no service builds.</summary>
-    private static ServiceProgram OfImage(ComposeNode service) => service["image"] is { } image
-        ? Refuse(service, image, image.AsText().Length == 0 ? "is an image" : $"is the image {image.Text}")
-        : Refuse(service, service, "has neither 'build' nor 'image'");
-
-    private static ServiceProgram Refuse(ComposeNode service, ComposeNode place, string reason) =>
-        new(null, $"{place.Line}: '{service.Key}' {reason}");
-
     // The other files of an image are unknown. So the program starts next to its own files, unless the service names another folder.
     private static (string Image, string Working) FoldersOf(ComposeNode service, ContainerImage image, StartCommand start)
     {
@@ -77,12 +71,19 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         return (own, (service["working_dir"] ?? service["volumes"]?[working]) is null ? own : working);
     }
 
+    /// <summary>The one place that decides what stands in for an image that no service builds.</summary>
+    private ServiceProgram OfImage(ComposeNode service) =>
+        service["image"] is not { } image ? Refuse(service, service, "has neither 'build' nor 'image'")
+        : Preset.Of(image.AsText()) is not null
+            ? OfficialImage.Read(service, EnvironmentOf(service, new ContainerImage(image.Text).Variables), variables)
+        : Refuse(service, image, image.AsText().Length == 0 ? "is an image" : $"is the image {image.Text}");
+
     private ComposeNode? BuildOfImage(ComposeNode service) => service["image"]?.AsText() is { Length: > 0 } image
         ? services.FirstOrDefault(other => other["image"]?.Text == image && other["build"] is not null)?["build"] : null;
 
     private ServiceProgram Start(ComposeNode service, ComposeNode place, ContainerImage image, BuildContext context)
     {
-        ImmutableSortedDictionary<string, string> environment = EnvironmentOf(service, image);
+        ImmutableSortedDictionary<string, string> environment = EnvironmentOf(service, image.AllVariables());
         var shell = new Interpolation(input, environment.GetValueOrDefault, isShell: true);
         string[]? entryPoint = service["entrypoint"]?.AsTexts();
         IEnumerable<string> tail = service["command"]?.AsTexts() ?? (entryPoint is null ? image.Command : []);
@@ -125,7 +126,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         };
     }
 
-    private ImmutableSortedDictionary<string, string> EnvironmentOf(ComposeNode service, ContainerImage image)
+    private ImmutableSortedDictionary<string, string> EnvironmentOf(ComposeNode service, ImmutableSortedDictionary<string, string> ofImage)
     {
         var fromFiles = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (ComposeNode file in service["env_file"]?.AsList() ?? [])
@@ -139,7 +140,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         }
 
         return (service["environment"]?.AsMapping() ?? []).Aggregate(
-            image.AllVariables().SetItems(fromFiles),
+            ofImage.SetItems(fromFiles),
             static (all, variable) => variable.Text is null ? all.Remove(variable.Key) : all.SetItem(variable.Key, variable.Text));
     }
 }

@@ -19,6 +19,7 @@ internal sealed class ScriptReader(ServiceSelection selection, Func<ComposeNode,
         ("start", StepAction.Start, ["program", "for"]),
         ("run", StepAction.Run, ["program", "for", "exit-code", "repeat"]),
         ("stop", StepAction.Stop, ["for"]),
+        ("promote", StepAction.Promote, ["for"]),
     ];
 
     public static string[] FaultNames => [.. Enum.GetValues<MachineFaultKind>().Where(FaultKinds.IsSupported).Select(FaultKinds.NameOf)];

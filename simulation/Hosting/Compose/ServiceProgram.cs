@@ -11,4 +11,10 @@ internal sealed record ServiceProgram(HostedProgram? Program, string? Refusal = 
     public string ImageFolder { get; init; } = ContainerImage.ProgramFolder;
 
     public string? WorkingFolder { get; init; }
+
+    /// <summary>The official image for which an installed server stands in, if any.</summary>
+    public string? Image { get; init; }
+
+    public static ServiceProgram Refuse(ComposeNode service, ComposeNode place, string reason) =>
+        new(null, $"{place.Line}: '{service.Key}' {reason}");
 }

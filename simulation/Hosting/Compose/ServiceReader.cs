@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Presets;
+
 namespace SimGraph.Hosting.Compose;
 
 /// <summary>Reads the keys of a service that do not concern its program.</summary>
@@ -21,7 +23,8 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
         ComposeNode? own = service[ComposeKeys.Extension];
         ComposeNode? health = service["healthcheck"] is { } check
             ? image.Health?.MergedWith(check with { Overrides = false }) ?? check : image.Health;
-        var defaults = new HostedService(service.Key, image.Program!);
+        var defaults = new HostedService(service.Key, image.Program!) { Image = image.Image };
+        Preset? server = Preset.OfServer(defaults);
         var variables = new Interpolation(input, defaults.Program.Environment.GetValueOrDefault, isShell: true);
         return defaults with
         {
@@ -29,11 +32,14 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
             Aliases = AliasesOf(service),
             DependsOn = selection.DependenciesOf(service),
             Restart = RestartOf(service),
-            Health = health is null ? null : HealthCommand.Read(health, variables, input),
+            Health = (health is null ? null : HealthCommand.Read(health, variables, input)) ?? server?.Health,
             ImageFolder = image.ImageFolder,
             WorkingFolder = image.WorkingFolder,
             Volumes = _volumes.Read(service),
             StopTimeout = service["stop_grace_period"]?.AsDuration() is { Ticks: > 0 } timeout ? timeout : defaults.StopTimeout,
+            StopSignal = service["stop_signal"] is not { } signal ? server?.StopSignal ?? defaults.StopSignal
+                : SignalNames.NumberOf(signal.AsText()) ?? throw signal.Expected("a signal, such as SIGINT"),
+            StandbyOf = own?["standby-of"] is { } primary ? selection.Find(primary.AsText(), primary).Key : null,
             StartsOnDemand = own?["on-demand"]?.AsBoolean() ?? false,
             ToleratedExitCodes = [.. own?["tolerated-exit-codes"]?.AsList().Select(static code => code.AsNumber(1, 255)) ?? []],
             MayLeak = own?["may-leak"]?.AsBoolean() ?? false,

@@ -32,7 +32,7 @@ internal static class SystemProblems
         nameof(HostedService.DependsOn) => ["depends_on", "links"],
         nameof(HostedService.Health) => ["healthcheck"],
         nameof(HostedService.StopTimeout) => ["stop_grace_period"],
-        nameof(HostedService.StartsOnDemand) => [ComposeKeys.Extension],
+        nameof(HostedService.StartsOnDemand) or nameof(HostedService.StandbyOf) => [ComposeKeys.Extension],
         _ => [JsonNamingPolicy.KebabCaseLower.ConvertName(member)],
     };
 }

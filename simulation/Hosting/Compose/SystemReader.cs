@@ -86,7 +86,7 @@ internal sealed class SystemReader
             [
                 $"{(refused.Length == 1 ? "a service" : $"{refused.Length} services")} cannot be simulated:",
                 .. programs.Where(static one => one.Program is null).Select(static one => $"  {one.Refusal}"),
-                "Replace each by a .NET program or omit it, in the same file or in an override file:",
+                "Replace each by a .NET or installed program, or omit it, in the same file or in an override file:",
                 Advice(refused, hasWorkload),
             ]));
         }

@@ -3,6 +3,7 @@ namespace SimGraph.Hosting;
 /// <summary>A check that runs on the machine of a service, and decides when the service is healthy.</summary>
 /// <param name="Address">
 /// An <c>http</c> address whose answer to GET must have a status below 400, or <c>tcp://localhost:PORT</c>, which must accept a connection.
+/// With <c>postgres://localhost</c>, <c>redis://localhost</c> or <c>nats://localhost</c>, such a server must accept clients on any port.
 /// </param>
 public sealed record HealthCheck(string Address)
 {

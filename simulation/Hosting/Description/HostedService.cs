@@ -3,7 +3,7 @@ namespace SimGraph.Hosting;
 /// <summary>A service of a <see cref="HostedSystem"/>.</summary>
 /// <param name="Name">The host name of the service.</param>
 /// <param name="Program">The program that each replica runs.</param>
-public sealed record HostedService(string Name, HostedProgram Program)
+public sealed partial record HostedService(string Name, HostedProgram Program)
 {
     /// <summary>Several replicas are the machines <c>NAME-1</c>, <c>NAME-2</c> and so on. The name resolves to all of them.</summary>
     public int Replicas { get; init; } = 1;
@@ -37,6 +37,21 @@ public sealed record HostedService(string Name, HostedProgram Program)
 
     /// <summary>How long a graceful stop may take. Defaults to 30 seconds.</summary>
     public TimeSpan StopTimeout { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The number of the signal that requests a graceful stop of a native program. Defaults to SIGTERM, which is 15.</summary>
+    public int StopSignal { get; init; } = Presets.SignalNames.Terminate;
+
+    /// <summary>
+    /// The official image, such as <c>postgres:15</c>, for which the installed <see cref="Program"/> stands in; null if there is none.
+    /// <see cref="PostgreSql"/>, <see cref="Redis"/> and <see cref="Nats"/> create such services.
+    /// </summary>
+    public string? Image { get; init; }
+
+    /// <summary>
+    /// The PostgreSQL service whose streaming replica this one is, until a <see cref="StepAction.Promote"/>. It starts with a copy of that
+    /// service's initial data.
+    /// </summary>
+    public string? StandbyOf { get; init; }
 
     /// <summary>Whether random faults affect its machines, their disks and their clocks. The network may fail for every service.</summary>
     public bool IsUnreliable { get; init; }

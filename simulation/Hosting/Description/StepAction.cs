@@ -23,4 +23,7 @@ public enum StepAction
 
     /// <summary>Stops one replica after the other, starts it with another build, and waits until it is healthy.</summary>
     Upgrade,
+
+    /// <summary>Kills the primary of a PostgreSQL standby, which stays off until a step starts it, and promotes the standby.</summary>
+    Promote,
 }

@@ -72,6 +72,8 @@ internal static class FaultValidation
             ?? (FaultKinds.EndsProcess(kind) ? ErrorOfEnding(system, step) : null),
         { Action: StepAction.Wait or StepAction.Heal } => null,
         { Targets.Count: 0 } => "it names no service",
+        { Action: StepAction.Promote } when step.Targets is not [var only] || Find(system, only) is not { StandbyOf: not null } standby
+            || !SystemPlan.MachinesOf(standby).Contains(only) => "it must name one replica of a PostgreSQL standby",
         { Action: StepAction.Upgrade, Program: null }
             when step.Targets.FirstOrDefault(name => Find(system, name)!.Upgrade is null) is { } name =>
             $"no build is given to which '{name}' can be upgraded",

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Hosting.Presets;
 using SimGraph.Hosting.Systems;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Runtime.Time;
@@ -7,7 +8,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Faults;
 
-/// <summary>Executes the steps that an operator would: starts, jobs, stops and rolling upgrades.</summary>
+/// <summary>Executes the steps that an operator would: starts, jobs, stops, rolling upgrades and failovers.</summary>
 internal sealed class OperatorActions(World world, TimeProvider clock, SystemMachines machines, SystemFaults faults)
 {
     public const string NotRefused = "hosted.not-refused";
@@ -17,13 +18,14 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
     private static readonly TimeSpan RepeatDelay = TimeSpan.FromSeconds(2);
 
     public static bool Includes(HostedStep step) =>
-        step.Action is StepAction.Start or StepAction.Run or StepAction.Stop or StepAction.Upgrade;
+        step.Action is StepAction.Start or StepAction.Run or StepAction.Stop or StepAction.Upgrade or StepAction.Promote;
 
     public Task ExecuteAsync(HostedStep step, IReadOnlyList<Machine> targets) => step.Action switch
     {
         StepAction.Start => Task.WhenAll(targets.Select(machine => StartAsync(step, machine))),
         StepAction.Run => Task.WhenAll(targets.Select(machine => RunAsync(step, machine))),
         StepAction.Stop => Task.WhenAll(targets.Select(machine => machines.StopAsync(machine, step.Duration))),
+        StepAction.Promote => PromoteAsync(step, machines.ReplicaOf(targets[0])),
         _ => UpgradeAsync(step, targets, static () => Task.CompletedTask),
     };
 
@@ -58,6 +60,16 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
         {
             await machines.WaitUntilHealthyAsync(machine, timeout, CancellationToken.None);
         }
+    }
+
+    private async Task PromoteAsync(HostedStep step, Replica standby)
+    {
+        TimeSpan timeout = step.Duration ?? HangWatch.HangTime;
+        string problem = string.Create(
+            CultureInfo.InvariantCulture, $"was not promoted within {timeout.TotalSeconds:0.###} virtual seconds");
+        await using ITimer timer = clock.CreateTimer(
+            _ => standby.Server!.Fail(ViolationClass.Liveness, problem), null, timeout, Timeout.InfiniteTimeSpan);
+        await new Promotion(machines, standby, clock).RunAsync();
     }
 
     private async Task RunAsync(HostedStep step, Machine machine)

@@ -34,7 +34,8 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
 
         void Kill()
         {
-            if (process is { IsAlive: true } && machines.Phase < RunPhase.Healing)
+            // Redis gives up a stop during which it cannot save its data.
+            if (process is { IsAlive: true } && (machines.Phase < RunPhase.Healing || machines.ReplicaOf(machine).Server is not null))
             {
                 machine.World.CountFault("kill-after-stop");
                 machine.Crash();

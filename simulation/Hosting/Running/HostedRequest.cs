@@ -21,5 +21,8 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     /// <summary>Whether the process keeps its assemblies for more runs.</summary>
     public bool IsWarm { get; init; }
 
+    /// <summary>The files to keep after the run, if any.</summary>
+    public Presets.DiskExport? Export { get; init; }
+
     public bool IsDebugged => BreakAtStep != long.MaxValue;
 }

@@ -5,6 +5,7 @@ using SimGraph.Hosting.Checks;
 using SimGraph.Hosting.Failures;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Presets;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Programs;
 using SimGraph.Hosting.Reuse;
@@ -24,10 +25,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
 {
     public const string ScenarioName = "host";
 
-    /// <summary>The maximum number of output lines included in a violation message.</summary>
-    private const int PrintedMax = 20;
-
     private readonly Lock _gate = new();
+    private readonly PresetServices _presets = new(Console.Error.WriteLine);
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
     private IReadOnlyList<string>? _probes;
@@ -70,7 +69,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
 
     bool IPlannedScenario.IsPlanRecorded => true;
 
-    BuildIdentity IScenario.Build => ProgramIdentity.Of(BuildAll(CancellationToken.None));
+    BuildIdentity IScenario.Build => _presets.Identify(ProgramIdentity.Of(BuildAll(CancellationToken.None)), plans);
 
     /// <summary>Creates the scenario from a recorded plan.</summary>
     /// <exception cref="FormatException">A program does not exist, or the plan belongs to another scenario.</exception>
@@ -89,19 +88,29 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
     public string ToOptions() => Arguments ?? PlanOptions.ToArguments(plans[0]);
 
     /// <summary>Names the builds of this scenario's programs that a recording has run.</summary>
-    public IEnumerable<string> BuildsIn(RunArtifact artifact) => ProgramIdentity.Describe(artifact.Build, BuildAll(CancellationToken.None));
+    public IEnumerable<string> BuildsIn(RunArtifact artifact) =>
+        ProgramIdentity.Describe(artifact.Build, BuildAll(CancellationToken.None)).Concat(PresetServices.ServersIn(artifact.Build));
 
-    /// <summary>Builds the programs' projects, and creates the private runtime if there is none yet.</summary>
+    /// <summary>Builds the programs' projects, and creates the private runtime and the data folders that do not exist yet.</summary>
     /// <exception cref="PrivateRuntimeException">No private runtime can be created on this machine.</exception>
     /// <exception cref="FormatException">A program cannot be hosted, or the programs need conflicting runtime settings.</exception>
-    public void Prepare(CancellationToken cancellation) => GetLauncher(cancellation);
+    public void Prepare(CancellationToken cancellation)
+    {
+        RunLauncher launcher = GetLauncher(cancellation);
+        foreach (HostedPlan plan in plans)
+        {
+            _presets.Prepare(Programs.Resolve(plan, cancellation), launcher, cancellation);
+        }
+    }
 
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
     {
-        var printed = new Queue<string>();
+        var printed = new LastLines(plan);
         RunHistory? events = null;
         var answers = new List<uint>();
-        HostedPlan built = Programs.Resolve(plan, request.Abort) with { Variables = [.. plan.Calendar.Variables(), .. plan.Variables] };
+        RunLauncher launcher = GetLauncher(request.Abort);
+        HostedPlan built = _presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort)
+            with { Variables = [.. plan.Calendar.Variables(), .. plan.Variables] };
         var wanted = new HostedRequest(request.Seed, built)
         {
             StopAtStep = request.StopAtStep,
@@ -109,7 +118,6 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
             SendsEvents = request.TraceListener is not null,
             AsksForChoices = ForwardsChoices && request.Choices is not null,
         };
-        RunLauncher launcher = GetLauncher(request.Abort);
         bool isOfCampaign = Print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);
 
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
@@ -123,8 +131,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
         RunResult result = pool?.Run(wanted, launcher, RunIn, request.Abort) ?? launcher.RunOnce(wanted, RunIn);
         if (result.Violation is { } violation)
         {
-            string message = Print is not null || printed.Count == 0 ? violation.Message
-                : string.Join('\n', [violation.Message, "The programs printed, at the end:", .. printed]);
+            string message = Print is not null || printed.Lines.Count == 0 ? violation.Message
+                : string.Join('\n', [violation.Message, "The programs printed, at the end:", .. printed.Lines]);
             result = result with { Violation = violation with { Message = message, Detail = FailureDetail.Of(violation, plan) } };
         }
 
@@ -147,11 +155,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
         void Keep(string line)
         {
             Print?.Invoke(line);
-            printed.Enqueue(line);
-            if (printed.Count > PrintedMax)
-            {
-                printed.Dequeue();
-            }
+            printed.Add(line);
         }
     }
 

@@ -28,6 +28,9 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     private readonly string _simulator = PrecompiledSimulator.Ensure(runtime, cancellation);
     private int _hasPrecompiled;
 
+    /// <summary>The folder that contains the private runtime.</summary>
+    public string Cache => Path.GetDirectoryName(Path.GetDirectoryName(runtime.Dotnet))!;
+
     /// <summary>Call before a run that uses rewritten assemblies. Only the first call has an effect.</summary>
     public void Precompile(CancellationToken abort)
     {

@@ -2,6 +2,7 @@ using System.Globalization;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Verdicts;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Systems;
 
@@ -14,8 +15,9 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
     /// <summary>Whether the exit is tolerated. It is then listed in the counters of the run.</summary>
     public bool Tolerates(Replica replica, MachineProgram process, HostedExit exit)
     {
-        if (ReasonFor(replica, process, exit) is not { } reason
-            || (machines.Phase >= RunPhase.Healing && ++replica.ExitsAfterHealing > ExitsAfterHealingMax))
+        string? repair = verdicts.HasFaults && exit.Code != 0 && !replica.IsCopy ? replica.Server?.PlanRepair() : null;
+        if ((repair is null ? ReasonFor(replica, process, exit) : $"repaired with `{repair}`") is not { } reason
+            || (repair is null && machines.Phase >= RunPhase.Healing && ++replica.ExitsAfterHealing > ExitsAfterHealingMax))
         {
             return false;
         }
@@ -23,6 +25,26 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
         string cause = exit.Failure is { } failure ? $" by {Describe(failure).Summarize()}"
             : string.Create(CultureInfo.InvariantCulture, $" with code {exit.Code}");
         verdicts.Tolerate($"exit of {replica.Service.Name}{cause}, {reason}");
+        return true;
+    }
+
+    /// <summary>Judges an exit of a preset's server that is not tolerated. Returns false if the rules for all programs apply.</summary>
+    public bool JudgeServer(Replica replica, MachineProgram process, HostedExit exit)
+    {
+        if (replica.Server is not { } server || exit.Code == 0)
+        {
+            return false;
+        }
+
+        // A signal may arrive before the server handles it, and a stop may fail because of a fault.
+        if (!replica.Machine.Process!.StopRequest.IsCancellationRequested)
+        {
+            string context = !verdicts.HasFaults ? ", although there has been no fault"
+                : replica.Service.Restart == RestartPolicy.Never && FitsFault(process, exit) ? " after a fault, and has no restart policy"
+                : " after a fault";
+            server.Fail(ViolationClass.Safety, string.Create(CultureInfo.InvariantCulture, $"ended with exit code {exit.Code}{context}"));
+        }
+
         return true;
     }
 

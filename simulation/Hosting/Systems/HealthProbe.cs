@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Hosting.Presets;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
@@ -15,10 +16,13 @@ internal sealed class HealthProbe
     private const int StatusEnd = 12;
     private const int BufferBytes = 4096;
 
-    public HealthProbe(MachineProgram process, HealthCheck check)
+    /// <param name="replica">A replica whose process is alive.</param>
+    /// <param name="check">The check.</param>
+    /// <param name="attempt">Selects the port to try, if the check names none.</param>
+    public HealthProbe(Replica replica, HealthCheck check, int attempt)
     {
-        Process = process;
-        process.Kernel.Run("health", _ => RunAsync(check));
+        Process = replica.Process!;
+        Process.Kernel.Run("health", _ => RunAsync(check, replica.Program, attempt));
     }
 
     public MachineProgram Process { get; }
@@ -47,14 +51,17 @@ internal sealed class HealthProbe
             : status >= FirstErrorStatus ? string.Create(CultureInfo.InvariantCulture, $"answers with the status {status}") : null;
     }
 
-    private async Task RunAsync(HealthCheck check)
+    private async Task RunAsync(HealthCheck check, HostedProgram program, int attempt)
     {
         var address = new Uri(check.Address);
+        int port = address.Port > 0 ? address.Port : Process.Ports.Numbers is [_, ..] ports ? ports[attempt % ports.Length] : 1;
         using var timeout = new CancellationTokenSource(check.Timeout, Process.Platform.Clock);
         try
         {
-            await using IConnection connection = await ConnectAsync(address, timeout.Token);
-            Failure = address.Scheme == Uri.UriSchemeHttp ? await GetAsync(connection, address, timeout.Token) : null;
+            await using IConnection connection = await ConnectAsync(address, port, timeout.Token);
+            Failure = address.Scheme == Uri.UriSchemeHttp ? await GetAsync(connection, address, timeout.Token)
+                : Preset.Of(address.Scheme) is { } preset
+                    ? await ServerProbe.AskAsync(connection, preset, program.Environment, timeout.Token) : null;
         }
         catch (NetworkException failure)
         {
@@ -68,12 +75,12 @@ internal sealed class HealthProbe
         EndedAt = Process.Machine.World.Now;
     }
 
-    private ValueTask<IConnection> ConnectAsync(Uri address, CancellationToken cancellationToken)
+    private ValueTask<IConnection> ConnectAsync(Uri address, int port, CancellationToken cancellationToken)
     {
         Machine machine = Process.Machine;
         uint target = address.Host == "[::1]" ? MachineAddresses.LoopbackV6
             : address.IsLoopback || address.Host == "0.0.0.0" ? MachineAddresses.Loopback : MachineAddresses.Of(machine);
-        var place = new NetworkAddress(machine.Name, address.Port);
+        var place = new NetworkAddress(machine.Name, port);
         ConnectAttempt attempt = machine.World.Network.BeginConnect(machine.Process!, place, place)!;
         attempt.Route = new TcpRoute(machine, target, target);
         return attempt.RunAsync(cancellationToken);

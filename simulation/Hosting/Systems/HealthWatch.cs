@@ -26,6 +26,7 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
 
     private HealthProbe? _probe;
     private string? _lastFailure;
+    private int _attempts;
 
     private World World => replica.Machine.World;
 
@@ -46,15 +47,24 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
             // The last check may still succeed within its own timeout.
             if (World.Now > (_probe is { HasEnded: false } && timeout is null ? deadline + check!.Timeout : deadline))
             {
-                World.Fail(
-                    ViolationClass.Liveness, Unhealthy,
-                    string.Create(
-                        CultureInfo.InvariantCulture,
-                        $"{replica.Machine.Name} is not healthy after {(World.Now - began).TotalSeconds:0} virtual seconds: {problem}"));
+                Fail(string.Create(
+                    CultureInfo.InvariantCulture, $"is not healthy after {(World.Now - began).TotalSeconds:0} virtual seconds: {problem}"));
             }
 
             await clock.DelayAsync(
                 TimeSpan.FromTicks(Math.Clamp((World.Now - began).Ticks / 4, PollMin.Ticks, PollMax.Ticks)), cancellationToken);
+        }
+    }
+
+    private void Fail(string problem)
+    {
+        if (replica.Server is { } server)
+        {
+            server.Fail(ViolationClass.Liveness, problem);
+        }
+        else
+        {
+            World.Fail(ViolationClass.Liveness, Unhealthy, $"{replica.Machine.Name} {problem}");
         }
     }
 
@@ -92,9 +102,11 @@ internal sealed class HealthWatch(Replica replica, TimeProvider clock, Func<RunP
             }
         }
 
-        if (_probe?.Process != process || (_probe.HasEnded && World.Now - _probe.EndedAt >= check.Interval))
+        // A server often listens just before it is ready, and idle servers make a long interval expensive.
+        TimeSpan interval = replica.Server is null ? check.Interval : TimeSpan.Zero;
+        if (_probe?.Process != process || (_probe.HasEnded && World.Now - _probe.EndedAt >= interval))
         {
-            _probe = new HealthProbe(process, check);
+            _probe = new HealthProbe(replica, check, _attempts++);
         }
 
         return $"{check.Address} {_lastFailure ?? "does not answer"}";

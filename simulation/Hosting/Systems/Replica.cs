@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Presets;
 using SimGraph.Hosting.Processes;
 using SimGraph.Simulation.Kernel;
 
@@ -22,6 +23,9 @@ internal sealed class Replica(HostedService service, Machine machine)
     public bool IsCopy { get; init; }
 
     public MachineVolumes Volumes { get; init; } = new(service, machine.Disk);
+
+    /// <summary>Null unless the service is the server of a preset.</summary>
+    public RunningServer? Server { get; } = Preset.OfServer(service) is { } preset ? new RunningServer(preset, machine) : null;
 
     /// <summary>The program that the next start runs.</summary>
     public HostedProgram Program { get; set; } = service.Program;

@@ -94,6 +94,14 @@ internal sealed class SystemMachines
         return exit.Kind is ProcessExitKind.Returned or ProcessExitKind.Failed ? replica.Exit?.Code : null;
     }
 
+    /// <summary>Kills the running program, if any. The machine stays off until <see cref="Start"/>.</summary>
+    public void Kill(Machine machine)
+    {
+        ReplicaOf(machine).ShouldRun = false;
+        machine.Crash();
+        Notify();
+    }
+
     /// <summary>Stops the program gracefully. The machine stays off until <see cref="Start"/>.</summary>
     /// <param name="machine">A machine of the system.</param>
     /// <param name="timeout">Null for the service's own timeout.</param>
@@ -236,7 +244,8 @@ internal sealed class SystemMachines
 
         // A copy has the settings of its original.
         string name = All.First(machine => machine.Disk == replica.Machine.Disk).Name;
-        HostedCommand command = program.ToCommand(name);
+        HostedCommand command = program.ToCommand(name) with { StopSignal = service.StopSignal };
+        command = replica.Server?.WithRepair(command) ?? command;
         if (service.WorkingFolder is { } folder)
         {
             command = command with { ImageFolder = service.ImageFolder, WorkingFolder = folder == service.ImageFolder ? own : folder };

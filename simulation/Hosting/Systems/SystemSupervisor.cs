@@ -70,6 +70,10 @@ internal sealed class SystemSupervisor : IAsyncDisposable
 
     public MachineVolumes VolumesOf(Machine machine) => _machines.ReplicaOf(machine).Volumes;
 
+    /// <summary>Returns where a new process of a machine prints. The forbidden output does not apply to the servers of presets.</summary>
+    public IProgramOutput OutputOf(Machine machine) =>
+        _machines.ReplicaOf(machine).Server?.Watch(_output) ?? new OutputCheck(_world, _system.ForbiddenOutput, _output);
+
     public void OnStart(MachineProgram process) => _machines.ReplicaOf(process.Machine).OnStart(process);
 
     /// <summary>Returns whether the way in which a process has ended is accepted, so that only its leaks remain to be judged.</summary>
@@ -79,7 +83,7 @@ internal sealed class SystemSupervisor : IAsyncDisposable
         bool isAwaited = replica.Awaited == process.Machine.Process;
         bool isTolerated = !isAwaited && _exits.Tolerates(replica, process, exit);
         _machines.OnExit(replica, exit, isTolerated);
-        return isTolerated || (isAwaited && exit.Failure is null);
+        return isTolerated || (isAwaited ? exit.Failure is null : _exits.JudgeServer(replica, process, exit));
     }
 
     /// <summary>Adds the phase to the message of a violation.</summary>

@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Presets;
+
 namespace SimGraph.Hosting.Systems;
 
 /// <summary>Finds the first problem of a <see cref="HostedSystem"/>.</summary>
@@ -43,6 +45,7 @@ internal static class SystemValidation
         foreach (HostedService service in system.Services)
         {
             CheckDependencies(system, service);
+            PresetValidation.Check(system, service);
         }
 
         _ = SystemPlan.InStartOrder(system);
@@ -65,6 +68,9 @@ internal static class SystemValidation
             service.Replicas is > 0 and <= MachinesMax, name, nameof(service.Replicas),
             $"the service '{name}' has {service.Replicas} replicas, but must have 1 to {MachinesMax}");
         CheckTime(service.StopTimeout, name, nameof(service.StopTimeout), $"the stop timeout of '{name}'");
+        Require(
+            service.StopSignal is > 0 and <= SignalNames.Max, name, nameof(service.StopSignal),
+            $"the stop signal of '{name}' must be a number from 1 to {SignalNames.Max}");
         Require(
             !service.ToleratedExitCodes.Contains(0), name, nameof(service.ToleratedExitCodes),
             $"the tolerated exit codes of '{name}' include 0, which means success");
@@ -115,7 +121,7 @@ internal static class SystemValidation
         const string Member = nameof(HostedService.Health);
         Require(
             Uri.TryCreate(health.Address, UriKind.Absolute, out Uri? address)
-                && address is { Scheme: "http" or "https" or "tcp", Port: > 0 },
+                && (address is { Scheme: "http" or "https" or "tcp", Port: > 0 } || Preset.Of(address.Scheme) is not null),
             service, Member, $"the health check '{health.Address}' of '{service}' is neither an HTTP address nor tcp://localhost:PORT");
         CheckTime(health.Interval, service, Member, $"the interval of the health check of '{service}'");
         CheckTime(health.Timeout, service, Member, $"the timeout of the health check of '{service}'");

@@ -12,6 +12,8 @@ internal sealed class ListeningPorts
 {
     private readonly Dictionary<int, Port> _ports = [];
 
+    public int[] Numbers => [.. _ports.Keys.Order()];
+
     public bool IsInUse(TcpSocket socket, uint address, int port) =>
         _ports.TryGetValue(port, out Port? found) && found.Sockets.Exists(other => socket.Collides(address, other));
 

@@ -5,7 +5,7 @@ internal static class ComposeKeys
 {
     public const string Extension = "x-simgraph";
 
-    private const string Step = "wait after fault on others for amount heal upgrade start run stop program exit-code repeat";
+    private const string Step = "wait after fault on others for amount heal upgrade start run stop promote program exit-code repeat";
 
     /// <summary>
     /// The keys of the mappings at each path. A star stands for any name, and a list has the path of its items. The content of a path that
@@ -54,11 +54,11 @@ internal static class ComposeKeys
         ["/configs"] = "*",
         ["/configs/*"] = "content environment external file labels name template_driver",
 
-        ["/services/*/x-simgraph"] = "may-leak on-demand tolerated-exit-codes",
+        ["/services/*/x-simgraph"] = "may-leak on-demand standby-of tolerated-exit-codes",
         ["/x-simgraph"] = "workload check check-timeout unreliable upgrade faults outage-max fault-time script history forbidden-output "
             + "environment start duration races ignore allow-leak allow replace omit",
         ["/x-simgraph/replace"] = "*",
-        ["/x-simgraph/replace/*"] = "build command entrypoint environment",
+        ["/x-simgraph/replace/*"] = "build image command entrypoint environment",
         ["/x-simgraph/upgrade"] = "*",
         ["/x-simgraph/script"] = $"phase steps {Step}",
         ["/x-simgraph/script/after"] = "request answer message from to event on number",

@@ -65,6 +65,11 @@ internal static partial class HealthCommand
             return needsStatus && url.Scheme == "http" ? $"http://{server}{url.PathAndQuery}" : $"tcp://{server}";
         }
 
+        if (DatabaseClient().Match(script) is { Success: true } client)
+        {
+            return client.Groups["postgres"].Success ? "postgres://localhost" : "redis://localhost";
+        }
+
         if (Connection().Match(script) is not { Success: true } connection)
         {
             return null;
@@ -85,6 +90,9 @@ internal static partial class HealthCommand
     [GeneratedRegex(@"/dev/tcp/(?<host>[\w.-]+)/(?<port>[0-9]+)"
         + @"|\b(?:nc|ncat|netcat)\s(?:[^|;&]*?\s)?(?<host>\w[\w.-]*[A-Za-z.][\w.-]*)\s+(?<port>[0-9]+)\b")]
     private static partial Regex Connection();
+
+    [GeneratedRegex(@"(?<postgres>\bpg_isready\b|\bpsql\s)|\bredis-cli\s")]
+    private static partial Regex DatabaseClient();
 
     [GeneratedRegex(@"\bGET (/\S*) HTTP/")]
     private static partial Regex RequestLine();

@@ -119,7 +119,7 @@ public sealed class ComposeProgramTests : IDisposable
                 depends_on: [db, web]
               worker: { image: own }
               db:
-                image: postgres:17
+                image: mysql:9
               web: { build: web }
               lost: { build: lost }
               tools: { image: busybox, profiles: [debug] }
@@ -127,10 +127,10 @@ public sealed class ComposeProgramTests : IDisposable
         Assert.Equal(
             """
             3 services cannot be simulated:
-              compose.yaml:8: 'db' is the image postgres:17
+              compose.yaml:8: 'db' is the image mysql:9
               compose.yaml:9: 'web' runs 'npm start', which is not a .NET program of its build context
               compose.yaml:10: 'lost' is built from lost, which does not exist
-            Replace each by a .NET program or omit it, in the same file or in an override file:
+            Replace each by a .NET or installed program, or omit it, in the same file or in an override file:
               x-simgraph:
                 workload: SERVICE
                 replace: { db: ./FOLDER }  # a build context, a project or a program

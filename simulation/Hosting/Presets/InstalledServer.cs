@@ -1,0 +1,111 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Programs;
+
+namespace SimGraph.Hosting.Presets;
+
+/// <summary>The server of a preset, as it is installed on this machine.</summary>
+/// <param name="Preset">Its preset.</param>
+/// <param name="Path">The full path of its program.</param>
+/// <param name="Version">The version that the program reports.</param>
+internal sealed partial record InstalledServer(Preset Preset, string Path, Version Version)
+{
+    private static readonly TimeSpan VersionTimeout = TimeSpan.FromMinutes(1);
+
+    /// <summary>Such as <c>PostgreSQL 15.4</c>.</summary>
+    public string Name => $"{Preset.Title} {Version}";
+
+    /// <summary>The folder of the server's tools.</summary>
+    public string Folder => System.IO.Path.GetDirectoryName(Path)!;
+
+    /// <summary>Prefers the major version of the tag, then the next newer one, and then the newest. Null if there is none.</summary>
+    /// <param name="image">An image that has a preset.</param>
+    /// <param name="variables">The environment variables of the process.</param>
+    public static InstalledServer? Find(string image, Func<string, string?> variables)
+    {
+        Preset preset = Preset.Of(image)!;
+        int? major = Preset.MajorOf(image);
+        List<InstalledServer> others = [];
+        foreach (string path in FoldersOf(variables).Select(folder => System.IO.Path.Join(folder, preset.Program)).Where(File.Exists)
+            .Select(WithTools).Distinct())
+        {
+            if (At(preset, path) is { } server)
+            {
+                if (server.Version.Major == major)
+                {
+                    return server;
+                }
+
+                others.Add(server);
+            }
+        }
+
+        return others.Where(server => server.Version.Major > major).MinBy(static server => server.Version.Major)
+            ?? others.MaxBy(static server => server.Version.Major);
+    }
+
+    /// <summary>Returns the server that a service runs, or whose tools it runs.</summary>
+    /// <exception cref="FormatException">It is not installed.</exception>
+    public static InstalledServer Of(HostedService service)
+    {
+        Preset preset = Preset.Of(service.Image)!;
+        return At(preset, System.IO.Path.Join(System.IO.Path.GetDirectoryName(service.Program.Path), preset.Program)) is { } own
+            && (own.Path == service.Program.Path || own.Version.Major == Preset.MajorOf(service.Image!)) ? own
+            : Require(service.Name, service.Image!);
+    }
+
+    /// <exception cref="FormatException">The server is not installed.</exception>
+    public static InstalledServer Require(string service, string image) =>
+        Find(image, Environment.GetEnvironmentVariable) ?? throw new FormatException($"'{service}' {DescribeMissing(image)}");
+
+    public static string DescribeMissing(string image)
+    {
+        Preset preset = Preset.Of(image)!;
+        return $"is the image {image}, but {preset.Title} is not installed: run `apt-get install {preset.Package}`, "
+            + $"or add the folder of {preset.Program} to PATH";
+    }
+
+    /// <summary>Says which server stands in for an image.</summary>
+    public string Describe(string image) => Preset.MajorOf(image) is { } major && major != Version.Major
+        ? string.Create(CultureInfo.InvariantCulture, $"{Name} ({Path}), because version {major} of {image} is not installed")
+        : $"{Name} ({Path}) for {image}";
+
+    private static InstalledServer? At(Preset preset, string path)
+    {
+        using var timeout = new CancellationTokenSource(VersionTimeout);
+        try
+        {
+            return File.Exists(path) && ToolProcess.Run(path, ["--version"], "/", timeout.Token) is (0, var output, _)
+                && VersionNumber.Match(output) is { Success: true } number
+                ? new InstalledServer(preset, path, Version.Parse(number.Value.Contains('.') ? number.Value : $"{number.Value}.0")) : null;
+        }
+        catch (OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
+    // A link leads to the folder of the tools. A link to another name is kept, because Redis selects its function by its name.
+    private static string WithTools(string path) => File.ResolveLinkTarget(path, returnFinalTarget: true) is { } target
+        && target.Name == System.IO.Path.GetFileName(path) ? target.FullName : path;
+
+    private static IEnumerable<string> FoldersOf(Func<string, string?> variables)
+    {
+        string? home = variables("HOME");
+        string?[] condaRoots = [variables("MAMBA_ROOT_PREFIX"), $"{home}/micromamba", $"{home}/miniforge3", $"{home}/.conda", "/opt/conda"];
+        string?[] prefixes =
+        [
+            variables("CONDA_PREFIX"), .. Below("/usr/lib/postgresql", "*"), .. Below("/usr", "pgsql-*"), "/usr/local/pgsql", "/usr/local",
+            "/usr", .. condaRoots.SelectMany(static root => Below($"{root}/envs", "*")),
+        ];
+        string[] folders =
+            [.. variables("PATH")?.Split(':') ?? [], .. prefixes.OfType<string>().Select(static prefix => $"{prefix}/bin"), "/usr/sbin"];
+        return folders.Where(System.IO.Path.IsPathRooted).Select(System.IO.Path.GetFullPath);
+
+        static IEnumerable<string> Below(string folder, string pattern) => Directory.Exists(folder)
+            ? Directory.GetDirectories(folder, pattern, new EnumerationOptions()).Order(StringComparer.Ordinal) : [];
+    }
+
+    [GeneratedRegex(@"[0-9]{1,6}(?:\.[0-9]{1,6}){0,2}")]
+    private static partial Regex VersionNumber { get; }
+}

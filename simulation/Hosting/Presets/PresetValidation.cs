@@ -1,0 +1,39 @@
+using SimGraph.Hosting.Systems;
+
+namespace SimGraph.Hosting.Presets;
+
+/// <summary>Checks what a service says about its image and its primary.</summary>
+internal static class PresetValidation
+{
+    /// <exception cref="InvalidSystemException">The service has a problem.</exception>
+    public static void Check(HostedSystem system, HostedService service)
+    {
+        if (service.Image is { } image && Preset.Of(image) is null)
+        {
+            throw new InvalidSystemException(
+                $"the image {image} of '{service.Name}' has no preset; there are: "
+                    + string.Join(", ", Preset.All.Select(static preset => preset.Repository)),
+                service.Name, nameof(service.Image));
+        }
+
+        if (service.StandbyOf is { } name
+            && ProblemOfStandby(service, system.Services.FirstOrDefault(one => one.Name == name)) is { } problem)
+        {
+            throw new InvalidSystemException(
+                $"the service '{service.Name}' cannot be a standby of '{name}': {problem}", service.Name, nameof(service.StandbyOf));
+        }
+
+        if (Preset.OfServer(service) is PostgreSqlPreset)
+        {
+            PostgreSqlData.Check(system, service);
+        }
+    }
+
+    private static string? ProblemOfStandby(HostedService standby, HostedService? primary) =>
+        primary is null ? "there is no such service"
+        : Preset.OfServer(standby) is not PostgreSqlPreset || Preset.OfServer(primary) is not PostgreSqlPreset
+            ? "both must be servers of the image postgres"
+        : primary.StandbyOf is not null ? "that is a standby itself"
+        : primary.Replicas != 1 ? "a primary has only one replica"
+        : primary.StartsOnDemand ? "only a script starts that service" : null;
+}

@@ -1,0 +1,33 @@
+namespace SimGraph.Hosting.Presets;
+
+/// <summary>The image <c>redis</c>.</summary>
+internal sealed class RedisPreset : Preset
+{
+    private const string ProtectedMode = "protected-mode";
+
+    public override string Repository => "redis";
+
+    public override string Title => "Redis";
+
+    public override string Program => "redis-server";
+
+    public override string WorkingFolder => "/data";
+
+    // The server of the image is compiled with another default, so that other containers can connect without a password.
+    public override HostedProgram Configure(HostedService service, HostedProgram program)
+    {
+        string[] words = ServerCommand.WordsOf(program);
+        bool isChosen = words.Contains($"--{ProtectedMode}") || words.Where(static word => !word.Contains('\0'))
+            .SelectMany(word => ServiceFiles.ReadText(service, word)?.Split('\n') ?? [])
+            .Any(static line => line.TrimStart().StartsWith(ProtectedMode, StringComparison.OrdinalIgnoreCase));
+        return ServerCommand.Append(this, program, isChosen ? [] : [$"--{ProtectedMode}", "no"]);
+    }
+
+    // A power loss can tear the end of the append-only file. From version 7 on, a manifest lists its parts.
+    public override string? FindRepair(string log, IEnumerable<string> files) =>
+        log.Contains("redis-check-aof", StringComparison.Ordinal)
+        && files.Where(static file => Path.GetExtension(file) is ".manifest" or ".aof")
+            .Where(static file => !Path.GetFileName(file).StartsWith("temp-", StringComparison.Ordinal))
+            .OrderBy(static file => Path.GetExtension(file) == ".aof").FirstOrDefault() is { } found
+            ? $"echo y | redis-check-aof --fix {ServerCommand.Quote(found)}" : null;
+}
