@@ -1,11 +1,10 @@
 namespace SimGraph.Hosting.Linux;
 
 /// <summary>The descriptors of a process. Each holds one of the <see cref="OpenFile.References"/> of its file.</summary>
-/// <param name="first">The lowest number of a new descriptor. Those between 2 and this one are real.</param>
-internal sealed class DescriptorTable(int first)
+/// <param name="first">The lowest number after those of real descriptors.</param>
+/// <param name="firstReal">The lowest number of a real descriptor.</param>
+internal sealed class DescriptorTable(int first, int firstReal = 3)
 {
-    private const int StandardCount = 3;
-
     private readonly Dictionary<int, (OpenFile File, bool ClosesOnExec)> _open = [];
     private int _takenBelow;
 
@@ -23,10 +22,10 @@ internal sealed class DescriptorTable(int first)
             _takenBelow++;
         }
 
-        int number = lowest < StandardCount ? Math.Max(lowest, 0) : Math.Max(lowest, _takenBelow);
+        int number = lowest < firstReal ? Math.Max(lowest, 0) : Math.Max(lowest, _takenBelow);
         while (_open.ContainsKey(number))
         {
-            number = number + 1 == StandardCount ? _takenBelow : number + 1;
+            number = number + 1 == firstReal ? _takenBelow : number + 1;
         }
 
         return number;
@@ -81,7 +80,7 @@ internal sealed class DescriptorTable(int first)
     /// <summary>Returns the table of a child process.</summary>
     public DescriptorTable Fork()
     {
-        var copy = new DescriptorTable(first) { Limit = Limit };
+        var copy = new DescriptorTable(first, firstReal) { Limit = Limit };
         foreach ((int number, (OpenFile file, bool closesOnExec)) in _open)
         {
             file.References++;

@@ -53,6 +53,8 @@ internal abstract class MachineProgram(Machine machine, IPlatform platform, Shar
     /// <summary>Wakes the threads whose wait conditions now hold.</summary>
     public abstract void CheckWaits();
 
-    /// <summary>Reports new readiness, for edge-triggered waits.</summary>
-    public abstract void OnEvents(HostedSocket socket, SocketEvents events);
+    /// <summary>Reports new readiness, for the event port of .NET.</summary>
+    public virtual void OnEvents(HostedSocket socket, SocketEvents events)
+    {
+    }
 }

@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Native.Descriptors;
 using SimGraph.Hosting.Native.Processes;
 using SimGraph.Hosting.Native.Tracing;
@@ -33,9 +32,6 @@ internal sealed class NativeProgram(Machine machine, IPlatform platform, SharedK
     private Tracer? _tracer;
     private int _lastId = 99;
     private bool _isReleased;
-
-    /// <summary>Reports new readiness, for edge-triggered waits.</summary>
-    public event Action<OpenFile, SocketEvents>? Events;
 
     /// <summary>Raised once, after all processes have ended, to free real resources.</summary>
     public event Action? Ended;
@@ -160,8 +156,6 @@ internal sealed class NativeProgram(Machine machine, IPlatform platform, SharedK
             }
         }
     }
-
-    public override void OnEvents(HostedSocket socket, SocketEvents events) => Events?.Invoke(socket, events);
 
     private void OnMachineEnded()
     {

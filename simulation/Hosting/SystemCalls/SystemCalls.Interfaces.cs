@@ -42,11 +42,7 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        (string Name, NetworkInterfaceType Type, uint Address)[] all =
-        [
-            ("lo", NetworkInterfaceType.Loopback, MachineAddresses.Loopback),
-            ("eth0", NetworkInterfaceType.Ethernet, MachineAddresses.Of(process.Machine)),
-        ];
+        (string Name, uint Address)[] all = MachineAddresses.InterfacesOf(process.Machine);
 
         // The framework frees both arrays as one block.
         *interfaceCount = *addressCount = all.Length;
@@ -59,7 +55,8 @@ internal static unsafe partial class SystemCalls
                 Speed = -1,
                 Index = i + 1,
                 Mtu = 1500,
-                HardwareType = (ushort)all[i].Type,
+                HardwareType =
+                    (ushort)(MachineAddresses.IsLoopback(all[i].Address) ? NetworkInterfaceType.Loopback : NetworkInterfaceType.Ethernet),
                 State = (byte)OperationalStatus.Up,
                 AddressLength = 6,
             };

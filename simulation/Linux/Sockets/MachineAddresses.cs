@@ -31,6 +31,9 @@ internal static class MachineAddresses
 
     public static uint Of(Machine machine) => machine.Name == SilentName ? Silent : Network + (uint)machine.Index;
 
+    /// <summary>The network interfaces of a machine, in the order of their indexes.</summary>
+    public static (string Name, uint Address)[] InterfacesOf(Machine machine) => [("lo", Loopback), ("eth0", Of(machine))];
+
     /// <summary>Adds a machine that never boots, so that connects to <see cref="Silent"/> hang. Idempotent.</summary>
     public static void AddSilentMachine(World world)
     {

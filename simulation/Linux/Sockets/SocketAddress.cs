@@ -52,7 +52,8 @@ internal static class SocketAddress
     {
         if (socket is not UnixSocket unix)
         {
-            return ofPeer ? Of(socket.IsV6, socket.RemoteAddress, socket.RemotePort) : Of(socket.IsV6, socket.LocalAddress, socket.LocalPort);
+            return ofPeer ? Of(socket.IsV6, socket.RemoteAddress, socket.RemotePort)
+                : Of(socket.IsV6, socket.LocalAddress, socket.LocalPort);
         }
 
         string name = ofPeer ? unix.Peer!.Name : unix.Name;

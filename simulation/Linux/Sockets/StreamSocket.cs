@@ -17,7 +17,7 @@ internal abstract class StreamSocket(MachineProgram process, bool isV6) : Hosted
     /// <summary>Whether a send fails with EPIPE.</summary>
     public virtual bool IsBroken => false;
 
-    /// <summary>Whether the program reads at the end of the stream in a busy loop. Each such read must take <see cref="SpinTime"/>.</summary>
+    /// <summary>Whether the program reads at the end of the stream in a busy loop. Each read then takes <see cref="SpinTime"/>.</summary>
     public bool IsSpinning => _readsAtEnd > InstantReadsAtEnd;
 
     /// <summary>Whether a receive finds a connection, or one that is being established.</summary>

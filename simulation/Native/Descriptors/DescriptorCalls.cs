@@ -39,7 +39,7 @@ internal static class DescriptorCalls
     /// <summary>Returns the descriptors of a first process: an empty input, and the console.</summary>
     public static DescriptorTable Standard(Machine machine, IProgramOutput output)
     {
-        var table = new DescriptorTable(NativeProcess.FirstDescriptor);
+        var table = new DescriptorTable(NativeProcess.FirstDescriptor, FirstReal);
         table.Put(0, new EmptyInput());
         table.Put(1, new ConsoleStream(machine, output, isError: false));
         table.Put(2, new ConsoleStream(machine, output, isError: true));
@@ -86,7 +86,8 @@ internal static class DescriptorCalls
         DescriptorTable table = call.Process.Descriptors;
         if (FileOf(call) is not { } file)
         {
-            return !IsReal((int)call.A) ? -ErrorNumber.BadDescriptor : lowest < NativeProcess.FirstDescriptor ? SystemCall.Real : Refuse(call);
+            return !IsReal((int)call.A) ? -ErrorNumber.BadDescriptor
+                : lowest < NativeProcess.FirstDescriptor ? SystemCall.Real : Refuse(call);
         }
 
         int number = table.FirstFree(lowest);
@@ -101,7 +102,7 @@ internal static class DescriptorCalls
     }
 
     private static long Refuse(SystemCall call) =>
-        call.Program.Refuse(call, $"the descriptors from {FirstReal} to {NativeProcess.FirstDescriptor - 1} are reserved for real files");
+        call.Program.Refuse(call, $"the descriptors from {FirstReal} to {NativeProcess.FirstDescriptor - 1} are reserved for libraries");
 
     private static async ValueTask<long> ReplaceAsync(SystemCall call, bool closesOnExec)
     {

@@ -35,7 +35,8 @@ internal static class Readiness
             : call.Thread.Read<TimeValue>(call.D).ToNanoseconds() is >= 0 and var timeout
                 ? TakeAsync(call, poll, call.Program.Now + timeout, MaskAt(call, call.E))
                 : new(-ErrorNumber.InvalidArgument));
-        table.Add("epoll_ctl epoll_wait epoll_pwait epoll_pwait2", static call => DescriptorCalls.Mismatch(call, ErrorNumber.InvalidArgument));
+        table.Add("epoll_ctl epoll_wait epoll_pwait epoll_pwait2", static call =>
+            DescriptorCalls.Mismatch(call, ErrorNumber.InvalidArgument));
     }
 
     /// <summary>A regular file is always ready.</summary>

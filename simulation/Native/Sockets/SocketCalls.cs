@@ -8,7 +8,7 @@ namespace SimGraph.Hosting.Native.Sockets;
 internal static class SocketCalls
 {
     private const int TypeBits = 0xF;
-    private const int Stream = 1, Datagrams = 2, Packets = 5;
+    private const int Stream = 1, Datagrams = 2, Raw = 3, Packets = 5;
     private const int Tcp = 6, Udp = 17;
 
     public static void Register(CallTable table)
@@ -26,10 +26,12 @@ internal static class SocketCalls
             : AddressArguments.Write(call, SocketAddress.Of(socket, ofPeer: true), call.B, call.C));
         Add(table, "setsockopt", SocketOptions.Set);
         Add(table, "getsockopt", SocketOptions.Get);
+        table.Add<RouteSocket>("bind setsockopt", static (_, _) => 0);
+        table.Add<RouteSocket>("getsockname", static (call, socket) => AddressArguments.Write(call, socket.Address, call.B, call.C));
         SocketMessages.Register(table);
 
-        // Some file systems do not support these either, so programs then copy the bytes themselves.
-        table.Add<HostedSocket>("sendfile splice", static (_, _) => -ErrorNumber.InvalidArgument);
+        // Some file systems do not support it either, so programs then copy the bytes themselves.
+        table.Add("splice", static _ => -ErrorNumber.InvalidArgument);
     }
 
     /// <summary>Handles a call whose first argument must be a socket.</summary>
@@ -41,17 +43,17 @@ internal static class SocketCalls
     private static void Add(CallTable table, string name, Func<SystemCall, HostedSocket, long> handler) =>
         AddBlocking(table, name, (call, socket) => new(handler(call, socket)));
 
-    // Without netlink, glibc and Go assume that the machine has addresses of both families.
     private static long Create(SystemCall call)
     {
         (int family, int type) = ((int)call.A, (int)call.B & TypeBits);
-        HostedSocket? socket = (family, type, (int)call.C) switch
+        OpenFile? socket = (family, type, (int)call.C) switch
         {
             (SocketAddress.FamilyV4 or SocketAddress.FamilyV6, Stream, 0 or Tcp) =>
                 new TcpSocket(call.Program, family == SocketAddress.FamilyV6),
             (SocketAddress.FamilyV4 or SocketAddress.FamilyV6, Datagrams, 0 or Udp) =>
                 new UdpSocket(call.Program, family == SocketAddress.FamilyV6),
             (SocketAddress.FamilyUnix, Stream or Datagrams or Packets, 0) => new UnixSocket(call.Program) { Type = type },
+            (RouteSocket.Family, Datagrams or Raw, 0) => new RouteSocket(call.Program, call.Process.Id),
             _ => null,
         };
         return socket is not null ? DescriptorCalls.Open(call, socket, call.B & ~TypeBits)
@@ -149,7 +151,8 @@ internal static class SocketCalls
         {
             result = -socket.Connect(name, out listener);
         }
-        while (result == -ErrorNumber.TryAgain && (result = await wait.UntilAsync(() => !listener!.IsBacklogFull, "a peer to accept")) == 0);
+        while (result == -ErrorNumber.TryAgain
+            && (result = await wait.UntilAsync(() => !listener!.IsBacklogFull, "a peer to accept")) == 0);
 
         return result;
     }

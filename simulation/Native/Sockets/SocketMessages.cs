@@ -26,6 +26,25 @@ internal static class SocketMessages
         SocketCalls.AddBlocking(table, "sendmmsg", static (call, socket) => RepeatAsync(call, socket, SendMessageAsync));
         SocketCalls.AddBlocking(table, "recvmmsg", static (call, socket) =>
             call.E != 0 ? new(call.Program.Refuse(call, "a timeout")) : RepeatAsync(call, socket, ReceiveMessageAsync));
+        table.Add<RouteSocket>("sendto", static (call, socket) => socket.Write(new Buffers(call.Thread, call.B, call.C)));
+        table.Add<RouteSocket>("sendmsg", static (call, socket) => socket.Write(call.Thread.Read<Header>(call.B).BuffersOf(call.Thread)));
+        table.AddBlocking<RouteSocket>("recvfrom", static (call, socket) =>
+            ReceiveAsync(call, socket, new Buffers(call.Thread, call.B, call.C), call.D, (call.E, call.F)));
+        table.AddBlocking<RouteSocket>("recvmsg", static (call, socket) =>
+        {
+            Header header = call.Thread.Read<Header>(call.B);
+            call.Thread.Write(call.B + ControlLengthAt, 0L);
+            call.Thread.Write(call.B + FlagsAt, 0);
+            return ReceiveAsync(call, socket, header.BuffersOf(call.Thread), call.C, (header.Name, call.B + NameLengthAt));
+        });
+    }
+
+    private static ValueTask<long> ReceiveAsync(SystemCall call, RouteSocket socket, Buffers target, long flags, (long At, long Size) name)
+    {
+        _ = name.At == 0 ? 0 : AddressArguments.Write(call, RouteSocket.Kernel, name.At, name.Size);
+        return !target.IsValid ? new(-ErrorNumber.InvalidArgument)
+            : (int)flags == 0 ? EventCalls.TransferAsync(call, socket, target, writes: false)
+            : new((flags & SocketTransfer.Peek) == 0 ? socket.Read(call.Thread, target) : socket.Peek(target, flags));
     }
 
     private static ValueTask<long> SendAsync(SystemCall call, HostedSocket socket, Buffers source, int flags, long name, int nameLength)
@@ -46,7 +65,7 @@ internal static class SocketMessages
     private static ValueTask<long> SendMessageAsync(SystemCall call, HostedSocket socket, long address, int flags)
     {
         Header header = call.Thread.Read<Header>(address);
-        Buffers source = Buffers.OfVectors(call.Thread, header.Vectors, header.VectorCount);
+        Buffers source = header.BuffersOf(call.Thread);
         return header.ControlLength != 0 && socket is UnixSocket ? new(call.Program.Refuse(call, "passing descriptors or credentials"))
             : SendAsync(call, socket, source, flags, header.Name, header.NameLength);
     }
@@ -65,7 +84,7 @@ internal static class SocketMessages
     private static async ValueTask<long> ReceiveMessageAsync(SystemCall call, HostedSocket socket, long address, int flags)
     {
         Header header = call.Thread.Read<Header>(address);
-        Buffers target = Buffers.OfVectors(call.Thread, header.Vectors, header.VectorCount);
+        Buffers target = header.BuffersOf(call.Thread);
         Datagram? datagram = null;
         long result = !target.IsValid ? -ErrorNumber.InvalidArgument
             : await SocketTransfer.ReceiveAsync(call, socket, target, flags, taken => datagram = taken);
@@ -113,5 +132,8 @@ internal static class SocketMessages
     private static byte[] SourceOf(HostedSocket socket, Datagram? datagram) =>
         datagram is null ? [] : SocketAddress.Of(socket.IsV6, datagram.Source, datagram.SourcePort);
 
-    private readonly record struct Header(long Name, int NameLength, long Vectors, long VectorCount, long Control, long ControlLength);
+    private readonly record struct Header(long Name, int NameLength, long Vectors, long VectorCount, long Control, long ControlLength)
+    {
+        public Buffers BuffersOf(NativeThread thread) => Buffers.OfVectors(thread, Vectors, VectorCount);
+    }
 }

@@ -9,8 +9,8 @@ namespace SimGraph.Hosting.Native.Sockets;
 internal static class SocketOptions
 {
     private const int SocketLevel = 1, TcpLevel = 6, V6Level = 41;
-    private const int ReuseAddress = 2, Type = 3, Error = 4, Broadcast = 6, KeepAlive = 9, Linger = 13, ReusePort = 15, PeerCredentials = 17;
-    private const int ReceiveTimeout = 20, SendTimeout = 21, IsListening = 30, Protocol = 38, Domain = 39;
+    private const int ReuseAddress = 2, Type = 3, Error = 4, Broadcast = 6, KeepAlive = 9, Linger = 13, ReusePort = 15;
+    private const int PeerCredentials = 17, ReceiveTimeout = 20, SendTimeout = 21, IsListening = 30, Protocol = 38, Domain = 39;
     private const int NoDelay = 1, SegmentSize = 2, KeepAliveIdle = 4, KeepAliveInterval = 5, KeepAliveCount = 6, TcpInfo = 11;
     private const int UserTimeout = 18;
 
@@ -97,11 +97,13 @@ internal static class SocketOptions
 
         long rounded = (nanoseconds + TimeValue.Millisecond - 1) / TimeValue.Millisecond;
         int timeout = rounded is 0 or > int.MaxValue ? Timeout.Infinite : (int)rounded;
-        (socket.ReceiveTimeout, socket.SendTimeout) = name == SendTimeout ? (socket.ReceiveTimeout, timeout) : (timeout, socket.SendTimeout);
+        (socket.ReceiveTimeout, socket.SendTimeout) =
+            name == SendTimeout ? (socket.ReceiveTimeout, timeout) : (timeout, socket.SendTimeout);
         return 0;
     }
 
-    private static int[] TimeOf(int milliseconds) => milliseconds < 0 ? [0, 0, 0, 0] : [milliseconds / 1000, 0, milliseconds % 1000 * 1000, 0];
+    private static int[] TimeOf(int milliseconds) =>
+        milliseconds < 0 ? [0, 0, 0, 0] : [milliseconds / 1000, 0, milliseconds % 1000 * 1000, 0];
 
     /// <summary>Of TCP_INFO, only the state and <c>tcpi_bytes_received</c> are simulated.</summary>
     private static int[] InfoOf(TcpSocket socket)

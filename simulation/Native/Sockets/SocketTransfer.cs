@@ -7,10 +7,11 @@ namespace SimGraph.Hosting.Native.Sockets;
 /// <summary>Moves bytes between the memory of a program and a socket or pipe.</summary>
 internal static class SocketTransfer
 {
+    public const int Peek = 2;
     public const int Truncated = 0x20;
     public const int DontWait = 0x40;
 
-    private const int Urgent = 1, Peek = 2, WaitForAll = 0x100, ErrorQueue = 0x2000, NoSignal = 0x4000;
+    private const int Urgent = 1, WaitForAll = 0x100, ErrorQueue = 0x2000, NoSignal = 0x4000;
     private const int PipeSignal = 13;
 
     // More than any socket takes at once, so that a large buffer is not copied again for each partial write.
