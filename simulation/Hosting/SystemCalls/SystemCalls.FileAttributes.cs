@@ -150,7 +150,8 @@ internal static unsafe partial class SystemCalls
     private static int FillStatus(DiskNode? node, string place, FileStatus* status)
     {
         NodeStatus known = FileOverlay.StatusOf(node, place);
-        *status = new FileStatus { Mode = known.Mode, Uid = RealUser(), Size = known.Length, Dev = Caller!.Machine.Index, Ino = known.Number };
+        int device = Caller!.Machine.Index;
+        *status = new FileStatus { Mode = known.Mode, Uid = RealUser(), Size = known.Length, Dev = device, Ino = known.Number };
         (status->ATime, status->ATimeNsec) = Split(known.AccessedAt);
         (status->MTime, status->MTimeNsec) = Split(known.WrittenAt);
         (status->CTime, status->CTimeNsec) = Split(known.ChangedAt);

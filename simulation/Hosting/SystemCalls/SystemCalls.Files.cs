@@ -157,7 +157,8 @@ internal static unsafe partial class SystemCalls
     }
 
     /// <summary>Completes an operation. Returns its count, or -1 after setting the errno.</summary>
-    private static int Run(FileOperation operation) => (int)Caller!.Disk.Run(operation) is var result && result < 0 ? Fail(-result) : result;
+    private static int Run(FileOperation operation) =>
+        (int)Caller!.Disk.Run(operation) is var result && result < 0 ? Fail(-result) : result;
 
     private static bool IsReal(string path) => RealFiles.Exists(path);
 

@@ -33,7 +33,8 @@ internal sealed partial class FileOverlay
             return FileOperation.Ends(error);
         }
 
-        if (node is DiskDirectory || (node is not null && (flags & OpenFlags.Truncate) == 0 && IsCached(DiskFaultKind.MetadataError, place)))
+        if (node is DiskDirectory
+            || (node is not null && (flags & OpenFlags.Truncate) == 0 && IsCached(DiskFaultKind.MetadataError, place)))
         {
             opened(Describe(place, node is DiskDirectory ? null : Disk.OpenCached(place), flags));
             return default;
@@ -239,7 +240,8 @@ internal sealed partial class FileOverlay
             await open.File!.WriteAsync(offset, bytes, CancellationToken.None);
             return bytes.Length;
         }
-        catch (DiskException failure) when (mayBeShort && content.Length > Math.Max(before, offset) && content.Length <= offset + bytes.Length)
+        catch (DiskException failure)
+            when (mayBeShort && content.Length > Math.Max(before, offset) && content.Length <= offset + bytes.Length)
         {
             // A program that appends relies on the count: after an error it writes all its bytes again.
             open.DeferredError = Report(failure);

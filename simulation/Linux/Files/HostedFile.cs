@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Linux.Files;
 /// <param name="inode">Identifies the file across renames; null for a folder.</param>
 internal sealed class HostedFile(string path, IFile? file, DiskInode? inode) : SeekableFile
 {
-    public string Path => path;
+    public string Path { get; set; } = path;
 
     public IFile? File => file;
 
@@ -17,7 +17,7 @@ internal sealed class HostedFile(string path, IFile? file, DiskInode? inode) : S
 
     public override long Length => inode?.Visible.Length ?? 0;
 
-    public override object Identity => (object?)inode ?? path;
+    public override object Identity => (object?)inode ?? Path;
 
     /// <summary>O_SYNC: each write is flushed.</summary>
     public bool WritesThrough { get; init; }

@@ -27,9 +27,8 @@ internal static class AttributeCalls
         table.Add("utimensat", static call => SetTimes(call, PathOrDescriptor(call, call.D), call.C, unit: 1));
 
         // The file system has no extended attributes.
-        table.Add(
-            "getxattr lgetxattr fgetxattr setxattr lsetxattr fsetxattr listxattr llistxattr flistxattr removexattr lremovexattr fremovexattr",
-            static _ => -ErrorNumber.NotSupported);
+        table.Add("getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr", static _ => -ErrorNumber.NotSupported);
+        table.Add("setxattr lsetxattr fsetxattr removexattr lremovexattr fremovexattr", static _ => -ErrorNumber.NotSupported);
     }
 
     private static Target PathOrDescriptor(SystemCall call, long flags) =>

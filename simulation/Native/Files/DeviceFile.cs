@@ -16,7 +16,8 @@ internal sealed class DeviceFile(string place, NativeProgram program) : PlainFil
     {
         const int Permissions = 0b110_110_110, MemoryDevices = 0x100;
         int minor = place switch { Null => 3, Zero => 5, Full => 7, "dev/random" => 8, _ => 9 };
-        return FileOverlay.StatusOf(node: null, place) with { Mode = NodeStatus.Device | Permissions, DeviceNumber = MemoryDevices | minor };
+        NodeStatus status = FileOverlay.StatusOf(node: null, place);
+        return status with { Mode = NodeStatus.Device | Permissions, DeviceNumber = MemoryDevices | minor };
     }
 
     public override int Read(long offset, Span<byte> buffer)

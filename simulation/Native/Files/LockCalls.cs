@@ -30,13 +30,14 @@ internal static class LockCalls
 
             // The owner may be a process of another machine, whose steps do not wake this one.
             long deadline = call.Program.Now + TimeCalls.Second;
-            if (await call.Thread.WaitAsync(() => locks.IsFree(call.Program, file, operation), "a file lock", deadline) == WaitResult.Interrupted)
+            WaitResult result = await call.Thread.WaitAsync(() => locks.IsFree(call.Program, file, operation), "a file lock", deadline);
+            if (result == WaitResult.Interrupted)
             {
                 return call.Thread.Interrupted(mayRestart: true);
             }
         }
 
-        call.Program.CheckWaits();
+        NativeFiles.Of(call.Program).Locks.OnChange(file);
         return 0;
     }
 
@@ -83,7 +84,7 @@ internal static class LockCalls
         }
 
         locks.Set(range, locks: request.Type != Unlocked);
-        call.Program.CheckWaits();
+        locks.OnChange(file);
         return 0;
     }
 

@@ -66,7 +66,8 @@ internal static class MappingCalls
             return SystemCall.Real;
         }
 
-        long[] touched = [.. MemoryMaps.Of(call.Process).Where(one => one.End > call.A && one.Start < call.A + call.B).Select(one => one.Memory)];
+        long[] touched =
+            [.. MemoryMaps.Of(call.Process).Where(one => one.End > call.A && one.Start < call.A + call.B).Select(one => one.Memory)];
         foreach (MappedFile mapped in files.Where(file => touched.Contains(file.Memory.RealNumber)).ToList())
         {
             if (call.Program.Machine.Disk.Image.Files().Find(file => file.Inode == mapped.Inode).Path is not { } place)

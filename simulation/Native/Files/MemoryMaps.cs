@@ -15,7 +15,8 @@ internal static class MemoryMaps
     private static Mapping Parse(string line)
     {
         const int Inode = 5, Name = 6;
-        string[] fields = [.. line.Split(' ', 2)[0].Split('-'), .. line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..], string.Empty];
+        string[] fields =
+            [.. line.Split(' ', 2)[0].Split('-'), .. line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..], string.Empty];
         bool isSharedMemory = fields[2].EndsWith('s') && fields[Name].StartsWith("/memfd:", StringComparison.Ordinal);
         long memory = isSharedMemory ? long.Parse(fields[Inode], CultureInfo.InvariantCulture) : 0;
         return new Mapping(Convert.ToInt64(fields[0], 16), Convert.ToInt64(fields[1], 16), memory, fields[Name]);

@@ -72,12 +72,33 @@ internal static class NameCalls
             : CheckPair(files, source, target, mayReplace: flags == 0);
         if (error != 0 || memory.Named(source.Place) is not { } node)
         {
-            return error != 0 ? FileOperation.Ends(error) : files.Rename(source.Place, target.Place);
+            return error != 0 ? FileOperation.Ends(error)
+                : MachineFiles.IsFolder(call.Program.Machine, source.Place) ? MoveFolder(call, source.Place, target.Place)
+                : files.Rename(source.Place, target.Place);
         }
 
         memory.Link(node, target.Place);
         return FileOperation.Ends(source.Place == target.Place ? 0 : memory.Unlink(source.Place));
     }
+
+    // Open files and working folders are known by their paths, which must follow the folder.
+    private static FileOperation MoveFolder(SystemCall call, string source, string target) => FileOperation.Waits(async () =>
+    {
+        long result = await call.RunAsync(call.Program.Files.Rename(source, target));
+        foreach (NativeProcess process in result == 0 ? call.Program.Processes : [])
+        {
+            process.WorkingFolder = MachineFiles.Decode($"/{Moved(MachineFiles.PathOf(process.WorkingFolder))}");
+            foreach (HostedFile file in process.Descriptors.Numbers().Select(process.Descriptors.Get<HostedFile>).OfType<HostedFile>())
+            {
+                file.Path = Moved(file.Path);
+            }
+        }
+
+        return result;
+
+        string Moved(string place) =>
+            $"{place}/".StartsWith($"{source}/", StringComparison.Ordinal) ? target + place[source.Length..] : place;
+    });
 
     private static FileOperation Link(SystemCall call, Target source, Target target)
     {

@@ -24,6 +24,7 @@ internal sealed class NativeFiles
         _program = program;
         Lower = new NativeLowerFiles(program, Memory);
         Views = new FileViews(program);
+        Locks = new RecordLocks(program);
         (program.Files.Lower, program.Files.UsesCaches) = (Lower, true);
         program.Ended += Memory.Free;
         program.Ended += Views.Free;
@@ -35,7 +36,7 @@ internal sealed class NativeFiles
 
     public FileViews Views { get; }
 
-    public RecordLocks Locks { get; } = new();
+    public RecordLocks Locks { get; }
 
     public static NativeFiles Of(NativeProgram program) => program.State(static program => new NativeFiles(program));
 

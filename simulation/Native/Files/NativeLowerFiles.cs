@@ -27,6 +27,8 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
     /// <summary>The process that /proc/self stands for: the last one that has resolved a path.</summary>
     public NativeProcess? Self { get; set; }
 
+    public TemporaryFolders Temporary { get; } = new();
+
     public override bool Exists(string place) => Find(place) is not null;
 
     public override string? LinkAt(string place) => Find(place)?.Link;
@@ -34,7 +36,7 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
     public override int CheckFolder(string place) =>
         Find(place) is not { } node ? ErrorNumber.NoSuchFile : node.IsFolder ? 0 : ErrorNumber.NotDirectory;
 
-    public LowerNode? Find(string place) => IsInVolume(place) ? null
+    public LowerNode? Find(string place) => IsInVolume(place) || Temporary.Hides(place) ? null
         : MemoryFiles.Covers(place) ? memory.Find(place)
         : SystemFiles.Covers(place) ? SystemFiles.Find(Self, place)
         : _real.TryGetValue(place, out LowerNode? known) ? known
@@ -44,9 +46,7 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
     public IEnumerable<string> Names(string place)
     {
         IEnumerable<string> names = SystemFiles.Names(Self, place).Concat(memory.Names(place));
-
-        // What other programs keep in the real /tmp changes all the time.
-        if (place != "tmp" && Find(place) is { IsFolder: true, Real: not null })
+        if (!TemporaryFolders.Places.Contains(place) && Find(place) is { IsFolder: true, Real: not null })
         {
             var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
             try
@@ -87,6 +87,7 @@ internal sealed class NativeLowerFiles(NativeProgram program, MemoryFiles memory
         (long, long) identity = (real.Device, real.Inode);
         _numbers.TryAdd(identity, FirstNumber + _numbers.Count);
         string? link = real.Type == NodeStatus.Link ? new FileInfo(path).LinkTarget : null;
+        Temporary.Reveal(link is null ? string.Empty : Path.GetFullPath(link, Path.GetDirectoryName(path)!));
         long length = link is not null ? Encoding.UTF8.GetByteCount(link)
             : place == LoaderCache ? ((real.Length / LoaderCacheUnit) + 1) * LoaderCacheUnit
             : real.Length;

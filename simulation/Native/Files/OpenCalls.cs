@@ -81,7 +81,8 @@ internal static class OpenCalls
     // The loader only reads, maps and closes a library. With a real descriptor, none of these calls stops the process.
     private static bool IsForLoader(SystemCall call, string path, string place, int flags) =>
         flags == OpenFlags.CloseOnExecute && path.StartsWith('/')
-        && (path.Contains(".so", StringComparison.Ordinal) || path.StartsWith("/usr/lib/locale/", StringComparison.Ordinal))
+        && (path.EndsWith(".so", StringComparison.Ordinal) || path.Contains(".so.", StringComparison.Ordinal)
+            || path.StartsWith("/usr/lib/locale/", StringComparison.Ordinal))
         && !MachineFiles.Exists(call.Program.Machine, place)
         && NativeFiles.Of(call.Program).Lower.Find(place) is { IsFolder: false, Real: { } identity }
         && RealFiles.StatusOf(path, followsLink: true) is { } real && (real.Device, real.Inode) == identity;

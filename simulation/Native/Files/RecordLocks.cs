@@ -1,10 +1,11 @@
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
+using SimGraph.Hosting.Linux.Sockets;
 
 namespace SimGraph.Hosting.Native.Files;
 
 /// <summary>The locks of <c>fcntl</c> on ranges of files, between the processes of a program.</summary>
-internal sealed class RecordLocks
+internal sealed class RecordLocks(NativeProgram program)
 {
     private readonly List<Range> _held = [];
 
@@ -38,8 +39,24 @@ internal sealed class RecordLocks
     }
 
     /// <summary>Closing any descriptor of a file releases all locks that the process has on it.</summary>
-    public void OnClose(DescriptorTable owner, SeekableFile file) =>
-        _held.RemoveAll(held => held.Owner == owner && held.File.Identity.Equals(file.Identity));
+    public void OnClose(DescriptorTable owner, SeekableFile file)
+    {
+        if (_held.RemoveAll(held => held.Owner == owner && held.File.Identity.Equals(file.Identity)) > 0)
+        {
+            program.CheckWaits();
+        }
+    }
+
+    /// <summary>Wakes the waiting threads now, and again when the file is closed, which releases its locks of either kind.</summary>
+    public void OnChange(SeekableFile file)
+    {
+        file.DescriptorClosed = OnClose;
+        file.Changed -= Wake;
+        file.Changed += Wake;
+        program.CheckWaits();
+    }
+
+    private void Wake(SocketEvents events) => program.CheckWaits();
 
     /// <param name="Owner">The descriptor table of a process, or the open file for the locks of an open file description.</param>
     /// <param name="ProcessId">What F_GETLK reports.</param>

@@ -18,7 +18,8 @@ internal sealed class SegmentCalls(NativeProgram program)
     {
         table.Add("shmget", static call => Of(call).Get(call));
         table.Add("shmat", static call => Of(call).Find(call.A) is { } segment ? Attach(call, segment) : -ErrorNumber.InvalidArgument);
-        table.Add("shmctl", static call => Of(call).Find(call.A) is { } found ? Of(call).Control(call, found) : -ErrorNumber.InvalidArgument);
+        table.Add("shmctl", static call =>
+            Of(call).Find(call.A) is { } found ? Of(call).Control(call, found) : -ErrorNumber.InvalidArgument);
         table.Add("shmdt", static call => Of(call).Detach(call));
     }
 

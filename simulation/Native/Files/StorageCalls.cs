@@ -17,7 +17,8 @@ internal static class StorageCalls
             _ => new(-ErrorNumber.InvalidArgument),
         });
         table.AddBlocking("sync", static async call => Math.Max(0, await FlushAllAsync(call)));
-        table.AddBlocking("syncfs", static call => NativeFiles.Of(call, call.A).Error is var error and not 0 ? new(-error) : FlushAllAsync(call));
+        table.AddBlocking("syncfs", static call =>
+            NativeFiles.Of(call, call.A).Error is var error and not 0 ? new(-error) : FlushAllAsync(call));
         table.AddBlocking("ftruncate", static call => NativeFiles.Of(call, call.A) is var target && target.Error != 0 ? new(-target.Error)
             : TruncateAsync(call, target.File));
         table.AddBlocking("truncate", TruncatePathAsync);

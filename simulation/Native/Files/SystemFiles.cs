@@ -19,13 +19,12 @@ internal static class SystemFiles
     private const int User = NativeProcess.User;
     private const long MemoryKibibytes = MachineCalls.MemoryBytes >> 10;
 
-    // The hidden files of /tmp include the locks of real servers.
-    private static readonly string[] HiddenPrefixes = ["dev/", "proc/", "run/", "sys/", "var/run/", "var/lock/", "tmp/."];
+    private static readonly string[] HiddenPrefixes = ["dev/", "proc/", "run/", "sys/", "var/run/", "var/lock/"];
 
     private static readonly FrozenSet<string> Hidden = FrozenSet.Create(
-        "etc/localtime", "etc/timezone", "etc/gai.conf", "etc/host.conf", "etc/machine-id", "etc/ld.so.preload", "etc/shadow", "etc/mtab");
+        "etc/localtime", "etc/timezone", "etc/gai.conf", "etc/host.conf", "etc/machine-id", "etc/ld.so.preload", "etc/shadow");
 
-    private static readonly FrozenDictionary<string, Func<NativeProcess, string>> Texts = new Dictionary<string, Func<NativeProcess, string>>
+    private static readonly Dictionary<string, Func<NativeProcess, string>> Texts = new()
     {
         // PostgreSQL names its first role after the user.
         ["etc/passwd"] = static _ => $"root:x:0:0:root:/root:/bin/sh\npostgres:x:{User}:{User}::/tmp:/bin/sh\n",
@@ -42,6 +41,9 @@ internal static class SystemFiles
         ["proc/stat"] = static self => "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\n"
             + $"btime {(self.Program.WallTime - self.Program.Now) / TimeCalls.Second}\n",
         ["proc/uptime"] = static self => $"{self.Program.Now / TimeCalls.Second}.00 0.00\n",
+        ["proc/self/cgroup"] = static _ => "0::/\n",
+        ["proc/self/mountinfo"] = static _ => "1 1 0:1 / / rw - ext4 /dev/root rw\n",
+        ["proc/self/mounts"] = static _ => "/dev/root / ext4 rw 0 0\n",
         ["proc/self/maps"] = MemoryMaps.DescribeStack,
         ["proc/self/stat"] = static self => $"{self.Id} ({NameOf(self)}) R{Zeros(16)} 1 0 0 16777216 4096{Zeros(28)}\n",
         ["proc/self/statm"] = static _ => "4096 4096 0 0 0 0 0\n",
@@ -52,20 +54,22 @@ internal static class SystemFiles
         ["sys/devices/system/cpu/online"] = static _ => "0\n",
         ["sys/devices/system/cpu/possible"] = static _ => "0\n",
         ["sys/kernel/mm/transparent_hugepage/enabled"] = static _ => "always madvise [never]\n",
-    }.ToFrozenDictionary();
+    };
 
-    private static readonly FrozenDictionary<string, Func<NativeProcess, string>> Links = new Dictionary<string, Func<NativeProcess, string>>
+    private static readonly Dictionary<string, Func<NativeProcess, string>> Links = new()
     {
         ["dev/fd"] = static _ => $"/{Descriptors}",
         ["dev/stdin"] = static _ => $"/{Descriptors}/0",
         ["dev/stdout"] = static _ => $"/{Descriptors}/1",
         ["dev/stderr"] = static _ => $"/{Descriptors}/2",
+        ["etc/mtab"] = static _ => "/proc/self/mounts",
+        ["proc/mounts"] = static _ => "self/mounts",
         ["proc/self/cwd"] = static self => self.WorkingFolder,
         ["proc/self/exe"] = static self => self.Executable,
         ["proc/thread-self"] = static _ => "self",
         ["var/lock"] = static _ => "/run/lock",
         ["var/run"] = static _ => "/run",
-    }.ToFrozenDictionary();
+    };
 
     private static readonly string[] Places =
     [

@@ -26,6 +26,7 @@ internal static class ExecCalls
     public static string? Start(NativeThread thread, NativeCommand command)
     {
         SharedPages pages = thread.Process.Program.Tracer.Pages;
+        Files.NativeFiles.Of(thread.Process.Program).Lower.Temporary.Reveal(command);
         try
         {
             long result = Load(thread, command.Program, Stage([command.Program, .. command.Arguments]), Stage(command.Variables));
@@ -44,14 +45,15 @@ internal static class ExecCalls
         SharedPages pages = thread.Process.Program.Tracer.Pages;
         for (int interpreters = 0; interpreters <= InterpretersMax; interpreters++)
         {
-            if (ExecutableFile.Find(thread.Process, path, out string real, out byte[] head) is not 0 and int error)
+            if (ExecutableFile.Find(thread.Process, path, out string? real, out byte[] head) is not 0 and int error)
             {
                 return -error;
             }
 
             if (ExecutableFile.IsProgram(head))
             {
-                return Replace(thread, pages.Stage(real), arguments, variables);
+                return real is not null ? Replace(thread, pages.Stage(real), arguments, variables) : thread.Process.Program.Refuse(
+                    new SystemCall(thread, CallNames.NumberOf("execve"), 0, 0, 0, 0, 0, 0), $"of {path}, a program on the simulated disk");
             }
 
             if (InterpreterOf(head) is not [var interpreter, ..] line)
