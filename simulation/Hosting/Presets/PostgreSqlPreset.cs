@@ -10,6 +10,9 @@ internal sealed class PostgreSqlPreset : Preset
 
     private const string LockFile = "postmaster.pid";
 
+    private static readonly string[] StaleLockMessages =
+        [$"\"{LockFile}\" is empty", $"\"{LockFile}\" already exists", $"bogus data in lock file \"{LockFile}\""];
+
     public override string Repository => "postgres";
 
     public override string Title => "PostgreSQL";
@@ -27,5 +30,5 @@ internal sealed class PostgreSqlPreset : Preset
 
     // A power loss can leave the lock file empty or torn. The server that has written it is no longer running.
     public override string? FindRepair(string log, IEnumerable<string> files) =>
-        log.Contains($"lock file \"{LockFile}\"", StringComparison.Ordinal) ? $"rm -f \"$PGDATA/{LockFile}\"" : null;
+        StaleLockMessages.Any(message => log.Contains(message, StringComparison.Ordinal)) ? $"rm -f \"$PGDATA/{LockFile}\"" : null;
 }

@@ -40,8 +40,8 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
         if (!replica.Machine.Process!.StopRequest.IsCancellationRequested)
         {
             string context = !verdicts.HasFaults ? ", although there has been no fault"
-                : replica.Service.Restart == RestartPolicy.Never && FitsFault(process, exit) ? " after a fault, and has no restart policy"
-                : " after a fault";
+                : replica.Service.Restart == RestartPolicy.Never && FitsFault(replica, process, exit)
+                    ? " after a fault, and has no restart policy" : " after a fault";
             server.Fail(ViolationClass.Safety, string.Create(CultureInfo.InvariantCulture, $"ended with exit code {exit.Code}{context}"));
         }
 
@@ -51,8 +51,10 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
     private static EscapedException Describe(Exception failure) => new(HostedChecks.Unhandled, "the program", failure);
 
     // An exit code does not say why the program has ended, so the program must have seen an error shortly before.
-    private static bool FitsFault(MachineProgram process, HostedExit exit) => exit.Failure is { } failure ? Describe(failure).FitsFault
-        : (exit.Code != 0 || process.IsServer) && !exit.IsAbort && process.HasRecentError;
+    // An abort is a failed assertion, except in the server of a preset: that is how PostgreSQL gives up after some I/O errors.
+    private static bool FitsFault(Replica replica, MachineProgram process, HostedExit exit) =>
+        exit.Failure is { } failure ? Describe(failure).FitsFault
+        : (exit.Code != 0 || process.IsServer) && (!exit.IsAbort || replica.Server is not null) && process.HasRecentError;
 
     private string? ReasonFor(Replica replica, MachineProgram process, HostedExit exit)
     {
@@ -77,7 +79,7 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
         bool isStopping = replica.Machine.Process!.StopRequest.IsCancellationRequested;
         bool hasStoppedCleanly = isStopping && exit is { Failure: null, Code: 0 or TerminationSignal.ExitCode };
         if (hasStoppedCleanly || (isStopping && machines.Phase == RunPhase.Stop)
-            || !SystemPlan.Restarts(system, service, exit.Code) || !FitsFault(process, exit))
+            || !SystemPlan.Restarts(system, service, exit.Code) || !FitsFault(replica, process, exit))
         {
             return null;
         }
