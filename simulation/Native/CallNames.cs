@@ -6,8 +6,6 @@ namespace SimGraph.Hosting.Native;
 /// <summary>The names and numbers of the system calls of Linux on x64.</summary>
 internal static class CallNames
 {
-    public const int Execute = 59;
-
     // The numbers from 335 to 423 are not assigned.
     private const int FirstOfAllArchitectures = 424;
 

@@ -45,18 +45,17 @@ internal static class ExecCalls
         SharedPages pages = thread.Process.Program.Tracer.Pages;
         for (int interpreters = 0; interpreters <= InterpretersMax; interpreters++)
         {
-            if (ExecutableFile.Find(thread.Process, path, out string? real, out byte[] head) is not 0 and int error)
+            if (ExecutableFile.Find(thread.Process, path, out int error) is not { } file)
             {
                 return -error;
             }
 
-            if (ExecutableFile.IsProgram(head))
+            if (ExecutableFile.IsProgram(file.Head))
             {
-                return real is not null ? Replace(thread, pages.Stage(real), arguments, variables) : thread.Process.Program.Refuse(
-                    new SystemCall(thread, CallNames.NumberOf("execve"), 0, 0, 0, 0, 0, 0), $"of {path}, a program on the simulated disk");
+                return Replace(thread, file, arguments, variables);
             }
 
-            if (InterpreterOf(head) is not [var interpreter, ..] line)
+            if (InterpreterOf(file.Head) is not [var interpreter, ..] line)
             {
                 return -ProcessErrors.NotExecutable;
             }
@@ -83,19 +82,19 @@ internal static class ExecCalls
         return list;
     }
 
-    private static long Replace(NativeThread thread, long path, long arguments, long variables)
+    private static long Replace(NativeThread thread, ExecutableFile file, long arguments, long variables)
     {
         (NativeProcess process, NativeProgram program) = (thread.Process, thread.Process.Program);
 
         // The real call would wait until the tracer has reaped the other threads.
         process.Threads.FindAll(other => other != thread && other.IsAlive).ForEach(static other => other.Exit());
-        if (thread.Substitute("execve", path, arguments, variables) is < 0 and long error)
+        if (file.Execute(thread, arguments, variables) is < 0 and long error)
         {
             return error;
         }
 
         (process.Leader, process.HasExecuted, thread.Id, thread.ClearsOnExit, thread.Name) = (thread.Tracee, true, process.Id, 0, null);
-        process.Executable = new FileInfo($"/proc/{thread.Tracee.Id}/exe").LinkTarget ?? string.Empty;
+        process.Executable = file.Path;
         process.Signals.RemoveHandlers();
         process.DisposeTimers(static id => id != TimerCalls.AlarmId);
         program.Tracer.Run(() =>

@@ -6,17 +6,13 @@ namespace SimGraph.Hosting.Native.Tracing;
 /// <summary>Makes real system calls in the simulator's own process.</summary>
 internal static unsafe partial class RealKernel
 {
-    public const int Read = 0;
-    public const int Open = 2;
     public const int Close = 3;
     public const int Map = 9;
     public const int Unmap = 11;
     public const int SignalAction = 13;
-    public const int Access = 21;
     public const int Wait = 61;
     public const int Kill = 62;
     public const int Truncate = 77;
-    public const int ReadLink = 89;
     public const int Trace = 101;
     public const int Futex = 202;
     public const int ClockTime = 228;

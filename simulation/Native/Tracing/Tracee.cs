@@ -211,7 +211,7 @@ internal sealed unsafe class Tracee(Tracer tracer, int id, int processId)
         }
 
         // A thread that calls execve takes the id of its leader.
-        return RunToCallBoundary(mayChangeId: number == CallNames.Execute);
+        return RunToCallBoundary(mayChangeId: CallNames.Of(number) is "execve" or "execveat");
     }
 
     private void Load(long number, ReadOnlySpan<long> arguments)
