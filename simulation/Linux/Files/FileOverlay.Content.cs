@@ -144,7 +144,7 @@ internal sealed partial class FileOverlay
         {
             if (inode.Unflushed.Count > 0 && MachineFiles.Find(Machine, place) == inode)
             {
-                await using IFile file = Disk.OpenCached(place);
+                await using SimulatedFile file = Disk.OpenCached(place);
                 await file.FlushAsync(CancellationToken.None);
             }
         }
