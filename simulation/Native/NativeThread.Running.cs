@@ -23,6 +23,9 @@ internal sealed partial class NativeThread
     /// <summary>The number of the latest trapped call.</summary>
     public long LastCall => _call.Number;
 
+    /// <summary>How many calls in a row have had the number of the latest one. A handler may restart the count.</summary>
+    public long Repeats { get; set; }
+
     private World World => Program.Machine.World;
 
     /// <summary>Adds the thread to its process, and schedules it.</summary>
@@ -128,6 +131,7 @@ internal sealed partial class NativeThread
     private void Dispatch()
     {
         ref readonly Registers asked = ref tracee.Registers;
+        Repeats = asked.Call == LastCall ? Repeats + 1 : 0;
         _call = new SystemCall(this, asked.Call, asked.Rdi, asked.Rsi, asked.Rdx, asked.R10, asked.R8, asked.R9);
         _loggedCall = Program.Log is null ? null : CallLog.Describe(_call);
         long result;

@@ -24,6 +24,7 @@ public sealed class NativeSocketTests(PatchingFixture fixture)
         sleep 4; redis-cli -h db client list | grep -c blpop
         sleep 7; redis-cli -h db client list | grep -c blpop
         (yes; echo "signal $(($? - 128))" >&2) | head -n 1 >/dev/null
+        perl -e 'select undef, undef, undef, 0 while time < $^T + 3 && ++$n < 10000; print $n < 10000 ? "time passes" : "spins", "\n"'
         """;
 
     [Fact]
@@ -51,7 +52,7 @@ public sealed class NativeSocketTests(PatchingFixture fixture)
             [
                 "lost", "1", "OK", "1000001", "Could not connect to Redis at unknown:6379: Name or service not known",
                 "Could not connect to Redis at db:1: Connection refused", "10.0.0.3",
-                "Could not connect to Redis at db:6379: Temporary failure in name resolution", "1", "0", "signal 13",
+                "Could not connect to Redis at db:6379: Temporary failure in name resolution", "1", "0", "signal 13", "time passes",
             ],
             lines);
     }
