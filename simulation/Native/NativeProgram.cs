@@ -42,6 +42,9 @@ internal sealed class NativeProgram(Machine machine, IPlatform platform, SharedK
 
     public NativeActivity Activity { get; init; } = new();
 
+    /// <summary>Whether the run has .NET programs, whose threads take turns in running the scheduler.</summary>
+    public bool SharesScheduler { get; init; } = true;
+
     public Random Random { get; } = platform.Random.Get("native");
 
     /// <summary>Nanoseconds on the monotonic clock of a machine that started an hour before the run.</summary>
@@ -62,7 +65,7 @@ internal sealed class NativeProgram(Machine machine, IPlatform platform, SharedK
     /// <summary>Counts the steps of all threads.</summary>
     public long Steps { get; set; }
 
-    public Tracer Tracer => _tracer ??= new Tracer(Machine.World.Scheduler);
+    public Tracer Tracer => _tracer ??= new Tracer(Machine.World.Scheduler, SharesScheduler);
 
     public TrappedInstructions Instructions { get; } = new();
 

@@ -1,19 +1,20 @@
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Native;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Programs;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Running;
 
 /// <summary>The native programs of one run.</summary>
-/// <param name="variables">The variables of all machines, as <c>NAME=VALUE</c>.</param>
-internal sealed class NativeMachines(IReadOnlyList<string> variables)
+internal sealed class NativeMachines(HostedPlan plan)
 {
     // As in a container, a program inherits nothing from the simulator's environment.
     private static readonly string[] Defaults = ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/", "TZ=UTC"];
 
     private readonly List<NativeProgram> _programs = [];
+    private bool? _hasManagedPrograms;
 
     public NativeActivity Activity { get; } = new();
 
@@ -25,14 +26,15 @@ internal sealed class NativeMachines(IReadOnlyList<string> variables)
 
     public NativeProgram Add(Machine machine, IPlatform platform, SharedKernel kernel, HostedCommand command, IProgramOutput output)
     {
-        string[] all = [.. Defaults, $"HOSTNAME={machine.Name}", .. variables, .. command.Variables];
+        string[] all = [.. Defaults, $"HOSTNAME={machine.Name}", .. plan.Variables, .. command.Variables];
         string[] environment = [.. all.GroupBy(static variable => variable.Split('=')[0]).Select(static values => values.Last())];
         var native = new NativeCommand(command.Program, command.Arguments, environment, command.WorkingFolder ?? Environment.CurrentDirectory)
         {
             StopSignal = command.StopSignal,
         };
         _programs.RemoveAll(static program => !program.IsAlive);
-        _programs.Add(new NativeProgram(machine, platform, kernel, native, output) { Activity = Activity });
+        _hasManagedPrograms ??= !PlanPaths.CommandsOf(plan).All(static text => ProgramFiles.IsNative(HostedCommandText.Parse(text).Program));
+        _programs.Add(new(machine, platform, kernel, native, output) { Activity = Activity, SharesScheduler = _hasManagedPrograms.Value });
         return _programs[^1];
     }
 

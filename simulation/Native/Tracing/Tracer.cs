@@ -22,13 +22,18 @@ internal sealed unsafe class Tracer : IDisposable
     private ExceptionDispatchInfo? _failure;
     private bool _isDisposed;
 
+    /// <param name="scheduler">The scheduler of the run.</param>
+    /// <param name="hasOwnThread">False if the scheduler never leaves the current thread, which then traces without any switch.</param>
     /// <exception cref="TracingException">The shared memory cannot be created.</exception>
-    public Tracer(Scheduler scheduler)
+    public Tracer(Scheduler scheduler, bool hasOwnThread)
     {
         _scheduler = scheduler;
         MuteStopSignals();
-        _thread = new Thread(Serve) { IsBackground = true };
-        _thread.UnsafeStart();
+        _thread = hasOwnThread ? new Thread(Serve) { IsBackground = true } : Thread.CurrentThread;
+        if (hasOwnThread)
+        {
+            _thread.UnsafeStart();
+        }
     }
 
     public SharedPages Pages { get; } = new();
@@ -63,6 +68,7 @@ internal sealed unsafe class Tracer : IDisposable
         if (!_isDisposed)
         {
             Run(() => { _isDisposed = true; });
+            Pages.Dispose();
         }
     }
 
@@ -98,8 +104,6 @@ internal sealed unsafe class Tracer : IDisposable
 
             Pass(Answered);
         }
-
-        Pages.Dispose();
     }
 
     // The simulator intercepts the wait handles of the runtime.
