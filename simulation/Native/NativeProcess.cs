@@ -100,7 +100,7 @@ internal sealed class NativeProcess
         return new SignalInfo(Native.Signals.Child, code, Id, value);
     }
 
-    /// <summary>Ends the process with a wait status. Its last thread closes the descriptors, after any disk operation in progress.</summary>
+    /// <summary>Ends the process with this status. Its last thread closes the descriptors, after any pending disk operation.</summary>
     public void Terminate(int status)
     {
         if (IsAlive)
@@ -158,7 +158,7 @@ internal sealed class NativeProcess
         Program.CheckWaits();
     }
 
-    /// <summary>Notifies those who wait for the process that its machine has stopped.</summary>
+    /// <summary>Completes <see cref="Ended"/> because the machine has stopped.</summary>
     public void Abandon() => _ended.TrySetResult(128 + Native.Signals.Kill);
 
     private void SetStopped(bool isStopped, int status)

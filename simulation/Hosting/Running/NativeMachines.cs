@@ -28,12 +28,11 @@ internal sealed class NativeMachines(HostedPlan plan)
     {
         string[] all = [.. Defaults, $"HOSTNAME={machine.Name}", .. plan.Variables, .. command.Variables];
         string[] environment = [.. all.GroupBy(static variable => variable.Split('=')[0]).Select(static values => values.Last())];
-        var native = new NativeCommand(command.Program, command.Arguments, environment, command.WorkingFolder ?? Environment.CurrentDirectory)
-        {
-            StopSignal = command.StopSignal,
-        };
+        string folder = command.WorkingFolder ?? Environment.CurrentDirectory;
+        var native = new NativeCommand(command.Program, command.Arguments, environment, folder) { StopSignal = command.StopSignal };
         _programs.RemoveAll(static program => !program.IsAlive);
-        _hasManagedPrograms ??= !PlanPaths.CommandsOf(plan).All(static text => ProgramFiles.IsNative(HostedCommandText.Parse(text).Program));
+        _hasManagedPrograms ??= !PlanPaths.CommandsOf(plan).Select(HostedCommandText.Parse)
+            .All(static other => ProgramFiles.IsNative(other.Program));
         _programs.Add(new(machine, platform, kernel, native, output) { Activity = Activity, SharesScheduler = _hasManagedPrograms.Value });
         return _programs[^1];
     }

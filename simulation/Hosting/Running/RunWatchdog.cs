@@ -87,7 +87,8 @@ internal static partial class RunWatchdog
             }
 
             string subject = threads.Current is { } process ? $"the program of {process.Machine.Name}"
-                : natives.Running is { } native ? $"{NativeMachines.NameOf(native)} on {native.Process.Program.Machine.Name}" : "the simulator";
+                : natives.Running is { } native ? $"{NativeMachines.NameOf(native)} on {native.Process.Program.Machine.Name}"
+                : "the simulator";
             var stuck = new Violation(
                 ViolationClass.Liveness, RunLimits.Stuck, $"{subject} {reason} (`--run-limit` raises the limit)",
                 world.Scheduler.Steps, world.Now);

@@ -12,8 +12,8 @@ internal static class NativeWaitReport
     {
         List<NativeThread> threads = [.. program.Processes.SelectMany(static process => process.Threads)];
         IEnumerable<string> lines = threads.Take(ThreadsMax).Select(static thread => $"{NativeMachines.NameOf(thread)} "
-            + (thread.WaitsFor is { } what ? $"waits for {what} in {CallNames.Of(thread.LastCall)} since {FaultLog.Seconds(thread.WaitingSince)}"
-                : $"is in {CallNames.Of(thread.LastCall)}"));
+            + (thread.WaitsFor is null ? $"is in {CallNames.Of(thread.LastCall)}"
+                : $"waits for {thread.WaitsFor} in {CallNames.Of(thread.LastCall)} since {FaultLog.Seconds(thread.WaitingSince)}"));
         return (threads.Count > ThreadsMax ? lines.Append($"there are {threads.Count - ThreadsMax} more threads.") : lines)
             .Select(line => $"On {program.Machine.Name}, {line}");
     }

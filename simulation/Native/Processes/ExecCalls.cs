@@ -5,7 +5,7 @@ using SimGraph.Hosting.Native.Tracing;
 
 namespace SimGraph.Hosting.Native.Processes;
 
-/// <summary>Loads a program into a process. Scripts are resolved here, because the real kernel knows neither their folder nor disk.</summary>
+/// <summary>Loads a program into a process. It resolves scripts itself, because the real kernel cannot find them.</summary>
 internal static class ExecCalls
 {
     private const int InterpretersMax = 4;
@@ -69,7 +69,8 @@ internal static class ExecCalls
 
     // The interpreter, and at most one argument.
     private static string[] InterpreterOf(byte[] head) => head is not [(byte)'#', (byte)'!', ..] ? []
-        : Encoding.UTF8.GetString(head.AsSpan(2)).Split('\n')[0].Trim(' ', '\t').Split([' ', '\t'], 2, StringSplitOptions.RemoveEmptyEntries);
+        : Encoding.UTF8.GetString(head.AsSpan(2)).Split('\n')[0].Trim(' ', '\t')
+            .Split([' ', '\t'], 2, StringSplitOptions.RemoveEmptyEntries);
 
     private static List<long> ReadList(NativeThread thread, long address)
     {

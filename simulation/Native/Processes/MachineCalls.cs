@@ -4,7 +4,7 @@ using SimGraph.Hosting.Native.Tracing;
 
 namespace SimGraph.Hosting.Native.Processes;
 
-/// <summary>The calls about the machine and its resources: one processor, 4 GiB of memory, limits, and random numbers from the seed.</summary>
+/// <summary>The calls about the machine: one processor, 4 GiB of memory, limits, and random numbers from the seed.</summary>
 internal static class MachineCalls
 {
     public const long MemoryBytes = 4L << 30;
@@ -17,7 +17,8 @@ internal static class MachineCalls
         table.Add("getrandom", static call => WriteRandom(call.Thread, call.A, (int)Math.Min((ulong)call.B, RandomBytesMax)));
         table.Add("uname", Name);
         table.Add("sysinfo", static call => call.Thread.WriteOptional(
-            call.A, call.Program.Now / TimeCalls.Second, 0, 0, 0, MemoryBytes, MemoryBytes, 0, 0, 0, 0, call.Program.Processes.Count, 0, 0, 1));
+            call.A, call.Program.Now / TimeCalls.Second, 0, 0, 0, MemoryBytes, MemoryBytes, 0, 0, 0, 0,
+            call.Program.Processes.Count, 0, 0, 1));
         table.Add("getrusage", static call => WriteUsage(call.Thread, call.B, (int)call.A < 0 ? 0 : call.Process.CpuTime));
         table.Add("times", static call =>
             call.Thread.WriteOptional(call.A, call.Process.CpuTime / ClockTick, 0, 0, 0) + (call.Program.Now / ClockTick));
@@ -39,7 +40,8 @@ internal static class MachineCalls
 
         // Kernels and containers often lack these, so programs have a fallback.
         table.Add(
-            "clone3 rseq membarrier pidfd_open pkey_alloc io_uring_setup io_setup userfaultfd perf_event_open get_mempolicy set_mempolicy mbind",
+            "clone3 rseq membarrier pidfd_open pkey_alloc io_uring_setup io_setup userfaultfd perf_event_open "
+                + "get_mempolicy set_mempolicy mbind",
             static _ => -ErrorNumber.NotImplemented);
     }
 
@@ -79,7 +81,8 @@ internal static class MachineCalls
     private static long Limit(SystemCall call, int resource, long wanted, long previous)
     {
         const int Stack = 3, Core = 4, OpenFiles = 7, Resources = 16;
-        long initial = resource switch { Stack => Launcher.StackBytes, Core => 0, OpenFiles => call.Process.Descriptors.Limit, _ => Unlimited };
+        int files = call.Process.Descriptors.Limit;
+        long initial = resource switch { Stack => Launcher.StackBytes, Core => 0, OpenFiles => files, _ => Unlimited };
         (long soft, long hard) = call.Process.Limits.GetValueOrDefault(resource, (initial, resource == OpenFiles ? initial : Unlimited));
         (long newSoft, long newHard) = wanted == 0 ? (soft, hard) : (call.Thread.Read<long>(wanted), call.Thread.Read<long>(wanted + 8));
         if (resource is < 0 or >= Resources || (ulong)newSoft > (ulong)newHard)
@@ -93,7 +96,7 @@ internal static class MachineCalls
         }
 
         call.Process.Limits[resource] = (newSoft, newHard);
-        call.Process.Descriptors.Limit = resource == OpenFiles ? (int)newSoft : call.Process.Descriptors.Limit;
+        call.Process.Descriptors.Limit = resource == OpenFiles ? (int)newSoft : files;
         return call.Thread.WriteOptional(previous, soft, hard);
     }
 }

@@ -49,7 +49,8 @@ internal static class ProcessCalls
 
     private static async ValueTask<long> CloneAsync(SystemCall call)
     {
-        const long Simulated = HoldsParent | SetsParentWord | ClearsChildWord | SetsChildWord, Threads = IsThread | SharesFiles | SharesHandlers;
+        const long Simulated = HoldsParent | SetsParentWord | ClearsChildWord | SetsChildWord;
+        const long Threads = IsThread | SharesFiles | SharesHandlers;
         (NativeThread parent, NativeProgram program, long flags) = (call.Thread, call.Program, call.A & uint.MaxValue);
         bool isThread = (flags & Threads) == Threads;
         if ((flags & ~(Simulated | SharesMemory | SharesSemaphores | SetsStorage | Detached | 0xFF)) != (isThread ? Threads : 0))

@@ -22,7 +22,7 @@ internal static class SignalCalls
         table.AddBlocking("rt_sigtimedwait", TakeAsync);
     }
 
-    /// <summary>Interprets the id in <c>kill</c> and <c>wait4</c>: a process, the caller's group (0), all (-1), or a negated group.</summary>
+    /// <summary>Reads the id of <c>kill</c> and <c>wait4</c>: a process, the caller's group (0), all (-1), or a negated group.</summary>
     public static bool Selects(int selector, NativeProcess caller, NativeProcess other) =>
         selector > 0 ? other.Id == selector : selector == -1 ? other != caller : other.Group == (selector == 0 ? caller.Group : -selector);
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using SimGraph.Hosting.Linux;
 
 namespace SimGraph.Hosting.Native.Processes;
@@ -20,7 +21,8 @@ internal static class TimeCalls
             ReadClock(call.Process, call.A) is null ? -ErrorNumber.InvalidArgument : WriteTime(call.Thread, call.B, 1));
         table.Add("gettimeofday", static call =>
             WriteTime(call.Thread, call.A, call.Program.WallTime, Microsecond) + call.Thread.WriteOptional(call.B, 0));
-        table.Add("time", static call => call.Thread.WriteOptional(call.A, call.Program.WallTime / Second) + (call.Program.WallTime / Second));
+        table.Add("time", static call =>
+            call.Thread.WriteOptional(call.A, call.Program.WallTime / Second) + (call.Program.WallTime / Second));
         table.AddBlocking("nanosleep", static call => SleepAsync(call with { A = 1, B = 0, C = call.A, D = call.B }));
         table.AddBlocking("clock_nanosleep", SleepAsync);
         table.AddBlocking("sched_yield", static async call =>
@@ -41,11 +43,11 @@ internal static class TimeCalls
         _ => null,
     };
 
-    /// <summary>Reads a <c>timespec</c>, or a <c>timeval</c> with the unit <see cref="Microsecond"/>. Returns -1 if it is invalid.</summary>
+    /// <summary>Reads a <c>timespec</c>, or a <c>timeval</c> with <see cref="Microsecond"/>. Returns -1 if it is invalid.</summary>
     public static long ReadTime(NativeThread thread, long address, int unit = 1)
     {
         Span<long> time = stackalloc long[2];
-        thread.Read(address, System.Runtime.InteropServices.MemoryMarshal.AsBytes(time));
+        thread.Read(address, MemoryMarshal.AsBytes(time));
         return time[0] < 0 || (ulong)time[1] >= (ulong)(Second / unit) ? -1
             : (Math.Min(time[0], (long.MaxValue / Second) - 1) * Second) + (time[1] * unit);
     }

@@ -18,8 +18,10 @@ internal static class TimerCalls
     public static void Register(CallTable table)
     {
         table.Add("alarm", Alarm);
-        table.Add("getitimer", static call => Write(call.Thread, call.B, (int)call.A == RealTime ? AlarmOf(call.Process) : null, Microsecond));
-        table.Add("setitimer", static call => Set(call, (int)call.A == RealTime ? AlarmOf(call.Process) : null, call.B, call.C, Microsecond));
+        table.Add("getitimer", static call =>
+            Write(call.Thread, call.B, (int)call.A == RealTime ? AlarmOf(call.Process) : null, Microsecond));
+        table.Add("setitimer", static call =>
+            Set(call, (int)call.A == RealTime ? AlarmOf(call.Process) : null, call.B, call.C, Microsecond));
         table.Add("timer_create", Create);
         Add("timer_gettime", static (call, timer) => Write(call.Thread, call.B, timer, 1));
         Add("timer_settime", static (call, timer) =>
@@ -50,29 +52,34 @@ internal static class TimerCalls
     private static long Create(SystemCall call)
     {
         const int Silent = 1, ToThread = 4;
-        (NativeThread thread, NativeProcess process, int id) = (call.Thread, call.Process, (int)call.A);
-        bool usesCpuTime = id is < 0 or 2 or 3;
-        for (id = usesCpuTime ? 2 : id; process.Timers.ContainsKey(id); id += Clocks)
+        (NativeThread thread, NativeProcess process) = (call.Thread, call.Process);
+        bool usesCpuTime = (int)call.A is < 0 or 2 or 3;
+        int id = usesCpuTime ? 2 : (int)call.A;
+        while (process.Timers.ContainsKey(id))
         {
+            id += Clocks;
         }
 
         (long value, int signal, int kind) = call.B == 0 ? (id, Signals.Alarm, 0)
             : (thread.Read<long>(call.B), thread.Read<int>(call.B + 8), thread.Read<int>(call.B + 12));
         NativeThread? target = kind == ToThread ? process.Threads.Find(other => other.Id == thread.Read<int>(call.B + 16)) : null;
-        if (ReadClock(process, call.A) is null || (kind != Silent && signal is < 1 or > Signals.Last) || (kind == ToThread && target is null))
+        if (ReadClock(process, call.A) is null || (kind != Silent && signal is < 1 or > Signals.Last)
+            || (kind == ToThread && target is null))
         {
             return -ErrorNumber.InvalidArgument;
         }
 
         thread.Write(call.C, id);
         var info = new SignalInfo(kind == Silent || usesCpuTime ? 0 : signal, SignalInfo.FromTimer, id, value);
-        process.Timers[id] = new NativeTimer(call.Program, () => process.Signals.Send(target is { IsAlive: false } ? default : info, target));
+        process.Timers[id] =
+            new NativeTimer(call.Program, () => process.Signals.Send(target is { IsAlive: false } ? default : info, target));
         return 0;
     }
 
     private static long Set(SystemCall call, NativeTimer? timer, long address, long previous, int unit, long origin = 0)
     {
-        (long period, long time) = address == 0 ? (0, 0) : (ReadTime(call.Thread, address, unit), ReadTime(call.Thread, address + TimeBytes, unit));
+        (long period, long time) = address == 0 ? (0, 0)
+            : (ReadTime(call.Thread, address, unit), ReadTime(call.Thread, address + TimeBytes, unit));
         if (period < 0 || time < 0)
         {
             return -ErrorNumber.InvalidArgument;

@@ -136,7 +136,7 @@ internal sealed unsafe class Tracee(Tracer tracer, int id, int processId)
         }
     }
 
-    /// <summary>Makes a real call in the thread, and returns its result. The registers stay as they are, unless it replaces the program.</summary>
+    /// <summary>Returns the result of a real call in the thread. The registers are restored, unless it replaces the program.</summary>
     /// <exception cref="TracingException">The thread has ended.</exception>
     public long Call(long number, params ReadOnlySpan<long> arguments)
     {

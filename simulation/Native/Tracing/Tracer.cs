@@ -6,7 +6,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Native.Tracing;
 
-/// <summary>The real thread that traces the processes of one program. The kernel kills them when this thread ends, for any reason.</summary>
+/// <summary>The real thread that traces the processes of one program. The kernel kills them if this thread ends.</summary>
 internal sealed unsafe class Tracer : IDisposable
 {
     private const int Asked = 0;

@@ -120,12 +120,16 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
     {
         const int OpenProcess = 434, Poll = 7, Readable = 1;
         using var folder = new TemporaryFolder();
-        Directory.CreateSymbolicLink(Path.Join(folder.Path, "simgraph"), Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!);
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        string cache = Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!;
+        Directory.CreateSymbolicLink(Path.Join(folder.Path, "simgraph"), cache);
         string script = $"(sleep 1; : {folder.Path}) & echo started; while :; do :; done";
-        ProcessStartInfo start = TestProcess.Dotnet("simgraph.dll", "host", "--seed", "1", "--run-limit", "1h", "--machine", $"m=/bin/sh -c '{script}'");
+        ProcessStartInfo start =
+            TestProcess.Dotnet("simgraph.dll", "host", "--seed", "1", "--run-limit", "1h", "--machine", $"m=/bin/sh -c '{script}'");
         start.Environment["XDG_CACHE_HOME"] = folder.Path;
         using var simulator = new TestProcess(start);
-        while (await simulator.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken) is { } line && !line.EndsWith("| started", StringComparison.Ordinal))
+        while (await simulator.StandardOutput.ReadLineAsync(cancellation) is { } line
+            && !line.EndsWith("| started", StringComparison.Ordinal))
         {
         }
 
@@ -140,7 +144,7 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
             request[0] = descriptor | ((long)Readable << 32);
             while (RealKernel.Call(Poll, Marshal.UnsafeAddrOfPinnedArrayElement(request, 0), 1, 1000) != 1)
             {
-                TestContext.Current.CancellationToken.ThrowIfCancellationRequested();
+                cancellation.ThrowIfCancellationRequested();
             }
 
             Assert.Equal(0, RealKernel.Call(RealKernel.Close, descriptor));
@@ -157,7 +161,7 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
 
     private static NativeCommand Shell(string script)
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64, "native programs need Linux x64");
+        Assert.SkipUnless(OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64, "needs Linux on x64");
         return new NativeCommand("/bin/sh", ["-c", script], ["PATH=/usr/bin:/bin", "TZ=UTC"], "/");
     }
 
@@ -189,7 +193,8 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
         const int Control = 157, NoNewPrivileges = 38, SetSeccomp = 22, Filter = 2;
         long[] words = GC.AllocateArray<long>(6, pinned: true);
         long address = Marshal.UnsafeAddrOfPinnedArrayElement(words, 0);
-        long[] program = [4, address + 16, 0x20, ((long)CallNames.NumberOf(call) << 32) | 0x0100_0015, 0x0005_0001_0000_0006, 0x7FFF_0000_0000_0006];
+        long[] program =
+            [4, address + 16, 0x20, ((long)CallNames.NumberOf(call) << 32) | 0x0100_0015, 0x0005_0001_0000_0006, 0x7FFF_0000_0000_0006];
         program.CopyTo(words, 0);
         bool isDenied = RealKernel.Call(Control, NoNewPrivileges, 1) == 0 && RealKernel.Call(Control, SetSeccomp, Filter, address) == 0;
         GC.KeepAlive(words);
