@@ -32,7 +32,7 @@ internal sealed class ServiceReader(ComposeInput input, ComposeNode project, Ser
             Aliases = AliasesOf(service),
             DependsOn = selection.DependenciesOf(service),
             Restart = RestartOf(service),
-            Health = (health is null ? null : HealthCommand.Read(health, variables, input)) ?? server?.Health,
+            Health = (health is null ? null : HealthCommand.Read(health, variables, input, server)) ?? server?.Health,
             ImageFolder = image.ImageFolder,
             WorkingFolder = image.WorkingFolder,
             Volumes = _volumes.Read(service),

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Presets;
 
 namespace SimGraph.Hosting.Compose;
 
@@ -11,7 +12,8 @@ internal static partial class HealthCommand
     /// <param name="health">The key <c>healthcheck</c>, merged with that of the image.</param>
     /// <param name="variables">The variables of the container.</param>
     /// <param name="input">Receives a note if the command is not recognized.</param>
-    public static HealthCheck? Read(ComposeNode health, Interpolation variables, ComposeInput input)
+    /// <param name="server">The preset whose server the service runs, if any. Its own check stands for a command of its clients.</param>
+    public static HealthCheck? Read(ComposeNode health, Interpolation variables, ComposeInput input, Preset? server)
     {
         if (health["disable"]?.AsBoolean() == true || health["test"] is not { } test)
         {
@@ -32,7 +34,7 @@ internal static partial class HealthCommand
             return null;
         }
 
-        if (AddressOf(script) is not { } address)
+        if ((AddressOf(script) ?? (DatabaseClient().IsMatch(script) ? server?.Health.Address : null)) is not { } address)
         {
             input.Note(test.Line, $"the health check {Spelling.Quote(script)} is not run; the default health applies");
             return null;
@@ -65,11 +67,6 @@ internal static partial class HealthCommand
             return needsStatus && url.Scheme == "http" ? $"http://{server}{url.PathAndQuery}" : $"tcp://{server}";
         }
 
-        if (DatabaseClient().Match(script) is { Success: true } client)
-        {
-            return client.Groups["postgres"].Success ? "postgres://localhost" : "redis://localhost";
-        }
-
         if (Connection().Match(script) is not { Success: true } connection)
         {
             return null;
@@ -91,7 +88,7 @@ internal static partial class HealthCommand
         + @"|\b(?:nc|ncat|netcat)\s(?:[^|;&]*?\s)?(?<host>\w[\w.-]*[A-Za-z.][\w.-]*)\s+(?<port>[0-9]+)\b")]
     private static partial Regex Connection();
 
-    [GeneratedRegex(@"(?<postgres>\bpg_isready\b|\bpsql\s)|\bredis-cli\s")]
+    [GeneratedRegex(@"\b(?:pg_isready|psql|redis-cli)\b")]
     private static partial Regex DatabaseClient();
 
     [GeneratedRegex(@"\bGET (/\S*) HTTP/")]
