@@ -19,7 +19,7 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
 {
     private const int Kept = 12;
     private const int PrintedMax = 8;
-    private const string Unfinished = ".unfinished";
+    private const string Unfinished = ".unfinished-";
     private const string LockFile = ".lock";
 
     private static readonly TimeSpan LockPoll = TimeSpan.FromMilliseconds(100);
@@ -63,8 +63,9 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
                 {
                     progress($"Running {what} of {job.Name}; this happens once, and the result is kept in {cache}.");
                     RemoveOld();
-                    Run(anonymous, new DiskExport(data.Target, Path.Join(cache, Unfinished)), $"{what} of '{job.Name}'", cancellation);
-                    Directory.Move(Path.Join(cache, Unfinished), folder);
+                    var export = new DiskExport(data.Target, NewUnfinishedPath());
+                    Run(anonymous, export, $"{what} of '{job.Name}'", cancellation);
+                    Directory.Move(export.Destination, folder);
                 }
             }
 
@@ -132,24 +133,21 @@ internal sealed class DataFolders(string cache, RunLauncher launcher, Action<str
         }
     }
 
+    // The name is unique, because the job of a killed process may still be writing.
+    private string NewUnfinishedPath() => Path.Join(cache, Unfinished + Path.GetRandomFileName());
+
     // Only the owner of the lock calls this. A folder is renamed first, because a folder with a key as its name must be complete.
     private void RemoveOld()
     {
-        string unfinished = Path.Join(cache, Unfinished);
-        Delete();
         foreach (DirectoryInfo old in new DirectoryInfo(cache).GetDirectories().OrderByDescending(static one => one.LastWriteTimeUtc)
             .Skip(Kept).Where(static one => DateTime.UtcNow - one.LastWriteTimeUtc > UnusedTime))
         {
-            old.MoveTo(unfinished);
-            Delete();
+            old.MoveTo(NewUnfinishedPath());
         }
 
-        void Delete()
+        foreach (string left in Directory.GetDirectories(cache, $"{Unfinished}*"))
         {
-            if (Directory.Exists(unfinished))
-            {
-                Directory.Delete(unfinished, recursive: true);
-            }
+            RuntimeCache.Try(() => Directory.Delete(left, recursive: true));
         }
     }
 }

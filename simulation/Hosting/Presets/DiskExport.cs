@@ -34,8 +34,10 @@ internal sealed record DiskExport(string Path, string Destination)
             WriteSparse(((DiskInode)node).Visible, path);
         }
 
-        new FileInfo(path).UnixFileMode =
-            (UnixFileMode)(node.Mode ?? 0) | OwnerOnly | (node is DiskDirectory ? UnixFileMode.UserExecute : 0);
+        if (OperatingSystem.IsLinux())
+        {
+            File.SetUnixFileMode(path, (UnixFileMode)(node.Mode ?? 0) | OwnerOnly | (node is DiskDirectory ? UnixFileMode.UserExecute : 0));
+        }
     }
 
     private static void WriteSparse(SparseBytes content, string path)
