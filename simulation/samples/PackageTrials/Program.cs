@@ -1,4 +1,4 @@
-// The "run" script starts a client, and the server that the first word of the client's name selects.
+// .ci/package-trials starts a client, and the server that the first word of its name selects: a file in Systems, or else "serve".
 using KnownBugs;
 using PackageTrials.Findings;
 using PackageTrials.Servers;
@@ -9,20 +9,23 @@ await (args switch
     ["serve", "cache" or "http"] => WebServer.ServeHttpAsync(),
     ["serve", "grpc"] => WebServer.ServeGrpcAsync(),
     ["serve", "mqtt"] => MqttLateAcknowledgement.ServeAsync(),
-    ["serve", "nats"] => NatsServer.ServeAsync(),
     ["serve", "rabbit"] => AmqpBroker.ServeAsync(),
-    ["serve", "redis"] => new RedisServer().ServeAsync(),
+    ["install", "hangfire", string server] => HangfireWorkload.InstallAsync(server),
+    ["work", "hangfire", string server] => HangfireWorkload.WorkAsync(server),
     ["cache", string server] => CacheWorkload.RunAsync(server),
     ["grpc", string server] => GrpcWorkload.RunAsync(server),
+    ["hangfire", string server] => HangfireWorkload.RunAsync(server),
     ["http", string server] => HttpWorkload.RunAsync(server),
     ["mqtt", string server] => MqttWorkload.RunAsync(server),
     ["nats", string server] => NatsWorkload.RunAsync(server),
+    ["npgsql", string server] => NpgsqlWorkload.RunAsync(server),
     ["rabbit", string server] => RabbitWorkload.RunAsync(server),
     ["redis", string server] => RedisWorkload.RunAsync(server),
     ["grpc-retried-stream", string server] => GrpcRetriedStream.RunAsync(server),
     ["grpc-lost-message", string server] => GrpcHedgedStream.LoseMessageAsync(server),
     ["grpc-empty-stream", string server] => GrpcRestartedServer.RunAsync(server),
     ["mqtt-corrupt-message", string server] => MqttCorruptMessage.RunAsync(server),
+    ["npgsql-cancelled-scalar", string server] => NpgsqlCancelledScalar.RunAsync(server),
     ["rabbit-busy-loop", string server] => RabbitBrokenConnection.SpinAsync(server),
     ["rabbit-missed-recovery", string server] => RabbitBrokenConnection.MissRecoveryAsync(server),
     ["rabbit-stuck-recovery", string server] => RabbitBrokenConnection.StallRecoveryAsync(server),

@@ -21,12 +21,19 @@ internal static class NatsWorkload
             ReconnectWaitMin = TimeSpan.FromMilliseconds(200),
             RequestReplyMode = Random.Shared.Next(2) == 0 ? NatsRequestReplyMode.Direct : NatsRequestReplyMode.SharedInbox,
         });
-        var trial = new Trial(Patience * 5, static failure => failure is NatsException or TimeoutException or OperationCanceledException);
+        var trial = new Trial(Patience * 5, IsExpected);
         var inbox = new Inbox();
-        Task receiving = Task.CompletedTask;
+        nats.ConnectionDisconnected += (_, _) =>
+        {
+            inbox.OnConnectionLost();
+            return ValueTask.CompletedTask;
+        };
+        Task receiving = Task.CompletedTask, answering = Task.CompletedTask;
         await trial.RepeatUntilSuccessAsync("connecting", () => nats.ConnectAsync().AsTask());
         await trial.RepeatUntilSuccessAsync("subscribing", async () =>
             receiving = ReceiveAsync(await nats.SubscribeCoreAsync<string>("news"), inbox));
+        await trial.RepeatUntilSuccessAsync("subscribing", async () =>
+            answering = AnswerAsync(await nats.SubscribeCoreAsync<string>("echo")));
         await trial.RunAsync(async call =>
         {
             // Without a connection, calls wait until there is one.
@@ -38,7 +45,28 @@ internal static class NatsWorkload
                 Check.Equal(call.Text, (await nats.RequestAsync<string, string>("echo", call.Text, cancellationToken: limit.Token)).Data);
             });
         });
-        await Check.EndsWithinAsync(TimeSpan.FromMinutes(5), "disposal", () => Task.WhenAll(nats.DisposeAsync().AsTask(), receiving));
+        await Check.EndsWithinAsync(TimeSpan.FromMinutes(5), "disposal", () =>
+            Task.WhenAll(nats.DisposeAsync().AsTask(), receiving, answering));
+    }
+
+    private static bool IsExpected(Exception failure) => failure is NatsException or TimeoutException or OperationCanceledException;
+
+    private static async Task AnswerAsync(INatsSub<string> subscription)
+    {
+        await using (subscription)
+        {
+            await foreach (NatsMsg<string> request in subscription.Msgs.ReadAllAsync())
+            {
+                try
+                {
+                    await request.ReplyAsync(request.Data);
+                }
+                catch (Exception failure) when (IsExpected(failure) || failure is ObjectDisposedException)
+                {
+                    // The request times out.
+                }
+            }
+        }
     }
 
     private static async Task ReceiveAsync(INatsSub<string> subscription, Inbox inbox)

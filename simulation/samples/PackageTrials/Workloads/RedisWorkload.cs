@@ -13,10 +13,12 @@ internal static class RedisWorkload
 
     public static async Task RunAsync(string server)
     {
+        int protocol = Random.Shared.Next(2, 4);
         ConnectionMultiplexer redis = await ConnectionMultiplexer.ConnectAsync(
-            $"{server},abortConnect=false,asyncTimeout=1000,syncTimeout=1000,connectTimeout=2000,keepAlive=2,protocol=resp2");
+            $"{server},abortConnect=false,asyncTimeout=1000,syncTimeout=1000,connectTimeout=2000,keepAlive=2,protocol=resp{protocol}");
         var trial = new Trial(Timeout, static failure => failure is RedisConnectionException or TimeoutException);
         var inbox = new Inbox();
+        redis.ConnectionFailed += (_, _) => inbox.OnConnectionLost();
         RedisChannel channel = RedisChannel.Literal("news");
         await trial.RepeatUntilSuccessAsync("subscribing", async () =>
             (await redis.GetSubscriber().SubscribeAsync(channel)).OnMessage(message => inbox.Receive(message.Message.ToString())));
