@@ -9,6 +9,8 @@ internal static class ServerProbe
 {
     private const int PostgreSqlProtocol = 3 << 16;
     private const int AnswerBytesMax = 512;
+    private const string AuthenticationOk = "R\0\0\0\u0008\0\0\0\0";
+    private const string Terminate = "X\0\0\0\u0004";
 
     /// <summary>Returns null if the server accepts clients, and otherwise what it does instead.</summary>
     /// <param name="connection">A new connection to the server.</param>
@@ -28,6 +30,12 @@ internal static class ServerProbe
         }
 
         string answer = Encoding.Latin1.GetString(bytes, 0, length);
+        if (preset is PostgreSqlPreset && answer.StartsWith(AuthenticationOk, StringComparison.Ordinal))
+        {
+            // Otherwise the server logs a lost connection.
+            await connection.WriteAsync(Encoding.Latin1.GetBytes(Terminate), cancellationToken);
+        }
+
         string[] fields = answer.Split('\0');
         return preset switch
         {
@@ -44,13 +52,12 @@ internal static class ServerProbe
     private static bool IsComplete(Preset preset, ReadOnlySpan<byte> answer) => preset is not PostgreSqlPreset ? answer.Contains((byte)'\n')
         : answer.Length > sizeof(int) && answer.Length > BinaryPrimitives.ReadInt32BigEndian(answer[1..]);
 
-    // The message "terminate" follows at once, so that the server does not log a lost connection.
     private static byte[] StartupMessage(IReadOnlyDictionary<string, string> variables)
     {
         string user = variables.GetValueOrDefault(PostgreSqlSettings.User, "postgres");
         byte[] message = [.. new byte[2 * sizeof(int)], .. Encoding.UTF8.GetBytes($"user\0{user}\0database\0postgres\0\0")];
         BinaryPrimitives.WriteInt32BigEndian(message, message.Length);
         BinaryPrimitives.WriteInt32BigEndian(message.AsSpan(sizeof(int)), PostgreSqlProtocol);
-        return [.. message, (byte)'X', 0, 0, 0, sizeof(int)];
+        return message;
     }
 }
