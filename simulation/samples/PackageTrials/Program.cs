@@ -31,3 +31,6 @@ await (args switch
     ["rabbit-stuck-recovery", string server] => RabbitBrokenConnection.StallRecoveryAsync(server),
     _ => throw new ArgumentException($"no such program: {string.Join(' ', args)}"),
 });
+
+// A failed check throws on another thread, so the program must not end before that thread has run.
+await Task.Delay(TimeSpan.FromSeconds(1));
