@@ -98,7 +98,8 @@ internal sealed class NativeFiles
             HostedFile open => FileOverlay.StatusOf(open.Inode, open.Path),
             PlainFile plain => plain.Status,
             _ => new NodeStatus(
-                (file is HostedSocket and not UnixSocket { IsPipe: true } ? NodeStatus.Socket : NodeStatus.Pipe) | OwnerPermissions,
+                file is HostedSocket and not UnixSocket { IsPipe: true } ? NodeStatus.Socket | NodeStatus.AllPermissions
+                    : NodeStatus.Pipe | OwnerPermissions,
                 _streamNumbers.GetValue(file, _ => new(FirstStreamNumber + _streams++)).Value,
                 Length: 0),
         };

@@ -6,8 +6,8 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>
-/// Runs the cases in tests/Programs/HostedPrograms/Oracle on the real runtime and hosted, and compares their output. To run only some,
-/// set <c>SIMGRAPH_ORACLE</c> to prefixes of their names, as in <c>SIMGRAPH_ORACLE="Tcp FileCases.Append"</c>.
+/// Runs the cases in tests/Programs/HostedPrograms/Oracle and tests/Programs/SystemCallCases on the real system and in the simulator, and
+/// compares their output. To run only some, set <c>SIMGRAPH_ORACLE</c> to prefixes of their names, such as <c>"Tcp FileCases.Append"</c>.
 /// </summary>
 public sealed class OracleTests(PatchingFixture fixture) : IDisposable
 {
@@ -22,13 +22,31 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task Each_case_prints_the_same_hosted_as_on_the_real_runtime()
+    public Task Each_case_prints_the_same_hosted_as_on_the_real_runtime()
+    {
+        string[] program = [BuiltPrograms.Hosted, "oracle", _folder, .. Prefixes];
+        return CompareRunsAsync(program, [ChildCommand.Dotnet, .. program]);
+    }
+
+    [Fact]
+    public Task Each_system_call_returns_the_same_on_a_native_machine_as_on_the_real_kernel()
+    {
+        // The native program is the .NET runtime itself. Its cases fork, so its compiled code must not be in shared memory.
+        string[] command =
+        [
+            InstalledPrograms.Require("env"), "DOTNET_EnableDiagnostics=0", "DOTNET_EnableWriteXorExecute=0", ChildCommand.Dotnet,
+            BuiltPrograms.Of("tests/Programs/SystemCallCases", "SimGraph.SystemCallCases"), _folder, .. Prefixes,
+        ];
+        return CompareRunsAsync(command, command);
+    }
+
+    private async Task CompareRunsAsync(string[] hostedCommand, string[] realCommand)
     {
         // Both runs use the same folder. The hosted one comes first, and must leave the real folder empty.
         var hostedLines = new List<string>();
         var plan = new HostedPlan
         {
-            Machines = [string.Join(' ', [$"m={BuiltPrograms.Hosted}", "oracle", _folder, .. Prefixes])],
+            Machines = [$"m={string.Join(' ', hostedCommand)}"],
             ChecksLeaks = true,
             RunTimeout = RealTime.NoTimeout,
         };
@@ -37,7 +55,7 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(_folder));
 
         ILookup<string, string> hosted = ByCase(hostedLines);
-        ILookup<string, string> real = ByCase(await RunOnRealRuntimeAsync());
+        ILookup<string, string> real = ByCase(await RunOnRealSystemAsync(realCommand));
         Assert.NotEmpty(real);
         List<string> problems =
         [
@@ -56,7 +74,7 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
     {
         if (real.Length == 1 || real.Any(static line => line.StartsWith(Thrown, StringComparison.Ordinal)))
         {
-            return [$"{name} throws or prints nothing on the real runtime:", .. real.Skip(1)];
+            return [$"{name} throws or prints nothing on the real system:", .. real.Skip(1)];
         }
 
         return real.SequenceEqual(hosted) ? []
@@ -73,11 +91,10 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         return lines.ToLookup(line => name = line.StartsWith(Heading, StringComparison.Ordinal) ? line[Heading.Length..] : name);
     }
 
-    private async Task<string[]> RunOnRealRuntimeAsync()
+    private async Task<string[]> RunOnRealSystemAsync(string[] command)
     {
         // The output goes to a file, because ChildProcess keeps only the last lines.
         string output = Path.Join(_folder, "output");
-        string[] command = [ChildCommand.Dotnet, BuiltPrograms.Hosted, "oracle", _folder, .. Prefixes];
         ChildResult result = await ChildProcess.RunAsync(
             new ChildCommand("/bin/sh", ["-c", "exec \"$@\" > \"$0\" 2>&1", output, .. command], _folder, RealTime.NoTimeout),
             TestContext.Current.CancellationToken);
