@@ -45,7 +45,7 @@ internal unsafe struct SqliteMutex
 
     private bool TryEnter()
     {
-        int self = Thread.CurrentThread.ManagedThreadId;
+        int self = Environment.CurrentManagedThreadId;
         if (_depth > 0 && _owner != self)
         {
             return false;

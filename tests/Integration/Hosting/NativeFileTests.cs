@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.Versioning;
 using SimGraph.Hosting;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Running;
@@ -13,6 +14,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>What native programs see of the simulated disk and of the real file system.</summary>
+[SupportedOSPlatform("linux")]
 public sealed class NativeFileTests(PatchingFixture fixture)
 {
     private const string Python = "/usr/bin/python3";
