@@ -15,7 +15,7 @@ internal static class HostCommand
         Runs .NET programs, as they were built, on simulated machines: in virtual time, on a simulated network and disks, with
         every thread under control (docs/hosting.md). A Compose file describes the system (docs/compose.md). With --machine
         instead, a run ends with the program of the last machine. A program that throws, or ends with another exit code than 0,
-        is a violation.
+        is a violation. PostgreSQL, Redis and other native programs can be machines too (docs/databases.md).
         """;
 
     private const string Shop =
