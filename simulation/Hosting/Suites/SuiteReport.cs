@@ -1,0 +1,7 @@
+namespace SimGraph.Hosting.Suites;
+
+/// <summary>The result of exploring test assemblies.</summary>
+/// <param name="Tests">Every test that has run.</param>
+/// <param name="Findings">The findings, by rank.</param>
+/// <param name="Elapsed">The real time of the exploration.</param>
+internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyList<TestFinding> Findings, TimeSpan Elapsed);

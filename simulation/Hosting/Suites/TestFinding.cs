@@ -1,0 +1,22 @@
+namespace SimGraph.Hosting.Suites;
+
+/// <summary>One way in which a test fails.</summary>
+/// <param name="Rank">How much it matters.</param>
+/// <param name="Assembly">The file name of the test assembly, without its extension.</param>
+/// <param name="Run">The first run that has shown it.</param>
+/// <param name="Result">The result of that run; after shrinking, the described result of the smallest run.</param>
+internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Run, TestRunResult Result)
+{
+    public int Failures { get; init; }
+
+    public int Runs { get; init; }
+
+    /// <summary>The shortest stall that makes the test fail; null if it needs none.</summary>
+    public TimeSpan? Margin { get; init; }
+
+    /// <summary>The command that repeats the run.</summary>
+    public string Command { get; init; } = string.Empty;
+
+    /// <summary>Whether the baseline lists it.</summary>
+    public bool IsAccepted { get; init; }
+}

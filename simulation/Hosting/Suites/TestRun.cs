@@ -1,0 +1,18 @@
+namespace SimGraph.Hosting.Suites;
+
+/// <summary>One run of tests. Equal values give equal runs.</summary>
+/// <param name="Tests">The tests, in their order. With none, the run lists the tests of the assembly.</param>
+/// <param name="Seed">Determines the schedule and all other choices. Seed 0 is quiet: an ideal machine without interruptions.</param>
+internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
+{
+    public const ulong QuietSeed = 0;
+
+    /// <summary>Whether the tests run at the same time, instead of one after the other.</summary>
+    public bool IsParallel { get; init; }
+
+    /// <summary>Replaces the interruptions that the seed would choose; null to keep those.</summary>
+    public IReadOnlyList<Interruption>? Interruptions { get; init; }
+
+    /// <summary>Whether the result has stacks and source lines. This is slow, and does not change the run.</summary>
+    public bool IsDescribed { get; init; }
+}

@@ -1,0 +1,9 @@
+namespace SimGraph.Hosting.Suites;
+
+/// <summary>How much one test was explored.</summary>
+/// <param name="Assembly">The file name of the test assembly, without its extension.</param>
+/// <param name="Test">The test.</param>
+/// <param name="Quiet">The verdict of its quiet run.</param>
+/// <param name="Runs">The number of its runs.</param>
+/// <param name="Elapsed">The real time of those runs.</param>
+internal sealed record TestTotals(string Assembly, TestMethod Test, TestVerdict Quiet, int Runs, TimeSpan Elapsed);

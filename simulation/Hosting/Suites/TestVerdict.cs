@@ -1,0 +1,23 @@
+namespace SimGraph.Hosting.Suites;
+
+/// <summary>How a run of tests has ended.</summary>
+internal enum TestVerdict
+{
+    Passed,
+    Skipped,
+
+    /// <summary>The framework reports a failure, or the process has crashed.</summary>
+    Failed,
+
+    Hung,
+    CollectionRace,
+
+    /// <summary>A task has failed, and no code has observed its exception.</summary>
+    UnobservedException,
+
+    /// <summary>A task, thread, timer, socket or file outlives its test.</summary>
+    Leak,
+
+    /// <summary>The test needs something that the simulator does not have, such as a container or an outside host.</summary>
+    NotSimulated,
+}
