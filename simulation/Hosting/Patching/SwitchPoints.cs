@@ -24,6 +24,10 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     };
 
     private readonly HashSet<IMetadataScope> _missing = [];
+    private readonly AccessLabels _labels = new();
+
+    // A switch in a test framework finds nothing that its user could correct. Its static constructors are still marked.
+    private readonly bool _isTestFramework = TestFrameworks.Contains(Path.GetFileNameWithoutExtension(module.Name));
 
     /// <summary>Whether the assembly is a copy or another version of a framework assembly. These get no switch points.</summary>
     public static bool IsFramework(string path, string[] frameworks) =>
@@ -38,10 +42,14 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
         {
             method.Body.SimplifyMacros();
             ILProcessor il = method.Body.GetILProcessor();
-            foreach (Instruction access in FindAccesses(method.Body))
+            Instruction[] accesses = _isTestFramework ? [] : FindAccesses(method.Body);
+            Dictionary<Instruction, string> labels = _labels.Of(method, isPackage ? [] : accesses);
+            foreach (Instruction access in accesses)
             {
                 Instruction[]? checkedPoint = isPackage ? null : CollectionCall.Show(il, hook, access);
-                il.Precede(access, checkedPoint ?? Call(il, isPackage ? ThreadCall.SwitchInPackage : ThreadCall.Switch));
+                Instruction label = labels.TryGetValue(access, out string? text)
+                    ? il.Create(OpCodes.Ldstr, text) : il.Create(OpCodes.Ldnull);
+                il.Precede(access, checkedPoint ?? il.Notify(hook, isPackage ? ThreadCall.SwitchInPackage : ThreadCall.Switch, label));
             }
 
             if (method is { IsConstructor: true, IsStatic: true })

@@ -24,14 +24,15 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     /// <summary>Called before an access that another thread could observe.</summary>
     /// <param name="self">The calling thread.</param>
     /// <param name="call">The kind of the switch point.</param>
-    /// <param name="collection">The collection that the thread is about to call, or null.</param>
-    public void Reach(HostedThread self, ThreadCall call, object? collection)
+    /// <param name="subject">The collection that the thread is about to call, the label of another access, or null.</param>
+    public void Reach(HostedThread self, ThreadCall call, object? subject)
     {
         if (self.Initializers > 0)
         {
             return;
         }
 
+        object? collection = subject is string ? null : subject;
         bool writes = call == ThreadCall.WriteCollection;
         if (ChecksCollections && collection is not null && FindConflict(collection, writes) is { } other)
         {
