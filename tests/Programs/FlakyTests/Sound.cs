@@ -1,0 +1,50 @@
+namespace SimGraph.FlakyTests;
+
+/// <summary>Correct tests, which must never be reported.</summary>
+[TestClass]
+public sealed class Sound
+{
+    [Test]
+    public void Computes() => Expect.Equal(4, 2 + 2);
+
+    [Test]
+    public async Task Locks_its_dictionary()
+    {
+        var names = new Dictionary<int, string>();
+        await Task.WhenAll(Enumerable.Range(0, 4).Select(i => Task.Run(() =>
+        {
+            lock (names)
+            {
+                names.Add(i, "x");
+            }
+        })));
+        Expect.Equal(4, names.Count);
+    }
+
+    [Test]
+    public async Task Waits_with_a_generous_limit()
+    {
+        var done = new TaskCompletionSource();
+        _ = Task.Run(async () =>
+        {
+            await Task.Delay(5);
+            done.SetResult();
+        });
+        await done.Task.WaitAsync(TimeSpan.FromSeconds(30));
+    }
+
+    [Theory]
+    [Row(1, 1)]
+    [Row(2, 4)]
+    [Row(3, 9)]
+    public void Squares(int number, int square) => Expect.Equal(square, number * number);
+
+#if XUNIT2 || XUNIT3
+    [Fact(Skip = "It would fail.")]
+#elif TUNIT
+    [Test, Skip("It would fail.")]
+#else
+    [Test, Ignore("It would fail.")]
+#endif
+    public void Is_skipped() => Expect.True(false);
+}
