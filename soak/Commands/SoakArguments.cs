@@ -6,6 +6,7 @@ using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
@@ -203,18 +204,5 @@ internal sealed class SoakArguments
         ulong.TryParse(revision, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out ulong number)
             ? (1UL << 62) | ((number & 0xFFFFF) << SeedBits) : 1UL << 62;
 
-    private static ulong FirstSeedOfShard(string? shard)
-    {
-        if (shard is null)
-        {
-            return 1;
-        }
-
-        return shard.Split('/') is [{ } one, { } all]
-            && int.TryParse(one, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
-            && int.TryParse(all, NumberStyles.None, CultureInfo.InvariantCulture, out int machines)
-            && number >= 1 && number <= machines && machines <= 10_000
-            ? ((ulong)(number - 1) << SeedBits) + 1
-            : throw new UsageException($"--shard: '{shard}' is not of the form 3/8");
-    }
+    private static ulong FirstSeedOfShard(string? shard) => ((ulong)(Shard.Parse(shard).Number - 1) << SeedBits) + 1;
 }

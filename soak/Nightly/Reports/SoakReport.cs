@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.Commits;
@@ -64,8 +65,10 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
     }
 
     /// <summary>Replaces what neither XML nor a terminal can take.</summary>
-    public static string Printable(string text) => string.Concat(text.ReplaceLineEndings("\n").Select(
-        static letter => (char.IsControl(letter) && letter is not ('\n' or '\t')) || letter >= '\uFFFE' ? '\uFFFD' : letter));
+    /// <remarks>Enumerating runes also replaces unpaired surrogates.</remarks>
+    public static string Printable(string text) => string.Concat(text.ReplaceLineEndings("\n").EnumerateRunes().Select(
+        static letter => (Rune.IsControl(letter) && letter.Value is not ('\n' or '\t')) || letter.Value is 0xFFFE or 0xFFFF
+            ? Rune.ReplacementChar : letter));
 
     /// <summary>The message, what led to it, and the command that repeats it.</summary>
     public string DetailsOf(SoakFailure failure)

@@ -1,0 +1,95 @@
+using System.Text;
+using SimGraph.Hosting.Suites;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Nightly.Reports;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>The findings that a team has accepted. docs/formats.md describes the file.</summary>
+internal sealed class Baseline
+{
+    private const string Header = "# SimGraph baseline 1";
+
+    private static readonly Dictionary<FindingRank, string> Ranks = new()
+    {
+        [FindingRank.Error] = "error",
+        [FindingRank.Warning] = "warning",
+        [FindingRank.AlwaysFails] = "always-fails",
+    };
+
+    // Each entry has the comment lines above it, which move with it.
+    private readonly SortedDictionary<string, string> _entries = new(StringComparer.Ordinal);
+    private string _lastComments = string.Empty;
+
+    /// <exception cref="UsageException">The file cannot be read, or is malformed.</exception>
+    public static Baseline Read(string path) => Parse(Parsing.Read(path), path);
+
+    /// <exception cref="UsageException">The text is malformed.</exception>
+    public static Baseline Parse(string text, string path)
+    {
+        string[] lines = text.ReplaceLineEndings("\n").Split('\n');
+        if (!string.IsNullOrWhiteSpace(text) && lines[0].TrimEnd() != Header)
+        {
+            throw new UsageException($"{path}:1: a baseline begins with the line '{Header}'");
+        }
+
+        var baseline = new Baseline();
+        var comments = new StringBuilder();
+        foreach ((int index, string line) in lines.Index().Skip(1).Where(static one => !string.IsNullOrWhiteSpace(one.Item)))
+        {
+            if (line.StartsWith('#'))
+            {
+                comments.Append(line).Append('\n');
+                continue;
+            }
+
+            string[] fields = line.Split('\t', StringSplitOptions.TrimEntries);
+            if (fields is not [not "", not "", { } rank, not ""] || !Ranks.ContainsValue(rank))
+            {
+                throw new UsageException(
+                    $"{path}:{index + 1}: expected an assembly, a test, a rank (error, warning or always-fails) and a signature, "
+                    + "separated by tabs");
+            }
+
+            string entry = string.Join('\t', fields);
+            baseline._entries[entry] = baseline._entries.GetValueOrDefault(entry) + comments;
+            comments.Clear();
+        }
+
+        baseline._lastComments = comments.ToString();
+        return baseline;
+    }
+
+    /// <summary>An accepted error also covers the same failure as a warning. An accepted warning does not cover the error.</summary>
+    public bool Accepts(TestFinding finding) => Ranks.ContainsKey(finding.Rank)
+        && (_entries.ContainsKey(EntryOf(finding))
+            || (finding.Rank == FindingRank.Warning && Accepts(finding with { Rank = FindingRank.Error })));
+
+    /// <summary>Returns the number of new entries. None is removed, because a short exploration can miss a rare failure.</summary>
+    public int Add(IEnumerable<TestFinding> findings) => findings.OrderBy(static finding => finding.Rank)
+        .Count(finding => Ranks.ContainsKey(finding.Rank) && !Accepts(finding) && _entries.TryAdd(EntryOf(finding), string.Empty));
+
+    public string ToText() => $"{Header}\n{string.Concat(_entries.Select(static entry => $"{entry.Value}{entry.Key}\n"))}{_lastComments}";
+
+    /// <summary>Replaces the file atomically.</summary>
+    /// <exception cref="UsageException">The file cannot be written.</exception>
+    public void Write(string path)
+    {
+        try
+        {
+            string temporary = $"{path}.{Environment.ProcessId}.tmp";
+            File.WriteAllText(temporary, ToText());
+            File.Move(temporary, path, overwrite: true);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new UsageException($"{path} cannot be written: {exception.Message}");
+        }
+    }
+
+    private static string EntryOf(TestFinding finding) => string.Join(
+        '\t', Field(finding.Assembly), Field(TestOutcome.TestOf(finding)), Ranks[finding.Rank],
+        Field($"{finding.Result.Verdict} {finding.Result.Signature}"));
+
+    private static string Field(string text) => SoakReport.Printable(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
+}

@@ -1,0 +1,30 @@
+using System.Buffers.Binary;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using SimGraph.Hosting.Suites;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>One machine's part of the work.</summary>
+/// <param name="Number">From 1 to <paramref name="Count"/>.</param>
+/// <param name="Count">The number of machines.</param>
+internal sealed record Shard(int Number, int Count)
+{
+    private const int CountMax = 10_000;
+
+    /// <summary>Parses text such as <c>3/8</c>. Null means the only shard.</summary>
+    /// <exception cref="UsageException">The text is malformed.</exception>
+    public static Shard Parse(string? text) =>
+        text is null ? new Shard(1, 1)
+        : text.Split('/') is [{ } one, { } all]
+            && int.TryParse(one, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
+            && int.TryParse(all, NumberStyles.None, CultureInfo.InvariantCulture, out int count)
+            && number >= 1 && number <= count && count <= CountMax
+            ? new Shard(number, count)
+            : throw new UsageException($"--shard: '{text}' is not of the form 3/8");
+
+    /// <summary>Depends only on the name of the class, so the tests of a class stay together, and new tests move no others.</summary>
+    public bool Includes(TestMethod test) =>
+        BinaryPrimitives.ReadUInt32LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(test.Class))) % Count == Number - 1;
+}
