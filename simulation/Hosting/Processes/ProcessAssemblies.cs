@@ -55,13 +55,19 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     /// <summary>See <see cref="RuntimeProperties.Of"/>.</summary>
     public IReadOnlyDictionary<string, string> Properties { get; }
 
-    /// <summary>Returns the exit code, or null if <c>Main</c> returns void.</summary>
-    public int? RunEntryPoint(string[] arguments, VisibleAssemblies visible)
+    /// <summary>Makes the program the entry assembly of the running process.</summary>
+    public Assembly LoadEntry(VisibleAssemblies visible)
     {
         Assembly program = Entry ??= SystemCalls.Unsimulated(() => LoadProgram(_program));
         Assembly.SetEntryAssembly(program);
         visible.Add(program);
-        MethodInfo entry = program.EntryPoint ?? throw new InvalidOperationException($"{_program} has no Main");
+        return program;
+    }
+
+    /// <summary>Returns the exit code, or null if <c>Main</c> returns void.</summary>
+    public int? RunEntryPoint(string[] arguments, VisibleAssemblies visible)
+    {
+        MethodInfo entry = LoadEntry(visible).EntryPoint ?? throw new InvalidOperationException($"{_program} has no Main");
         object?[]? given = entry.GetParameters().Length == 0 ? null : [arguments];
         return entry.Invoke(null, BindingFlags.DoNotWrapExceptions, null, given, null) as int?;
     }

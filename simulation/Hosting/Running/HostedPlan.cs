@@ -83,4 +83,7 @@ internal sealed record HostedPlan
     public bool HasClockFaults { get; init; }
 
     public NetworkFaultOptions Network { get; init; } = NetworkFaultOptions.None;
+
+    /// <summary>The tests that run in place of the <c>Main</c> of the only machine, or null. Recordings and listings omit it.</summary>
+    internal Suites.TestRun? Test { get; init; }
 }

@@ -24,5 +24,8 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     /// <summary>The files to keep after the run, if any.</summary>
     public Presets.DiskExport? Export { get; init; }
 
+    /// <summary>The path of the assembly that executes <see cref="HostedPlan.Test"/>.</summary>
+    public string? TestRunner { get; init; }
+
     public bool IsDebugged => BreakAtStep != long.MaxValue;
 }

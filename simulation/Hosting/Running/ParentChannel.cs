@@ -22,6 +22,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     public const char Result = 'r';
     public const char LastResult = 'l';
     public const char Stuck = 's';
+    public const char Tests = 't';
 
     /// <summary>Encloses the boot number that precedes a line of standard output which may belong to the history.</summary>
     public const char MayBeEvent = '\u0002';
@@ -86,6 +87,9 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
 
     public void SendResult(RunResult result, bool isLast) => Send(isLast ? LastResult : Result, RecordCodec.Encode(result));
 
+    /// <summary>Precedes the result of a run of tests.</summary>
+    public void SendTests(Suites.TestRunResult result) => Send(Tests, RecordCodec.Encode(result));
+
     public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound)
     {
         Send(Choice, string.Create(CultureInfo.InvariantCulture, $"{machine} {ordinal} {bound} {site.Name}"));
@@ -95,7 +99,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     private void Send(char kind, string content)
     {
         _unsent.Append(Mark).Append(kind).Append(content).Append(Mark).Append('\n');
-        if (kind != Event || _unsent.Length >= BlockLength)
+        if (kind is not (Event or Tests) || _unsent.Length >= BlockLength)
         {
             Flush();
         }

@@ -10,6 +10,8 @@ namespace SimGraph.Hosting.Running;
 /// <summary>A child process that executes runs, one at a time. The child's end of the pipes is <see cref="ParentChannel"/>.</summary>
 internal sealed class RunProcess : IDisposable
 {
+    public const string EndedWithoutResult = "hosted.process-ended";
+
     private const int ErrorLinesMax = 40;
 
     private readonly Process _process;
@@ -31,6 +33,9 @@ internal sealed class RunProcess : IDisposable
 
     public bool AcceptsMore { get; private set; }
 
+    /// <summary>What the latest run has reported about its tests, if anything.</summary>
+    public Suites.TestRunResult? TestResult { get; private set; }
+
     /// <summary>Executes a run.</summary>
     /// <param name="request">The run to execute.</param>
     /// <param name="caller">
@@ -40,6 +45,7 @@ internal sealed class RunProcess : IDisposable
     public RunResult Run(HostedRequest request, ScenarioRequest caller, Action<string> print)
     {
         AcceptsMore = false;
+        TestResult = null;
         Violation? stuck = null;
         using CancellationTokenRegistration kill = caller.Abort.Register(_process.Kill);
         Send(RecordCodec.Encode(request));
@@ -59,6 +65,9 @@ internal sealed class RunProcess : IDisposable
                 case [ParentChannel.Mark, ParentChannel.Stuck, .. var content, ParentChannel.Mark]:
                     stuck = RecordCodec.Decode<Violation>(content);
                     break;
+                case [ParentChannel.Mark, ParentChannel.Tests, .. var content, ParentChannel.Mark]:
+                    TestResult = RecordCodec.Decode<Suites.TestRunResult>(content);
+                    break;
                 case not [ParentChannel.Mark, ..]:
                     print(line);
                     break;
@@ -68,7 +77,7 @@ internal sealed class RunProcess : IDisposable
         // Also waits for the end of standard error, where the runtime reports a crash.
         _process.WaitForExit();
         string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
-        Violation failure = stuck ?? new Violation(ViolationClass.Harness, "hosted.process-ended", ended, 0, TimeSpan.Zero);
+        Violation failure = stuck ?? new Violation(ViolationClass.Harness, EndedWithoutResult, ended, 0, TimeSpan.Zero);
         return ResultOf(request.Seed, caller.Abort.IsCancellationRequested ? null : failure);
     }
 

@@ -1,0 +1,120 @@
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Reuse;
+using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Threads;
+using SimGraph.Hosting.Verdicts;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Suites;
+
+/// <summary>Executes runs of a built test assembly in child processes, which it owns.</summary>
+internal sealed class TestAssembly : ITestAssembly, IDisposable
+{
+    private const string MachineName = "test";
+
+    private static readonly string Runner =
+        System.IO.Path.Join(System.IO.Path.GetDirectoryName(typeof(TestAssembly).Assembly.Location), "SimGraph.TestRunner.dll");
+
+    private readonly IdleProcesses _idle = new();
+    private readonly RunLauncher _launcher;
+    private readonly CertificateValidity _certificates;
+    private readonly HostedPlan _plan;
+
+    /// <param name="path">The test assembly, in the folder of its build.</param>
+    /// <param name="runtime">See <see cref="PrivateRuntime.Ensure"/>.</param>
+    /// <param name="cancellation">Cancels the preparation.</param>
+    /// <exception cref="FormatException">The assembly does not exist, or its settings are malformed.</exception>
+    public TestAssembly(string path, PrivateRuntime runtime, CancellationToken cancellation)
+    {
+        Path = System.IO.Path.GetFullPath(path);
+        if (Array.Find([Path, Runner], static file => !File.Exists(file)) is { } missing)
+        {
+            throw new FormatException($"{missing} does not exist");
+        }
+
+        var command = new HostedCommand(MachineName, Path, []) { WorkingFolder = System.IO.Path.GetDirectoryName(Path) };
+        _plan = new HostedPlan
+        {
+            Machines = [HostedCommandText.Format(command)],
+            FindsRaces = true,
+            ChecksServices = true,
+
+            // Tests provoke these on purpose.
+            IgnoredChecks = [HostedChecks.ServerExit, HostedChecks.HandlerException, HostedChecks.BackgroundException],
+        };
+        _certificates = CertificateValidity.Of([command], [], DateTimeOffset.UtcNow);
+        _launcher = new RunLauncher(runtime, _plan.Machines, cancellation);
+        _launcher.Precompile(cancellation);
+    }
+
+    public string Path { get; }
+
+    /// <summary>The CPU time after which a run that does not end counts as hung.</summary>
+    public TimeSpan RunTimeout { get; init; } = TimeSpan.FromSeconds(20);
+
+    public TestRunResult Run(TestRun run, CancellationToken cancellation)
+    {
+        HostedRequest request = RequestOf(run) with { IsWarm = true };
+        string settings = _launcher.SettingsOf(request);
+        RunProcess process = _idle.Take(settings) ?? _launcher.Start(request);
+        try
+        {
+            return Execute(process, request, print: null, cancellation);
+        }
+        finally
+        {
+            _idle.Return(process, settings);
+        }
+    }
+
+    public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation)
+    {
+        HostedRequest request = RequestOf(run) with { BreakAtStep = breakAtStep ?? long.MaxValue };
+        using RunProcess process = _launcher.Start(request);
+        return Execute(process, request, print, cancellation);
+    }
+
+    /// <summary>Ends the idle processes. A later run starts a new one.</summary>
+    public void Dispose() => _idle.EndAll();
+
+    private static TestRunResult Execute(RunProcess process, HostedRequest request, Action<string>? print, CancellationToken cancellation)
+    {
+        RunResult world = process.Run(request, new ScenarioRequest { Seed = request.Seed, Abort = cancellation }, print ?? (static _ => { }));
+        cancellation.ThrowIfCancellationRequested();
+        if (process.TestResult is { } result)
+        {
+            return result;
+        }
+
+        // The process has died, or was stuck in one step.
+        Violation violation = world.Violation!;
+        return new TestRunResult
+        {
+            Verdict = TestFailureText.VerdictOf(violation),
+            Test = request.Plan.Test!.Tests is [.., var last] ? last.Name : null,
+            Signature = violation.Name,
+            Message = violation.Message,
+            Step = violation.Step,
+        };
+    }
+
+    private HostedRequest RequestOf(TestRun run) => new(run.Seed, PlanOf(run)) { TestRunner = Runner };
+
+    private HostedPlan PlanOf(TestRun run)
+    {
+        var choices = new PlanChoices(new SeededChoices(run.Seed));
+        string profile = run.Seed == TestRun.QuietSeed ? Profiles.Performance : Profiles.Swarm;
+        RunCalendar calendar = _plan.Calendar.Draw(choices, profile, workloadStart: TimeSpan.Zero, _certificates);
+        return _plan with
+        {
+            Test = run,
+            RunTimeout = RunTimeout,
+            Calendar = calendar,
+            Variables = calendar.Variables(),
+            Scheduling = Scheduling.Draw(choices, profile),
+        };
+    }
+}

@@ -1,0 +1,63 @@
+using SimGraph.Hosting.Threads;
+using SimGraph.Hosting.Verdicts;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Suites;
+
+/// <summary>Describes failures of tests in the user's terms.</summary>
+internal static class TestFailureText
+{
+    private const int FramesMax = 12;
+    private const int MessageLengthMax = 4000;
+
+    private static readonly string[] Libraries =
+    [
+        "System.", "Microsoft.", "Interop.", "InvokeStub_", "lambda_method", "SimGraph.Hosting.", "SimGraph.Simulation.",
+        "SimGraph.TestRunner.", "Xunit.", "NUnit.Framework.", "TUnit.Core.", "TUnit.Engine.", "TUnit.Assertions.", "TUnit.Generated.",
+        "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
+    ];
+
+    public static (string Signature, string Message) Of(Exception exception) => SystemCalls.Unsimulated(() =>
+    {
+        Exception cause = exception.GetBaseException();
+        return cause == exception ? Of(exception.GetType().FullName, exception.Message, exception.StackTrace) : Of(
+            exception.GetType().FullName, $"{exception.Message}\n ---> {cause.GetType().FullName}: {cause.Message}",
+            $"{cause.StackTrace}\n{exception.StackTrace}");
+    });
+
+    /// <summary>The signature consists of the exception's type and the user's innermost method.</summary>
+    public static (string Signature, string Message) Of(string? type, string? message, string? stack)
+    {
+        string[] frames = UserFrames(stack);
+        string text = (message ?? string.Empty).Trim();
+        text = text.Length > MessageLengthMax ? $"{text[..MessageLengthMax]}..." : text;
+        string place = frames is [var first, ..] ? $" {WithoutOrdinals(first.Trim().Split('(')[0])}" : string.Empty;
+        return ($"{type ?? "failure"}{place}", string.Join('\n', frames.Prepend(type is null ? text : $"{type}: {text}")));
+    }
+
+    /// <summary>Removes the frames of .NET, the simulator, test frameworks and assertion libraries.</summary>
+    public static string[] UserFrames(string? stack) =>
+    [
+        .. (stack ?? string.Empty).Split('\n', StringSplitOptions.TrimEntries).Where(IsUserFrame).Distinct().Take(FramesMax)
+            .Select(static frame => $"   {frame}"),
+    ];
+
+    public static TestVerdict VerdictOf(Violation violation) => violation switch
+    {
+        { Name: HostedChecks.CollectionRace } => TestVerdict.CollectionRace,
+        { Class: ViolationClass.Liveness } => TestVerdict.Hung,
+        { Class: ViolationClass.Leak } => TestVerdict.Leak,
+        { Class: ViolationClass.Harness, Name: not Running.RunProcess.EndedWithoutResult } => TestVerdict.NotSimulated,
+        _ => TestVerdict.Failed,
+    };
+
+    // The user's own code may be in a namespace such as Microsoft.Extensions. It has a source file, and that of a package is elsewhere.
+    private static bool IsUserFrame(string line) => line.StartsWith("at ", StringComparison.Ordinal)
+        && (!Array.Exists(Libraries, library => line.AsSpan(3).StartsWith(library, StringComparison.Ordinal))
+            || (StackText.IsFramework(line[3..]) && line.Contains(":line ", StringComparison.Ordinal)
+                && !line.Contains(" in /_/", StringComparison.Ordinal)));
+
+    // The compiler numbers lambdas and closures by their position in the class.
+    private static string WithoutOrdinals(string method) => method.Contains('<', StringComparison.Ordinal)
+        ? string.Concat(method.Where(static character => !char.IsAsciiDigit(character))) : method;
+}
