@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Mono.Cecil;
 using SimGraph.Hosting.Patching;
 using Xunit;
@@ -15,6 +16,7 @@ public sealed class PatchingRefusalTests : IDisposable
     {
         string file = Path.Join(_folder, CoreFile);
         File.Copy(typeof(object).Assembly.Location, file);
+        File.Copy(typeof(ConcurrentDictionary<,>).Assembly.Location, Path.Join(_folder, HashSeedStubs.ConcurrentFile));
         byte[] before = File.ReadAllBytes(file);
         using HandlerList handlers = HandlerList.Read(typeof(UnfitHandlers), _folder);
 

@@ -17,8 +17,8 @@ public sealed class KeyValueServerSampleTests
     [Fact]
     public void Without_flushes_a_power_loss_loses_confirmed_writes() => Assert.Contains(
         "history.not-linearizable",
-        Assert.Throws<SimulationFailedException>(() => SimulationTest.Run((world, harness) => PlayAsync(world, harness, flushes: false)))
-            .Message,
+        Assert.Throws<SimulationFailedException>(
+            () => SimulationTest.Run((world, harness) => PlayAsync(world, harness, flushes: false), RealTime.NoTimeout)).Message,
         StringComparison.Ordinal);
 
     private static async Task PlayAsync(World world, IPlatform harness, bool flushes)
