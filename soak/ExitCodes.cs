@@ -12,6 +12,9 @@ internal static class ExitCodes
     /// <summary>A planted defect was not found.</summary>
     public const int Survived = (int)ViolationClass.Safety;
 
+    /// <summary>An existing test fails under a legal schedule.</summary>
+    public const int FlakyTest = (int)ViolationClass.Safety;
+
     public const int Harness = 7;
     public const int Interrupted = 130;
 }

@@ -22,7 +22,7 @@ internal static class RuntimeSettings
 
     public static KeyValuePair<string, string?>[] Of(string[] args) => args switch
     {
-        ["repro", ..] => Unset(QuickCode),
+        ["repro" or "test", ..] => Unset(QuickCode),
         ["run" or "explore" or "guide", ..] => OfCampaign(ExpectedTime(args)),
         ["mutants" or "shrink" or "cause", ..] => Unset(LargeYoungestGeneration),
         _ => [],

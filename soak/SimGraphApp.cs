@@ -60,6 +60,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
     {
         var root = new RootCommand
         {
+            TestCommand.Create(terminal),
             RunCommand.Create(scenarios, terminal),
             SoakCommand.Create(scenarios, terminal),
             ExploreCommand.Create(scenarios, terminal),
@@ -79,6 +80,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IClusterBe
         };
         HelpWithExamples.AddTo(root, new Dictionary<string, Example[]>
         {
+            [TestCommand.Name] = TestCommand.Examples,
             [RunCommand.Name] = RunCommand.Examples,
             [SoakCommand.Name] = SoakCommand.Examples,
             [ExploreCommand.Name] = ExploreCommand.Examples,

@@ -7,6 +7,7 @@ internal static class Overview
 {
     private static readonly (string Name, string Summary)[] MainCommands =
     [
+        (TestCommand.Name, "Find the flaky tests of an existing suite, and replay them"),
         (RunCommand.Name, "Explore seeds of a scenario until a check fails"),
         (HostCommand.Name, "Test unmodified .NET programs on simulated machines"),
         (ReproCommand.Name, "Replay a seed or a recording, and print its events"),

@@ -1,5 +1,6 @@
 using System.Globalization;
 using SimGraph.Hosting.Running;
+using SimGraph.Hosting.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.UserScenarios;
 
@@ -33,6 +34,18 @@ internal static class ReproduceCommand
     public static string For(string tracePath) => $"{Invocation()} repro {tracePath}";
 
     public static string Shrink(string artifactPath, IScenario scenario) => $"{Invocation()} shrink {artifactPath}{AssemblyOf(scenario)}";
+
+    /// <summary>For a run of existing tests. The order of the filters is the order of the tests.</summary>
+    public static string ForTests(string project, TestRun run)
+    {
+        string relative = Path.GetRelativePath(Environment.CurrentDirectory, project);
+        return $"{Invocation()} test {Quote(relative is ['.', '.', ..] or ['-' or '@', ..] ? project : relative)} "
+            + string.Concat(run.Tests.Select(static test => $"--filter {Quote(test.Name)} "))
+            + FormattableString.Invariant($"{(run.IsParallel ? "--parallel " : string.Empty)}--seed {run.Seed}");
+    }
+
+    private static string Quote(string word) => word.All(static letter => char.IsLetterOrDigit(letter) || letter is '.' or '_' or '/' or '+' or '-')
+        ? word : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     private static string AssemblyOf(IScenario scenario) => ScenarioAssembly.PathOf(scenario) switch
     {

@@ -19,7 +19,7 @@ internal static class ProjectBuild
         ];
         (int code, string output, string error) =
             ToolProcess.Run(ToolProcess.Dotnet, arguments, Path.GetDirectoryName(project)!, cancellation);
-        JsonNode? properties = PropertiesIn(output);
+        JsonNode? properties = JsonIn(output)?["Properties"];
         if (framework is null && (string?)properties?["TargetFrameworks"] is [_, ..] frameworks && Newest(frameworks) is { } newest)
         {
             return Run(project, cancellation, newest);
@@ -30,7 +30,8 @@ internal static class ProjectBuild
                 "\n  ", ToolProcess.ErrorsIn(properties is null ? $"{error}\n{output}" : error).Prepend($"{project} does not build:")));
     }
 
-    private static string? Newest(string frameworks) => frameworks
+    /// <summary>The newest of the target frameworks that this runtime can run; null if there is none.</summary>
+    public static string? Newest(string frameworks) => frameworks
         .Split(';', StringSplitOptions.TrimEntries)
         .Where(static name => VersionOf(name)?.Major <= Environment.Version.Major)
         .MaxBy(VersionOf);
@@ -38,12 +39,13 @@ internal static class ProjectBuild
     private static Version? VersionOf(string framework) =>
         framework is ['n', 'e', 't', .. var number] && Version.TryParse(number, out Version? version) ? version : null;
 
-    private static JsonNode? PropertiesIn(string output)
+    /// <summary>The result of an MSBuild query; null if the output has none.</summary>
+    public static JsonNode? JsonIn(string output)
     {
         try
         {
             int start = output.IndexOf('{', StringComparison.Ordinal);
-            return start >= 0 ? JsonNode.Parse(output[start..])?["Properties"] : null;
+            return start >= 0 ? JsonNode.Parse(output[start..]) : null;
         }
         catch (JsonException)
         {

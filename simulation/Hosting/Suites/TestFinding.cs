@@ -14,6 +14,18 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>The shortest stall that makes the test fail; null if it needs none.</summary>
     public TimeSpan? Margin { get; init; }
 
+    /// <summary>The static field through which the tests of the run probably disturb each other; null if none is known.</summary>
+    public string? Field { get; init; }
+
+    /// <summary>The names of further tests that fail because of <see cref="Field"/>.</summary>
+    public IReadOnlyList<string> OtherTests { get; init; } = [];
+
+    /// <summary>The names of the tests after which this test passes, if it fails alone.</summary>
+    public IReadOnlyList<string> Prerequisites { get; init; } = [];
+
+    /// <summary>Whether the run fails in the same way in a new process; null if that was not tried.</summary>
+    public bool? Repeats { get; init; }
+
     /// <summary>The command that repeats the run.</summary>
     public string Command { get; init; } = string.Empty;
 

@@ -1,0 +1,88 @@
+namespace SimGraph.Hosting.Suites;
+
+/// <summary>Shrinks the findings of a campaign within a bounded effort, and repeats the first ones in a new process.</summary>
+internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options, TimeProvider clock)
+{
+    private const int ShrinkRunsMax = 60;
+
+    /// <summary>Limits the shrinking of a test whose runs are slow, such as one that spins forever.</summary>
+    private static readonly TimeSpan ShrinkTimeMax = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns the finding unchanged if shrinking takes too long, or ends with another failure.</summary>
+    public static TestFinding Shrink(ITestAssembly assembly, TestFinding finding, TimeProvider clock, CancellationToken cancellation)
+    {
+        using var limit = new CancellationTokenSource(ShrinkTimeMax, clock);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
+        try
+        {
+            TestFinding shrunk = TestShrinker.Shrink(assembly, finding, ShrinkRunsMax, either.Token);
+            either.Token.ThrowIfCancellationRequested();
+            return IsSame(finding.Result, shrunk.Result) ? shrunk : finding;
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            return finding;
+        }
+    }
+
+    /// <summary>Whether the run of a finding fails in the same way in a new process.</summary>
+    public static bool Repeats(ITestAssembly assembly, TestFinding finding, CancellationToken cancellation) =>
+        IsSame(finding.Result, assembly.Replay(finding.Run, print: null, breakAtStep: null, cancellation));
+
+    /// <summary>Replaces each finding as soon as more is known about it, so a cancellation loses nothing.</summary>
+    public void Refine(TestFinding[] findings, CancellationToken cancellation)
+    {
+        long start = clock.GetTimestamp();
+        TimeSpan? time = options.Time / 2 < ShrinkTimeMax ? ShrinkTimeMax : options.Time / 2;
+
+        // Findings with a stall come first, because shrinking decides their rank.
+        int[] flaky = [.. Flaky(findings).OrderBy(index => !findings[index].Result.Interruptions.Any(static one => one.Stall > TimeSpan.Zero))];
+        void Explain(int index)
+        {
+            if (!(clock.GetElapsedTime(start) >= time))
+            {
+                findings[index] = Shrink(assembly, WithFewerTests(findings[index], cancellation), clock, cancellation);
+            }
+        }
+
+        void Confirm(int index)
+        {
+            bool repeats = Repeats(assembly, findings[index], cancellation);
+            cancellation.ThrowIfCancellationRequested();
+            findings[index] = findings[index] with { Repeats = repeats };
+        }
+
+        Workers.For(flaky.Length, options.Jobs, next => Explain(flaky[next]), cancellation);
+        int[] first = [.. Flaky(findings).OrderBy(index => findings[index].Rank).Take(options.Confirmations)];
+        Workers.For(first.Length, options.Jobs, next => Confirm(first[next]), cancellation);
+    }
+
+    private static IEnumerable<int> Flaky(TestFinding[] findings) =>
+        Enumerable.Range(0, findings.Length).Where(index => findings[index].Rank is FindingRank.Error or FindingRank.Warning);
+
+    private static bool IsSame(TestRunResult expected, TestRunResult actual) =>
+        (expected.Verdict, expected.Signature) == (actual.Verdict, actual.Signature) && (actual.Test ?? expected.Test) == expected.Test;
+
+    /// <summary>Removes the tests of an order that the failure does not need: first halves, and then smaller parts.</summary>
+    private TestFinding WithFewerTests(TestFinding finding, CancellationToken cancellation)
+    {
+        int runs = 0;
+        for (int size = finding.Run.Tests.Count / 2; size > 0 && !finding.Run.IsParallel; size = size == 1 ? 0 : (size + 1) / 2)
+        {
+            for (int end = finding.Run.Tests.Count; end > 0 && runs < ShrinkRunsMax; end -= size)
+            {
+                TestMethod[] kept =
+                    [.. finding.Run.Tests.Where((test, index) => index < end - size || index >= end || test.Name == finding.Result.Test)];
+                if (kept.Length > 0 && kept.Length < finding.Run.Tests.Count)
+                {
+                    runs++;
+                    TestRun run = finding.Run with { Tests = kept };
+                    TestRunResult result = assembly.Run(run, cancellation);
+                    finding = IsSame(finding.Result, result) ? finding with { Run = run, Result = result } : finding;
+                }
+            }
+        }
+
+        return finding;
+    }
+}

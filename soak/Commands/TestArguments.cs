@@ -1,0 +1,96 @@
+using System.CommandLine;
+using SimGraph.Hosting.Suites;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary>The arguments of <c>simgraph test</c> that say which tests run, and how.</summary>
+internal sealed class TestArguments
+{
+    private readonly Argument<string[]> _paths = new("PATH")
+    {
+        Description = "Test projects, solutions, folders or built test assemblies. Default: this folder.",
+        Arity = ArgumentArity.ZeroOrMore,
+    };
+
+    private readonly Option<string[]> _filters = new("--filter")
+    {
+        Description = "Only tests with this text in their full name. Repeat it for more. With --seed, each names one test, in their order.",
+        HelpName = "TEXT",
+    };
+
+    private readonly Option<TimeSpan?> _time = Parsing.DurationOption(
+        "--time", "How long to start new runs, such as 30s, 5m, 2h. Default 1m, or no limit with --seeds. Every test runs at least once.");
+
+    private readonly Option<long?> _seeds = CampaignArguments.Seeds("At most this many seeds for each test.");
+    private readonly Option<ulong> _from = CampaignArguments.From();
+    private readonly Option<int?> _jobs = CampaignArguments.Jobs();
+
+    private readonly Option<ulong?> _seed = new("--seed")
+    {
+        Description = "Repeat one run in a new process, print its output, and explain its failure. Seed 0 has no interruptions.",
+        HelpName = "SEED",
+        CustomParser = static result => Parsing.Number<ulong>(result, "--seed", 0, ulong.MaxValue),
+    };
+
+    private readonly Option<bool> _parallel = new("--parallel") { Description = "With --seed: run the tests at the same time." };
+
+    private readonly Option<bool> _break = new("--break")
+    {
+        Description = "With --seed: wait for a debugger, and stop shortly before the failure.",
+    };
+
+    public void AddTo(Command command)
+    {
+        command.Arguments.Add(_paths);
+        foreach (Option option in (Option[])[_filters, _time, _seeds, _from, _jobs, _seed, _parallel, _break])
+        {
+            command.Options.Add(option);
+        }
+    }
+
+    public string[] PathsOf(ParseResult parsed) => parsed.GetValue(_paths) switch
+    {
+        null or [] => ["."],
+        var paths when Array.Find(paths, static path => path.StartsWith('-')) is { } option =>
+            throw new UsageException($"unrecognized option '{option}' (see simgraph test --help)"),
+        var paths => paths,
+    };
+
+    /// <summary>Returns null unless a single run is requested.</summary>
+    /// <exception cref="UsageException">The options contradict each other.</exception>
+    public TestReplayOptions? ReplayOf(ParseResult parsed)
+    {
+        string[] filters = parsed.GetValue(_filters) ?? [];
+        (bool isParallel, bool breaks) = (parsed.GetValue(_parallel), parsed.GetValue(_break));
+        if (parsed.GetValue(_seed) is not { } seed)
+        {
+            return isParallel || breaks ? throw new UsageException("--parallel and --break need --seed SEED") : null;
+        }
+
+        Option[] allowed = [_filters, _seed, _parallel, _break];
+        return parsed.CommandResult.Command.Options.Except(allowed).FirstOrDefault(one => parsed.GetResult(one) is { Implicit: false }) switch
+        {
+            { } other => throw new UsageException($"--seed repeats one run, and cannot be combined with {other.Name}"),
+            _ when filters.Length == 0 => throw new UsageException("--seed needs --filter with the name of a test"),
+            _ when isParallel && filters.Length < 2 => throw new UsageException("--parallel needs a --filter for each of several tests"),
+            _ => new TestReplayOptions(filters, seed, isParallel, breaks),
+        };
+    }
+
+    public SuiteOptions OptionsOf(ParseResult parsed, TimeSpan defaultTime)
+    {
+        string[] filters = parsed.GetValue(_filters) ?? [];
+        return new SuiteOptions
+        {
+            Selects = test => filters.Length == 0 || filters.Any(text => test.Name.Contains(text, StringComparison.OrdinalIgnoreCase)),
+            Seeds = parsed.GetValue(_seeds),
+            Time = parsed.GetValue(_time) ?? (parsed.GetValue(_seeds) is null ? defaultTime : null),
+            FromSeed = parsed.GetValue(_from),
+            Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
+        };
+    }
+
+    public string DescribeNoTests(ParseResult parsed) => parsed.GetValue(_filters) is [_, ..] filters
+        ? $"--filter: no test has '{string.Join("' or '", filters)}' in its name; pass a part of Namespace.Class.Method"
+        : $"there are no tests in {string.Join(", ", PathsOf(parsed).Select(Path.GetFullPath))}";
+}

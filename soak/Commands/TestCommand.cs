@@ -1,0 +1,64 @@
+using System.CommandLine;
+using SimGraph.Hosting.Suites;
+using SimGraph.Soak.Rendering;
+using SimGraph.Soak.TestSuites;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary><c>simgraph test</c>: finds the flaky tests of an existing suite.</summary>
+internal static class TestCommand
+{
+    public const string Name = "test";
+
+    private const string Description =
+        """
+        Finds the flaky tests of an unchanged xunit, NUnit, MSTest or TUnit suite, and prints the command that repeats each failure
+        (docs/flaky-tests.md). Each test runs once in virtual time. Tests that use threads, clocks or random numbers then get further
+        seeds, and tests that may share state run in other orders and in parallel.
+        Exit codes: 2 if there is an error, and 7 if no test can be simulated. Warnings and tests that always fail do not change the code.
+        """;
+
+    private static readonly TimeSpan DefaultTime = TimeSpan.FromMinutes(1);
+
+    public static Example[] Examples { get; } =
+    [
+        new("simgraph test", "the project or solution in this folder, for about a minute"),
+        new("simgraph test Shop.Tests.csproj --seeds 300 --filter Cart", "300 seeds of each test with Cart in its name"),
+        new("simgraph test Shop.Tests.csproj --filter Cart.Adds_twice --seed 41 --break", "repeat a failure in a debugger"),
+        new("simgraph test --filter Prices.In_dollars --filter Cart.Total --parallel --seed 7", "repeat a run of two tests"),
+    ];
+
+    public static Command Create(Terminal terminal)
+    {
+        var arguments = new TestArguments();
+        var command = new Command(Name, Description);
+        arguments.AddTo(command);
+        command.SetAction(parsed =>
+        {
+            if (arguments.ReplayOf(parsed) is { } replay)
+            {
+                return new TestReplay(replay, terminal).Run(BuiltSuites.Of(arguments.PathsOf(parsed), terminal));
+            }
+
+            SuiteOptions options = arguments.OptionsOf(parsed, DefaultTime);
+            SuiteReport report = Explore(BuiltSuites.Of(arguments.PathsOf(parsed), terminal), options, terminal);
+            if (report.Tests.Count == 0 && !terminal.Interrupted.IsCancellationRequested)
+            {
+                throw new UsageException(arguments.DescribeNoTests(parsed));
+            }
+
+            SuiteView.Write(report, terminal);
+            return terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted : ExitCodeOf(report);
+        });
+        return command;
+    }
+
+    internal static int ExitCodeOf(SuiteReport report) =>
+        report.Findings.Any(static finding => finding is { Rank: FindingRank.Error, IsAccepted: false }) ? ExitCodes.FlakyTest
+        : report.Tests.Any(static test => test.Quiet == TestVerdict.NotSimulated)
+            && report.Tests.All(static test => test.Quiet is TestVerdict.NotSimulated or TestVerdict.Skipped) ? ExitCodes.Harness
+        : ExitCodes.Held;
+
+    private static SuiteReport Explore(BuiltSuites suites, SuiteOptions options, Terminal terminal) =>
+        SuiteProgressView.Watch(terminal, progress => suites.Explore(options, progress, terminal.Interrupted));
+}

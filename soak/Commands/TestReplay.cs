@@ -1,0 +1,82 @@
+using SimGraph.Hosting.Suites;
+using SimGraph.Soak.Rendering;
+using SimGraph.Soak.TestSuites;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary>Repeats one run of tests in a new process, and explains its failure.</summary>
+internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
+{
+    private const int NamesShown = 10;
+
+    /// <summary>Uses the first assembly that has all the tests.</summary>
+    public int Run(BuiltSuites suites)
+    {
+        foreach (string path in suites.Assemblies)
+        {
+            using TestAssembly assembly = suites.Open(path, terminal.Interrupted);
+            if (Run(assembly) is { } exitCode)
+            {
+                return exitCode;
+            }
+        }
+
+        throw new UsageException(options.Names is [var only] ? $"--filter: no test has '{only}' in its name"
+            : $"--filter: no test assembly has all of '{string.Join("', '", options.Names)}'");
+    }
+
+    /// <summary>Returns null if the assembly lacks one of the tests.</summary>
+    internal int? Run(ITestAssembly assembly)
+    {
+        IReadOnlyList<TestMethod> listed = BuiltSuites.Checked(() => SuiteCampaign.List(assembly, terminal.Interrupted), terminal.Interrupted);
+        TestMethod[] tests = [.. options.Names.Select(name => Find(listed, name)).OfType<TestMethod>()];
+        if (tests.Length < options.Names.Count)
+        {
+            return null;
+        }
+
+        var run = new TestRun(tests, options.Seed) { IsParallel = options.IsParallel };
+        long? step = options.Breaks ? assembly.Run(run, terminal.Interrupted).Step : null;
+        TestRunResult result = assembly.Replay(run, Print, step, terminal.Interrupted);
+        string name = Path.GetFileNameWithoutExtension(assembly.Path);
+        var finding = new TestFinding(result.IsFailure ? FindingRank.Error : FindingRank.NotSimulated, name, run, result);
+        if (result.Verdict is TestVerdict.Passed or TestVerdict.Skipped)
+        {
+            terminal.Out.WriteLine($"{result.Verdict} with seed {options.Seed}.");
+            return ExitCodes.Held;
+        }
+
+        if (result.IsFailure)
+        {
+            finding = FindingReview.Shrink(assembly, finding, TimeProvider.System, terminal.Interrupted);
+        }
+
+        SuiteView.WriteRun(finding, terminal);
+        return result.IsFailure ? ExitCodes.FlakyTest : ExitCodes.Harness;
+    }
+
+    private static TestMethod? Find(IReadOnlyList<TestMethod> tests, string name)
+    {
+        Func<TestMethod, bool>[] rules =
+        [
+            test => test.Name == name,
+            test => test.Name.EndsWith($".{name}", StringComparison.Ordinal),
+            test => test.Name.Contains(name, StringComparison.OrdinalIgnoreCase),
+        ];
+        return rules.Select(rule => tests.Where(rule).DistinctBy(static test => test.Name).ToArray())
+            .FirstOrDefault(static found => found.Length > 0) switch
+        {
+            null => null,
+            [var only] => only,
+            var several => throw new UsageException(
+                $"--filter: with --seed, '{name}' must name one test, but {several.Length} have it in their name:"
+                + string.Concat(several.Take(NamesShown).Select(static test => $"\n  {TestText.Line(test.Name)}"))),
+        };
+    }
+
+    private void Print(string line)
+    {
+        terminal.Out.WriteLine(TestText.Line(line));
+        terminal.Out.Flush();
+    }
+}

@@ -1,0 +1,40 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Suites;
+using Spectre.Console;
+
+namespace SimGraph.Soak.Rendering;
+
+/// <summary>Shows the progress of <c>simgraph test</c>: a status line on a terminal, and otherwise a line every few seconds.</summary>
+internal static class SuiteProgressView
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    public static SuiteReport Watch(Terminal terminal, Func<Action<string, SuiteProgress>, SuiteReport> explore)
+    {
+        var clock = Stopwatch.StartNew();
+        string Status(string assembly, SuiteProgress progress) => $"{Quantity.Time(clock.Elapsed)}: {TestText.Line(assembly)}: {Describe(progress)}";
+        if (terminal.IsInteractive)
+        {
+            return terminal.Console.Status().Start(
+                "Listing the tests", status => explore((assembly, progress) => status.Status(Markup.Escape(Status(assembly, progress)))));
+        }
+
+        TimeSpan shown = TimeSpan.Zero;
+        return explore((assembly, progress) =>
+        {
+            if (clock.Elapsed - shown >= Interval)
+            {
+                shown = clock.Elapsed;
+                terminal.Out.WriteLine(Status(assembly, progress));
+                terminal.Out.Flush();
+            }
+        });
+    }
+
+    private static string Describe(SuiteProgress progress) => progress switch
+    {
+        { IsExplaining: true } => "shrinking and confirming the findings",
+        _ when progress.Runs <= progress.Tests => $"first run of {Quantity.Count(progress.Runs)} of {Quantity.Count(progress.Tests)} tests",
+        _ => $"{Quantity.Count(progress.Runs)} runs, {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests)} tests have failed",
+    };
+}

@@ -1,0 +1,132 @@
+using System.Globalization;
+using SimGraph.Hosting.Suites;
+using Spectre.Console;
+
+namespace SimGraph.Soak.Rendering;
+
+/// <summary>Prints the report of <c>simgraph test</c>. Text from tests is never parsed as markup, and never wrapped.</summary>
+internal static class SuiteView
+{
+    private const int MessageLinesMax = 8;
+    private const int ExplanationLinesMax = 8;
+    private const int NamesMax = 5;
+
+    public static void Write(SuiteReport report, Terminal terminal)
+    {
+        ILookup<FindingRank, TestFinding> ranks = report.Findings.Where(static one => !one.IsAccepted).ToLookup(static one => one.Rank);
+        foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
+        {
+            WriteFinding(finding, $"in {Quantity.Count(finding.Failures)} of {Counted(finding.Runs, "run")}", MessageLinesMax, terminal);
+            terminal.Out.WriteLine($"  {TestText.Line(finding.Command)}");
+        }
+
+        WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
+        WriteApart("These tests cannot be simulated:", ranks[FindingRank.NotSimulated], terminal.Out);
+        (long Count, string Text)[] extras =
+        [
+            (ranks[FindingRank.AlwaysFails].Count(), "always failing"),
+            (ranks[FindingRank.NotSimulated].Count(), "not simulated"),
+            (report.Tests.Count(static test => test.Quiet == TestVerdict.Skipped), "skipped"),
+            (report.Findings.Count(static finding => finding.IsAccepted), "accepted"),
+        ];
+        terminal.Out.WriteLine();
+        terminal.Out.WriteLine(
+            $"{(terminal.Interrupted.IsCancellationRequested ? "Interrupted after " : string.Empty)}{Counted(report.Tests.Count, "test")}, "
+            + $"{Counted(report.Tests.Sum(static test => (long)test.Runs) + report.CombinedRuns, "run")} in {Quantity.Time(report.Elapsed)}: "
+            + $"{Counted(ranks[FindingRank.Error].Count(), "error")}, {Counted(ranks[FindingRank.Warning].Count(), "warning")}"
+            + $"{string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {Quantity.Count(one.Count)} {one.Text}"))}.");
+    }
+
+    /// <summary>Prints the failure of a single run, with its whole message.</summary>
+    public static void WriteRun(TestFinding finding, Terminal terminal) =>
+        WriteFinding(finding, $"with seed {finding.Run.Seed}", int.MaxValue, terminal);
+
+    private static void WriteFinding(TestFinding finding, string frequency, int linesMax, Terminal terminal)
+    {
+        (string label, Color color) = finding.Rank switch
+        {
+            FindingRank.Warning => ("warning", Color.Yellow),
+            FindingRank.NotSimulated => ("note", Color.Yellow),
+            _ => ("error", Color.Red),
+        };
+        terminal.Out.WriteLine();
+        terminal.Console.Write(new Text(label, new Style(color, decoration: Decoration.Bold)));
+        terminal.Out.WriteLine($": {TestText.Line(NameOf(finding))} {VerbOf(finding.Result.Verdict)} {frequency}");
+        IEnumerable<string> lines = Conditions(finding).Select(TestText.Line)
+            .Concat(TestText.Lines(finding.Result.Message, linesMax))
+            .Concat(TestText.Lines(string.Join('\n', finding.Result.Explanation), Math.Max(linesMax, ExplanationLinesMax)));
+        foreach (string line in lines)
+        {
+            terminal.Out.WriteLine($"  {line}");
+        }
+    }
+
+    private static IEnumerable<string> Conditions(TestFinding finding)
+    {
+        string[] others = [.. finding.Run.Tests.Select(static test => test.Name).Where(name => name != NameOf(finding))];
+        if (others.Length > 0)
+        {
+            yield return $"This happens when it runs {(finding.Run.IsParallel ? "in parallel with" : "after")} {List(others)}.";
+        }
+
+        if (finding.Field is not null)
+        {
+            yield return $"The tests share the static field {finding.Field}.";
+        }
+
+        if (finding.OtherTests.Count > 0)
+        {
+            yield return $"That field also affects {List(finding.OtherTests)}.";
+        }
+
+        if (finding.Prerequisites.Count > 0)
+        {
+            yield return $"It depends on the order: it fails alone, and passes after {List(finding.Prerequisites)}.";
+        }
+
+        if (finding.Margin is { } margin)
+        {
+            yield return string.Create(CultureInfo.InvariantCulture, $"It fails if a thread is {margin.TotalMilliseconds:0.###} ms late.");
+        }
+
+        if (finding.Repeats == false)
+        {
+            yield return "This run did not fail in the same way in a new process. The test may depend on something outside the simulation.";
+        }
+    }
+
+    /// <summary>Tests with the same reason are listed together, since one missing service can affect hundreds.</summary>
+    private static void WriteApart(string heading, IEnumerable<TestFinding> findings, TextWriter output)
+    {
+        IGrouping<string, TestFinding>[] reasons =
+            [.. findings.GroupBy(static finding => TestText.Lines(finding.Result.Message, 1).FirstOrDefault("No reason is known."))];
+        if (reasons.Length > 0)
+        {
+            output.WriteLine();
+            output.WriteLine(heading);
+        }
+
+        foreach (IGrouping<string, TestFinding> reason in reasons)
+        {
+            output.WriteLine($"  {TestText.Line(List([.. reason.Select(NameOf)]))}");
+            output.WriteLine($"    {reason.Key}");
+        }
+    }
+
+    private static string NameOf(TestFinding finding) => finding.Result.Test ?? finding.Run.Tests[^1].Name;
+
+    private static string VerbOf(TestVerdict verdict) => verdict switch
+    {
+        TestVerdict.Hung => "hangs",
+        TestVerdict.CollectionRace => "uses a collection without synchronization",
+        TestVerdict.UnobservedException => "ignores a failed task",
+        TestVerdict.Leak => "leaves something behind",
+        TestVerdict.NotSimulated => "cannot be simulated",
+        _ => "fails",
+    };
+
+    private static string List(IReadOnlyList<string> names) =>
+        $"{string.Join(", ", names.Take(NamesMax))}{(names.Count > NamesMax ? $" and {names.Count - NamesMax} more" : string.Empty)}";
+
+    private static string Counted(long number, string noun) => $"{Quantity.Count(number)} {noun}{(number == 1 ? string.Empty : "s")}";
+}

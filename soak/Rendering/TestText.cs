@@ -1,0 +1,25 @@
+using System.Globalization;
+
+namespace SimGraph.Soak.Rendering;
+
+/// <summary>Makes text from tests safe to print.</summary>
+internal static class TestText
+{
+    /// <summary>Replaces control characters, line breaks, and the characters that reverse the direction of text.</summary>
+    public static string Line(string text) => string.Concat(text.Select(static letter => letter switch
+    {
+        '\t' => letter,
+        (>= '\u202A' and <= '\u202E') or (>= '\u2066' and <= '\u2069') => '\uFFFD',
+        _ => char.GetUnicodeCategory(letter) is UnicodeCategory.Control or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator
+            ? '\uFFFD' : letter,
+    }));
+
+    /// <summary>The first lines of a text that are not empty, each cut at a length that a terminal can still show.</summary>
+    public static IEnumerable<string> Lines(string text, int linesMax)
+    {
+        const int LengthMax = 300;
+        string[] lines = [.. text.ReplaceLineEndings("\n").Split('\n').Where(static line => !string.IsNullOrWhiteSpace(line))];
+        IEnumerable<string> shown = lines.Take(linesMax).Select(static line => Line(line.Length > LengthMax ? $"{line[..LengthMax]}..." : line));
+        return lines.Length > linesMax && linesMax > 1 ? shown.Append("...") : shown;
+    }
+}

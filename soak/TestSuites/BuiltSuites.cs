@@ -1,0 +1,72 @@
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Programs;
+using SimGraph.Hosting.Suites;
+using SimGraph.Soak.Rendering;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>The test assemblies of a command, built and ready to run.</summary>
+internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)> built, PrivateRuntime runtime)
+{
+    public IEnumerable<string> Assemblies => built.Select(static suite => suite.Assembly);
+
+    /// <summary>Builds the projects, and creates the private runtime if it does not exist yet.</summary>
+    /// <exception cref="UsageException">A path has no tests, a project does not build, or tests cannot run here.</exception>
+    public static BuiltSuites Of(IEnumerable<string> paths, Terminal terminal) => Checked(
+        () => new BuiltSuites(
+            new TestProjects(terminal.Error.WriteLine).Build(paths, terminal.Interrupted),
+            PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted)),
+        terminal.Interrupted);
+
+    /// <summary>Reports bad input as a usage error.</summary>
+    public static T Checked<T>(Func<T> work, CancellationToken cancellation)
+    {
+        try
+        {
+            return work();
+        }
+        catch (Exception exception) when (exception is PrivateRuntimeException or FormatException)
+        {
+            // Ctrl-C in a terminal also reaches the build, which then fails.
+            cancellation.ThrowIfCancellationRequested();
+            throw new UsageException(string.Join('\n', exception.Message.Split('\n').Select(TestText.Line)));
+        }
+    }
+
+    public TestAssembly Open(string path, CancellationToken cancellation) =>
+        Checked(() => new TestAssembly(path, runtime, cancellation), cancellation);
+
+    /// <summary>
+    /// Explores one assembly after the other, each for an equal part of the time that is left. After a cancellation, the report has
+    /// what was found until then.
+    /// </summary>
+    /// <exception cref="UsageException">The tests of an assembly cannot be listed.</exception>
+    public SuiteReport Explore(SuiteOptions options, Action<string, SuiteProgress>? progress, CancellationToken cancellation)
+    {
+        var all = new SuiteReport([], [], TimeSpan.Zero);
+        foreach ((int index, (string source, string path)) in built.Index())
+        {
+            TimeSpan? left = (options.Time - all.Elapsed) / (built.Count - index), least = options.Time / built.Count;
+            string name = Path.GetFileNameWithoutExtension(path);
+            try
+            {
+                cancellation.ThrowIfCancellationRequested();
+                using TestAssembly assembly = Open(path, cancellation);
+                var campaign = new SuiteCampaign(
+                    assembly, options with { Time = left > least ? left : least }, TimeProvider.System, now => progress?.Invoke(name, now));
+                SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
+                TestFinding[] findings = [.. one.Findings.Select(found => found with { Command = ReproduceCommand.ForTests(source, found.Run) })];
+                all = new SuiteReport([.. all.Tests, .. one.Tests], [.. all.Findings, .. findings], all.Elapsed + one.Elapsed)
+                {
+                    CombinedRuns = all.CombinedRuns + one.CombinedRuns,
+                };
+            }
+            catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+            {
+                break;
+            }
+        }
+
+        return all with { Findings = [.. all.Findings.OrderBy(static finding => finding.Rank)] };
+    }
+}
