@@ -4,6 +4,9 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Suites;
+using SimGraph.TestRunner.MSTest;
+using SimGraph.TestRunner.NUnit;
+using SimGraph.TestRunner.TUnit;
 using SimGraph.TestRunner.XunitV2;
 
 namespace SimGraph.TestRunner;
@@ -15,6 +18,10 @@ internal static class EntryPoint
     private static readonly (string Library, Func<Assembly, Session, ITestEngine> Create)[] Engines =
     [
         ("xunit.core", static (assembly, session) => new XunitV2Engine(assembly, session)),
+        ("nunit.framework", static (assembly, session) => new NUnitEngine(assembly, session)),
+        ("MSTest.TestFramework", static (assembly, session) => new MSTestEngine(assembly, session)),
+        ("Microsoft.VisualStudio.TestPlatform.TestFramework", static (assembly, session) => new MSTestEngine(assembly, session)),
+        ("TUnit.Core", static (_, session) => new TUnitEngine(session)),
     ];
 
     /// <param name="assembly">The test assembly.</param>

@@ -1,0 +1,96 @@
+using System.Reflection;
+using NUnit.Framework;
+using NUnit.Framework.Api;
+using NUnit.Framework.Interfaces;
+using NUnit.Framework.Internal;
+using TestMethod = SimGraph.Hosting.Suites.TestMethod;
+
+namespace SimGraph.TestRunner.NUnit;
+
+/// <summary>Runs tests through the runner inside nunit.framework, of version 3 or 4.</summary>
+internal sealed class NUnitEngine(Assembly assembly, Session session) : ITestEngine
+{
+    public IEnumerable<TestMethod> List() => Load([])?.LoadedTest is { } root ? Leaves(root).Select(Describe) : [];
+
+    public void Run(IReadOnlyList<TestMethod> tests, bool isParallel)
+    {
+        NUnitTestAssemblyRunner? runner = Load(new()
+        {
+            ["LOAD"] = tests.Select(static test => test.Name).ToList(),
+            ["SynchronousEvents"] = true,
+            ["NumberOfTestWorkers"] = isParallel ? Math.Clamp(tests.Count, 2, Environment.ProcessorCount) : 0,
+        });
+        if (runner?.LoadedTest is { } root)
+        {
+            Arrange(root, [.. tests.Select(static test => test.Name)]);
+            runner.Run(new NUnitListener(session), TestFilter.FromXml("<filter/>"));
+        }
+    }
+
+    /// <summary>Returns the method of a test case. All instances of a generic or parameterized fixture count as its rows.</summary>
+    public static TestMethod MethodOf(ITest test)
+    {
+        Type? type = Ancestors(test).OfType<TestFixture>().FirstOrDefault()?.TypeInfo?.Type ?? test.TypeInfo?.Type;
+        type = type is { IsGenericType: true } ? type.GetGenericTypeDefinition() : type;
+        return new TestMethod(type?.FullName ?? string.Empty, test.MethodName ?? test.Name);
+    }
+
+    private NUnitTestAssemblyRunner? Load(Dictionary<string, object> settings)
+    {
+        var runner = new NUnitTestAssemblyRunner(new DefaultTestAssemblyBuilder());
+        ITest root = runner.Load(assembly, settings);
+        if (root.RunState != RunState.NotRunnable)
+        {
+            return runner;
+        }
+
+        session.Refuse($"NUnit cannot run {assembly.GetName().Name}: {root.Properties.Get("_SKIPREASON")}");
+        return null;
+    }
+
+    // NUnit runs the children of a suite in the order of their list, unless they have the attribute Order.
+    private static int Arrange(ITest test, List<string> names)
+    {
+        if (!test.IsSuite)
+        {
+            return names.IndexOf(MethodOf(test).Name);
+        }
+
+        (ITest Test, int Position)[] children =
+        [
+            .. test.Tests.Select(child => (Test: child, Position: Arrange(child, names)))
+                .Where(static child => child.Position >= 0).OrderBy(static child => child.Position),
+        ];
+        test.Tests.Clear();
+        Array.ForEach(children, child => test.Tests.Add(child.Test));
+        return children is [var first, ..] ? first.Position : -1;
+    }
+
+    private static TestMethod Describe(ITest test)
+    {
+        TestMethod method = MethodOf(test);
+        ITest fixture = Ancestors(test).FirstOrDefault(static suite => suite is TestFixture) ?? test;
+        ParallelScope inherited = Ancestors(test).Skip(1).Select(ScopeOf).FirstOrDefault(static scope => scope != 0);
+        ParallelScope outer = Ancestors(fixture).Select(ScopeOf).FirstOrDefault(static scope => scope != 0);
+        bool isAlone = ScopeOf(test).HasFlag(ParallelScope.None);
+        bool isParallel = ScopeOf(test).HasFlag(ParallelScope.Self) || inherited.HasFlag(ParallelScope.Children);
+        bool isFixtureParallel = ScopeOf(fixture).HasFlag(ParallelScope.Self) || outer.HasFlag(ParallelScope.Fixtures);
+        return method with
+        {
+            ParallelGroup = isAlone ? null : isParallel ? method.Name : isFixtureParallel ? method.Class : null,
+            IsOrdered = fixture.Tests.Any(static sibling => sibling.Properties.ContainsKey("Order")),
+        };
+    }
+
+    private static ParallelScope ScopeOf(ITest test) => test.Properties.Get("ParallelScope") as ParallelScope? ?? 0;
+
+    private static IEnumerable<ITest> Leaves(ITest test) => test.IsSuite ? test.Tests.SelectMany(Leaves) : [test];
+
+    private static IEnumerable<ITest> Ancestors(ITest test)
+    {
+        for (ITest? current = test; current is not null; current = current.Parent)
+        {
+            yield return current;
+        }
+    }
+}
