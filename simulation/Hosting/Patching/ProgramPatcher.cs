@@ -78,6 +78,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             if (GetsSwitchPoints(path))
             {
                 new SwitchPoints(module, Hook, SwitchPoints.IsPackage(path)).Insert();
+                new UsagePoints(module, Hook, SwitchPoints.IsPackage(path)).Insert();
             }
 
             new NativeCallStubs(module, Hook).Insert();

@@ -51,6 +51,8 @@ internal sealed record ThreadingMethod(ThreadCall Call, string Type, string Name
         new(ThreadCall.Resume, AsyncBox, ".ctor", 0),
         new(ThreadCall.Resume, AsyncBox, "MoveNext", 0, "Thread"),
         new(ThreadCall.Rethrow, "System.Exception", "RestoreDispatchState", 0),
+        new(ThreadCall.FailTask, "System.Threading.Tasks.Task", "AddException", 0, "Object", "Boolean"),
+        new(ThreadCall.ChangeTimer, "System.Threading.TimerQueueTimer", "Change", 0, "UInt32", "UInt32"),
         new(ThreadCall.SetTimer, "System.Threading.TimerQueue", "SetTimer", 0),
         new(ThreadCall.Exit, "System.Environment", "Exit", null, "Int32"),
         new(ThreadCall.FailFast, "System.Environment", "FailFast", 1, "StackCrawlMark&", "String", "Exception", "String"),

@@ -128,4 +128,31 @@ internal enum ThreadCall
 
     /// <summary>An await is about to throw the exception of its task: the exception.</summary>
     Rethrow = 91,
+
+    /// <summary>Before a program reads a clock, or uses a timer or a timeout. This call and all later ones only observe.</summary>
+    UseClock = 120,
+
+    /// <summary>Before a program uses a source of random numbers.</summary>
+    UseRandomness = 121,
+
+    /// <summary>Before a program uses a hash code, or a table whose order depends on hash codes.</summary>
+    UseHashOrder = 122,
+
+    /// <summary>After a program has read one of its static fields: the name.</summary>
+    ReadStatic = 123,
+
+    /// <summary>After a program has written one of its static fields, or taken its address: the name.</summary>
+    WriteStatic = 124,
+
+    /// <summary>Follows <see cref="ReadStatic"/> for a field of a reference type: the value.</summary>
+    StaticObject = 125,
+
+    /// <summary>Before a program asks whether a task has failed: the task.</summary>
+    InspectTask = 126,
+
+    /// <summary><c>Task.AddException</c>: the task.</summary>
+    FailTask = 127,
+
+    /// <summary><c>TimerQueueTimer.Change</c>: the timer.</summary>
+    ChangeTimer = 128,
 }

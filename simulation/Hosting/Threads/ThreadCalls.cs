@@ -43,6 +43,8 @@ internal static class ThreadCalls
 
         switch ((ThreadCall)call)
         {
+            case >= ThreadCall.UseClock and <= ThreadCall.ChangeTimer:
+                return Unanswered;
             case ThreadCall.Start when subject is Thread thread && thread.ThreadState.HasFlag(ThreadState.Unstarted):
                 HostedThread adopted = process.Adopt(thread);
                 Started.AddOrUpdate(thread, adopted);
