@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Suites;
 
 /// <summary>A place at which a thread of a test loses its processor.</summary>
-/// <param name="Point">The number of the switch point, counted from the beginning of the first test.</param>
+/// <param name="Point">The number of the point: a hash of its thread or work item, and of its position there.</param>
 /// <param name="Stall">For how long; zero for a switch that takes no time.</param>
 internal sealed record Interruption(long Point, TimeSpan Stall);

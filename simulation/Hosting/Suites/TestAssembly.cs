@@ -2,9 +2,7 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
-using SimGraph.Hosting.Threads;
 using SimGraph.Hosting.Verdicts;
-using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
@@ -103,18 +101,6 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 
     private HostedRequest RequestOf(TestRun run) => new(run.Seed, PlanOf(run)) { TestRunner = Runner };
 
-    private HostedPlan PlanOf(TestRun run)
-    {
-        var choices = new PlanChoices(new SeededChoices(run.Seed));
-        string profile = run.Seed == TestRun.QuietSeed ? Profiles.Performance : Profiles.Swarm;
-        RunCalendar calendar = _plan.Calendar.Draw(choices, profile, workloadStart: TimeSpan.Zero, _certificates);
-        return _plan with
-        {
-            Test = run,
-            RunTimeout = RunTimeout,
-            Calendar = calendar,
-            Variables = calendar.Variables(),
-            Scheduling = Scheduling.Draw(choices, profile),
-        };
-    }
+    private HostedPlan PlanOf(TestRun run) =>
+        TestEnvironment.Of(run).ApplyTo(_plan with { Test = run, RunTimeout = RunTimeout }, _certificates);
 }

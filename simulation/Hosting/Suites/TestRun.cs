@@ -13,6 +13,11 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
     /// <summary>Replaces the interruptions that the seed would choose; null to keep those.</summary>
     public IReadOnlyList<Interruption>? Interruptions { get; init; }
 
+    /// <summary>The choices that are made as in a quiet run, whatever the seed.</summary>
+    public TestChoice Quiet { get; init; }
+
     /// <summary>Whether the result has stacks and source lines. This is slow, and does not change the run.</summary>
     public bool IsDescribed { get; init; }
+
+    public bool IsQuiet(TestChoice choice) => Seed == QuietSeed || Quiet.HasFlag(choice);
 }

@@ -1,16 +1,148 @@
 namespace SimGraph.Hosting.Suites;
 
-/// <summary>Reduces a failing run to the interruptions that the failure needs, and explains it.</summary>
-internal static class TestShrinker
+/// <summary>Reduces a failing run to the interruptions and choices that the failure needs, and explains it.</summary>
+internal sealed class TestShrinker
 {
+    private static readonly TestChoice[] Choices =
+        [TestChoice.Date, TestChoice.Pool, TestChoice.Timers, TestChoice.Randomness, TestChoice.HashOrder, TestChoice.Order];
+
+    private readonly ITestAssembly _assembly;
+    private readonly TestRunResult _failure;
+    private readonly CancellationToken _cancellation;
+    private TestRun _smallest;
+    private int _runsLeft;
+
+    private TestShrinker(ITestAssembly assembly, TestFinding finding, int runsMax, CancellationToken cancellation)
+    {
+        (_assembly, _failure, _runsLeft, _cancellation) = (assembly, finding.Result, runsMax, cancellation);
+        _smallest = finding.Run with { Interruptions = finding.Result.Interruptions, IsDescribed = false };
+    }
+
+    private IReadOnlyList<Interruption> Kept => _smallest.Interruptions!;
+
     /// <summary>Returns the finding with its rank, its margin, and the described result of the smallest run.</summary>
     /// <param name="assembly">Executes the runs.</param>
-    /// <param name="finding">The failure.</param>
+    /// <param name="finding">The failure. Its <see cref="TestFinding.Run"/> is kept, because a seed is all that a user must type.</param>
     /// <param name="runsMax">The number of runs after which the smallest run so far is described.</param>
     /// <param name="cancellation">Ends the current run.</param>
     public static TestFinding Shrink(ITestAssembly assembly, TestFinding finding, int runsMax, CancellationToken cancellation)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(runsMax);
-        return finding with { Result = assembly.Run(finding.Run with { IsDescribed = true }, cancellation) };
+        var shrinker = new TestShrinker(assembly, finding, runsMax, cancellation);
+        bool isFlaky = finding.Rank is FindingRank.Error or FindingRank.Warning;
+        List<TestChoice> needed = isFlaky ? shrinker.Reduce() : [];
+        TestRunResult described = assembly.Run(shrinker._smallest with { IsDescribed = true }, cancellation);
+        if (!shrinker.IsSame(described))
+        {
+            // The failure does not repeat, so the smaller runs say nothing about it.
+            return finding;
+        }
+
+        TestEnvironment environment = TestEnvironment.Of(shrinker._smallest);
+        TimeSpan? margin = shrinker.Kept.Where(IsStall).Max(static stall => (TimeSpan?)stall.Stall);
+        return finding with
+        {
+            Rank = !isFlaky ? finding.Rank : margin is null && described.Verdict != TestVerdict.Leak ? FindingRank.Error : FindingRank.Warning,
+            Margin = isFlaky ? margin : null,
+            Result = described with { Explanation = [.. described.Explanation, .. needed.Select(environment.Describe)] },
+        };
     }
+
+    private static bool IsStall(Interruption interruption) => interruption.Stall > TimeSpan.Zero;
+
+    /// <summary>Returns the choices of the seed that the failure is known to need.</summary>
+    private List<TestChoice> Reduce()
+    {
+        // The rank comes first, in case the runs are not enough for the rest.
+        if (Kept.Count > 0 && !Try([]) && Kept.Any(IsStall) && !Try([.. Kept.Select(static one => one with { Stall = TimeSpan.Zero })]))
+        {
+            _ = Kept.All(IsStall) || Try([.. Kept.Where(IsStall)]) || Try([.. Kept.Where(static one => !IsStall(one))]);
+        }
+
+        RemoveInterruptions();
+        int count = Kept.Count;
+        List<TestChoice> needed = _smallest.Seed == TestRun.QuietSeed ? [] : QuietenChoices();
+        if (count > 1 && !needed.Contains(TestChoice.Order))
+        {
+            RemoveInterruptions();
+        }
+
+        foreach (Interruption stall in Kept.Where(IsStall).ToArray())
+        {
+            Shorten(stall);
+        }
+
+        // Interruptions are part of an order, and their lines say more about it.
+        return Kept.Count > 0 ? needed.FindAll(static choice => choice != TestChoice.Order) : needed;
+    }
+
+    // Delta debugging: removes halves, then quarters, and finally single interruptions until none can be removed.
+    private void RemoveInterruptions()
+    {
+        for (int size = (Kept.Count + 1) / 2; Kept.Count > 1 && _runsLeft > 0; size = Math.Min(size + 1, Kept.Count) / 2)
+        {
+            int count = Kept.Count;
+            for (int end = count; end > 0; end = Math.Min(end - size, Kept.Count))
+            {
+                _ = Try([.. Kept.Take(Math.Max(0, end - size)), .. Kept.Skip(end)]);
+            }
+
+            if (size == 1 && Kept.Count == count)
+            {
+                return;
+            }
+        }
+    }
+
+    private List<TestChoice> QuietenChoices()
+    {
+        List<TestChoice> needed = [];
+        foreach (TestChoice choice in Choices)
+        {
+            TestRun quieter = _smallest with { Quiet = _smallest.Quiet | choice };
+            bool isUnused = choice is TestChoice.Date or TestChoice.Pool or TestChoice.Timers
+                && TestEnvironment.Of(quieter) == TestEnvironment.Of(_smallest);
+            if (!isUnused && _runsLeft > 0 && !Try(quieter))
+            {
+                needed.Add(choice);
+            }
+        }
+
+        return needed;
+    }
+
+    // Bisects in whole milliseconds, after trying a switch in place of the stall.
+    private void Shorten(Interruption stall)
+    {
+        int fails = (int)Math.Ceiling(stall.Stall.TotalMilliseconds);
+        for (int passes = -1, tried = 0; fails - passes > 1; tried = (passes + fails) / 2)
+        {
+            TimeSpan length = TimeSpan.FromMilliseconds(tried);
+            bool stillFails = Try([.. Kept.Select(one => one.Point == stall.Point ? one with { Stall = length } : one)]);
+            (passes, fails) = stillFails ? (passes, tried) : (tried, fails);
+        }
+    }
+
+    private bool Try(IReadOnlyList<Interruption> interruptions) => Try(_smallest with { Interruptions = interruptions });
+
+    private bool Try(TestRun run)
+    {
+        if (_runsLeft == 0)
+        {
+            return false;
+        }
+
+        _runsLeft--;
+        TestRunResult result = _assembly.Run(run, _cancellation);
+        if (IsSame(result))
+        {
+            // The run may not have reached every point.
+            _smallest = run with { Interruptions = result.Interruptions };
+        }
+
+        return IsSame(result);
+    }
+
+    private bool IsSame(TestRunResult result) =>
+        (result.Verdict, result.Test, result.Signature) == (_failure.Verdict, _failure.Test, _failure.Signature);
 }

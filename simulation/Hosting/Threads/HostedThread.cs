@@ -22,6 +22,9 @@ internal sealed class HostedThread(string name)
     /// <summary>The work item assigned to a pool worker.</summary>
     public object? Work { get; set; }
 
+    /// <summary>What the thread is running; null unless the process runs tests.</summary>
+    public Strand? Strand { get; set; }
+
     public bool HasEnded { get; set; }
 
     /// <summary>Whether the current or next interruptible wait throws.</summary>

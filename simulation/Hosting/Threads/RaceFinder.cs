@@ -21,6 +21,9 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
 
     public bool ChecksCollections { get; set; }
 
+    /// <summary>Decides on the switches in place of the rates, if the process runs tests.</summary>
+    public TestSchedule? Schedule { get; set; }
+
     /// <summary>Called before an access that another thread could observe.</summary>
     /// <param name="self">The calling thread.</param>
     /// <param name="call">The kind of the switch point.</param>
@@ -48,9 +51,13 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
             _points = 0;
             threads.Wait(static () => false, milliseconds: 1, "its turn in a busy loop");
         }
-        else if (rate.IsDue())
+        else if (Schedule is null && rate.IsDue())
         {
-            Switch(collection is null ? null : new Access(self, collection, writes), rate.Pauses());
+            Switch(self, collection, writes, Yield(rate.Pauses()));
+        }
+        else if (Schedule?.Reach(self, call, subject) is { } stall)
+        {
+            Switch(self, collection, writes, Interrupt(self, stall, call, subject));
         }
     }
 
@@ -60,18 +67,23 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
     private static string Describe(HostedThread self, bool writes) =>
         $"{self.Name} {(writes ? "changes" : "reads")} it{Environment.NewLine}{StackText.OfCaller()}";
 
-    private void Yield(bool pauses) => threads.Wait(() => !pauses, pauses ? 1 : Timeout.Infinite, "its turn");
+    // The closures are created here, so that a point without a switch allocates nothing.
+    private Action Yield(bool pauses) => () => threads.Wait(() => !pauses, pauses ? 1 : Timeout.Infinite, "its turn");
 
-    private void Switch(Access? access, bool pauses)
+    private Action Interrupt(HostedThread self, TimeSpan stall, ThreadCall call, object? subject) =>
+        () => Schedule!.Interrupt(self, stall, call, subject);
+
+    private void Switch(HostedThread self, object? collection, bool writes, Action wait)
     {
-        if (access is null)
+        if (collection is null)
         {
-            Yield(pauses);
+            wait();
             return;
         }
 
+        var access = new Access(self, collection, writes);
         _accesses.Add(access);
-        Yield(pauses);
+        wait();
         _accesses.Remove(access);
 
         // Reported by the thread that was switched out, because only a thread itself can capture its stack.

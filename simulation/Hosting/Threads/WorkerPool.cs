@@ -38,6 +38,8 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
 
     private World World => process.Machine.World;
 
+    private TestSchedule? Schedule => process.Races.Schedule;
+
     /// <summary>Called on the main thread before the program starts, so that the settings are those of this process.</summary>
     public void Configure()
     {
@@ -58,7 +60,7 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         }
 
         Pending++;
-        process.PoolTask.Post(static state => ((WorkItem)state!).Arrive(), item);
+        (Schedule?.NextLane() ?? process.PoolTask).Post(static state => ((WorkItem)state!).Arrive(), item);
     }
 
     /// <summary>For signal handlers, which the runtime gives a thread of their own. They run even if the pool is starved.</summary>
@@ -170,6 +172,7 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
         Take(item);
         HostedThread worker = options.WorkerChangePercent > 0 ? ChooseWorker() : threads.AnyWorker();
         ThreadCount = Math.Max(ThreadCount, Busy + _idle.Count);
+        worker.Strand = item.Strand;
         threads.RunWork(process, worker, item.Work);
     }
 
@@ -216,6 +219,8 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
 
         /// <summary>The position in the backlog.</summary>
         public long Rank => rank;
+
+        public Strand? Strand { get; } = pool.Schedule?.Fork();
 
         public LinkedListNode<WorkItem>? Inlinable { get; set; }
 

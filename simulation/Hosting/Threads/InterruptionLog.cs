@@ -1,0 +1,155 @@
+using System.Globalization;
+
+namespace SimGraph.Hosting.Threads;
+
+/// <summary>Records what the threads do around the interruptions of a described run, and explains each in one line.</summary>
+internal sealed class InterruptionLog
+{
+    private const int LinesMax = 6;
+    private const int RecentMax = 4;
+    private const int OverlapsMax = 10_000;
+    private const int StacksMax = 500;
+
+    private readonly List<Episode> _episodes = [];
+    private readonly Dictionary<Strand, Queue<SourceAccess>> _recent = [];
+    private readonly Dictionary<Strand, string> _origins = [];
+    private readonly List<Strand> _named = [];
+    private int _unlisted;
+    private int _stacks;
+
+    public void OnFork(Strand child)
+    {
+        if (LineOfCaller() is { } line)
+        {
+            _origins[child] = line;
+        }
+    }
+
+    public void OnAccess(Strand strand, ThreadCall call, object? subject)
+    {
+        if (Describe(strand, call, subject) is not { } access)
+        {
+            return;
+        }
+
+        foreach (Episode episode in _episodes)
+        {
+            if (episode.Strand == strand)
+            {
+                episode.Next ??= access;
+            }
+            else if (!episode.HasResumed && episode.Meanwhile.Count < OverlapsMax)
+            {
+                episode.Meanwhile.Add(access);
+            }
+        }
+
+        Queue<SourceAccess> recent = _recent.GetValueOrDefault(strand) ?? (_recent[strand] = new Queue<SourceAccess>());
+        recent.Enqueue(access);
+        if (recent.Count > RecentMax)
+        {
+            recent.Dequeue();
+        }
+    }
+
+    public void OnInterrupt(Strand strand, TimeSpan stall, ThreadCall? call, object? subject)
+    {
+        // A stall decides the rank, so it is always listed.
+        if (_episodes.Count >= LinesMax && stall == TimeSpan.Zero)
+        {
+            _unlisted++;
+            return;
+        }
+
+        SourceAccess? next = call is { } access ? Describe(strand, access, subject) : null;
+        SourceAccess[] before = [.. _recent.GetValueOrDefault(strand)?.Reverse() ?? []];
+        _episodes.Add(new Episode(strand, stall, next?.Line ?? SourceAccess.LineOfCaller(), before) { Next = next });
+    }
+
+    public void OnResume(Strand strand) => _episodes.FindLast(episode => episode.Strand == strand)?.HasResumed = true;
+
+    public List<string> Explain()
+    {
+        List<string> lines = [.. _episodes.SelectMany(Explain)];
+        return _unlisted == 0 ? lines : [.. lines, $"and {_unlisted} more thread switches"];
+    }
+
+    private IEnumerable<string> Explain(Episode episode)
+    {
+        string? line = episode.Line ?? episode.Next?.Line;
+        string? origin = _origins.GetValueOrDefault(episode.Strand);
+        string? conflict = DescribeConflict(episode);
+        if (episode.Stall > TimeSpan.Zero)
+        {
+            string thread = line is not null ? $"the thread that runs {line}"
+                : origin is not null ? $"the work that {origin} starts"
+                : "a timer or a thread of a library";
+            yield return string.Create(CultureInfo.InvariantCulture, $"fails if {thread} is {episode.Stall.TotalMilliseconds:0.###} ms late");
+        }
+        else if (conflict is null)
+        {
+            string place = line is not null ? $"was switched out before {line}"
+                : origin is not null ? $"was started at {origin}, and had to wait"
+                : "was switched out in a library";
+            yield return $"{NameOf(episode.Strand)} {place}"
+                + (episode.Meanwhile is [.., var last] ? $", until {NameOf(last.Strand)} had passed {last.Line}" : string.Empty);
+        }
+
+        if (conflict is not null)
+        {
+            yield return conflict;
+        }
+    }
+
+    private string? DescribeConflict(Episode episode)
+    {
+        SourceAccess? next = episode.Next;
+
+        // What the thread has just seen is more likely to matter if it is about to use the same again.
+        foreach (SourceAccess before in episode.Before.OrderBy(one => one.Target != next?.Target))
+        {
+            if (episode.Meanwhile.Find(before.ConflictsWith) is { } other)
+            {
+                string name = NameOf(episode.Strand);
+                return $"{name} {before}, then {NameOf(other.Strand)} {other.Verb} it at {other.Line}"
+                    + (next is null ? string.Empty
+                        : $", before {name} {next.Verb} {(next.Target == before.Target ? "it" : next.Target)} at {next.Line}");
+            }
+        }
+
+        return next is not null && episode.Meanwhile.Find(next.ConflictsWith) is { } first
+            ? $"{NameOf(first.Strand)} {first}, before {NameOf(next.Strand)} {next.Verb} it at {next.Line}"
+            : null;
+    }
+
+    private string NameOf(Strand strand)
+    {
+        if (!_named.Contains(strand))
+        {
+            _named.Add(strand);
+        }
+
+        return $"thread {(char)('A' + _named.IndexOf(strand))}";
+    }
+
+    private SourceAccess? Describe(Strand strand, ThreadCall call, object? subject) => subject switch
+    {
+        string label => SourceAccess.Parse(strand, label),
+        not null when LineOfCaller() is { } line => new SourceAccess(
+            strand, call == ThreadCall.WriteCollection ? "changed" : "read", $"a `{subject.GetType().Name.Split('`')[0]}`", line),
+        _ => null,
+    };
+
+    private string? LineOfCaller() => _stacks++ < StacksMax ? SourceAccess.LineOfCaller() : null;
+
+    /// <summary>One interruption, with the last accesses of its thread, the latest first.</summary>
+    private sealed record Episode(Strand Strand, TimeSpan Stall, string? Line, SourceAccess[] Before)
+    {
+        /// <summary>The accesses of other threads during the interruption.</summary>
+        public List<SourceAccess> Meanwhile { get; } = [];
+
+        public SourceAccess? Next { get; set; }
+
+        public bool HasResumed { get; set; }
+    }
+}
