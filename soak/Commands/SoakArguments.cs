@@ -58,6 +58,13 @@ internal sealed class SoakArguments
         DefaultValueFactory = static _ => [],
     };
 
+    private readonly Option<string[]> _tests = new("--tests")
+    {
+        Description = "Explore the tests of this project, solution or folder, as `test` does. Repeat it for more.",
+        HelpName = "PROJECT",
+        DefaultValueFactory = static _ => [],
+    };
+
     private readonly Option<string[]> _scenario = new("--scenario")
     {
         Description = "Explore only this scenario. Repeat it for more. A checkout of SimGraph also has the suites coyote, coyote-memory "
@@ -113,14 +120,15 @@ internal sealed class SoakArguments
     public IEnumerable<Option> Options =>
     [
         _time, _jobs, _assembly, _compose, _scenario, State, _change, _shard, Merge, _artifacts, _onNew, _runLimit, _memoryLimit, _bisect,
-        _planted, _build, _method,
+        _planted, _build, _method, _tests,
     ];
 
     /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
     public IReadOnlyList<IScenario> ScenariosOf(ParseResult parsed, IReadOnlyList<IScenario> own)
     {
         IReadOnlyList<IScenario> all = parsed.GetValue(_assembly) is { } path ? ScenarioAssembly.Load(path) : own;
-        return parsed.GetValue(_scenario) is { Length: > 0 } names
+        return parsed.GetRequiredValue(_tests) is not [] ? []
+            : parsed.GetValue(_scenario) is { Length: > 0 } names
             ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => Parsing.Find(all, name)))]
             : [.. all.Except(InterleavingScenarios.Broken)];
     }
@@ -141,7 +149,9 @@ internal sealed class SoakArguments
 
         string? assembly = parsed.GetValue(_assembly);
         string[] compose = ComposeFilesOf(parsed);
-        bool isOwn = assembly is null && compose is [];
+        string[] tests = TestsOf(parsed, isFleet);
+        bool buildsItself = compose is not [] || tests is not [];
+        bool isOwn = assembly is null && !buildsItself;
         bool isNight = parsed.GetValue(_time) >= Night;
         bool plantsOwn = isNight && isOwn && parsed.GetResult(_scenario) is null;
         bool isChange = parsed.GetValue(_change);
@@ -150,7 +160,7 @@ internal sealed class SoakArguments
         {
             Time = parsed.GetValue(_time),
             Methods = methods.Length > 0 ? methods : isNight && !isFleet && compose is [] ? Variant.Methods : [Variant.Run],
-            Suites = compose is not [] ? [] : SuitesOf(parsed, isFleet),
+            Suites = buildsItself ? [] : SuitesOf(parsed, isFleet),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
             FirstSeed = first,
             LastSeed = first + (1UL << SeedBits) - 1,
@@ -160,12 +170,13 @@ internal sealed class SoakArguments
             OnNew = parsed.GetValue(_onNew),
             Assembly = assembly,
             ComposeFiles = compose,
+            Tests = tests,
             RunTimeout = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
             MemoryLimit = (parsed.GetValue(_memoryLimit) << 20) ?? (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2),
             BisectTime = parsed.GetValue(_bisect) ?? (isNight ? Night / 2 : null),
             Planted = parsed.GetValue(_planted) ?? (plantsOwn ? Checkout.TryFind(Environment.CurrentDirectory)?.PlantedFolder : null),
             Build = parsed.GetValue(_build)
-                ?? (compose is not [] ? null : $"dotnet build -c Release{(isOwn ? " soak -p:RunAnalyzers=false" : "")}"),
+                ?? (buildsItself ? null : $"dotnet build -c Release{(isOwn ? " soak -p:RunAnalyzers=false" : "")}"),
         };
     }
 
@@ -179,6 +190,20 @@ internal sealed class SoakArguments
             : (parsed.GetValue(_method) ?? []).Any(static method => method != Variant.Run) ? "--compose supports only --method run"
             : null;
         return error is null ? [.. files.Select(static file => Path.GetRelativePath(Environment.CurrentDirectory, file))]
+            : throw new UsageException(error);
+    }
+
+    private string[] TestsOf(ParseResult parsed, bool isFleet)
+    {
+        string[] paths = parsed.GetRequiredValue(_tests);
+        Option[] others = [_assembly, _compose, _scenario, _method, _planted, _runLimit, _memoryLimit];
+        string? error = paths is [] ? null
+            : paths.FirstOrDefault(static path => !Path.Exists(path)) is { } missing ? $"--tests: there is no file or folder '{missing}'"
+            : isFleet ? "--postgres does not support --tests; use --shard"
+            : others.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } other
+                ? $"--tests cannot be combined with {other.Name}"
+            : null;
+        return error is null ? [.. paths.Select(static path => Path.GetRelativePath(Environment.CurrentDirectory, path))]
             : throw new UsageException(error);
     }
 

@@ -4,6 +4,7 @@ using System.Runtime.Loader;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.Commits;
+using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.Fleet;
 using SimGraph.Soak.Nightly.Reports;
 using SimGraph.Soak.Nightly.State;
@@ -27,6 +28,7 @@ internal static class SoakCommand
     [
         new("simgraph soak --time 8h --html night.html", "a night"),
         new("simgraph soak --compose compose.yaml --time 8h", "a night for the services of a Compose file"),
+        new("simgraph soak --tests Shop.Tests.csproj --time 8h", "a night for existing tests"),
         new("simgraph soak --change --time 5m --markdown summary.md", "a pull request: fails only if a failure is new"),
         new("simgraph soak --scenario coyote --scenario stops", "only new Coyote schedules and FsCheck stop plans"),
         new("simgraph soak --merge other.db --time 1s", "take over what another machine has found"),
@@ -85,7 +87,7 @@ internal static class SoakCommand
         IReadOnlyList<IScenario> scenarios, SoakDatabase database, SoakOptions options, FleetOptions? fleet, Terminal terminal)
     {
         IEnumerable<string> names = scenarios.Select(static one => one.Name).Concat(options.Suites.Select(static one => $"{one}"));
-        string work = $"{options.Revision} {string.Join(' ', names.Concat(options.ComposeFiles))}";
+        string work = $"{options.Revision} {string.Join(' ', names.Concat(options.ComposeFiles).Concat(options.Tests))}";
         SoakState state = fleet is null ? SoakState.BeginOrResume(database, options.Revision, $"{work} {options.FirstSeed} {options.Time}")
             : new SoakState(database, FleetSchedule.IdOf(fleet, work));
         if (options.IsChange)
@@ -98,7 +100,11 @@ internal static class SoakCommand
         try
         {
             state.History.Ancestry = await Ancestry.LoadAsync([options.Revision, .. state.History.Revisions()], terminal.Interrupted);
-            if (fleet is null)
+            if (options.Tests is not [])
+            {
+                await new TestSchedule(session, state, options, terminal).RunAsync();
+            }
+            else if (fleet is null)
             {
                 await LocalSchedule.RunAsync(session, state, options, terminal);
             }

@@ -41,7 +41,10 @@ internal sealed record SoakOptions
     /// <summary>The Compose files of the system to explore instead of scenarios, relative to the current folder.</summary>
     public IReadOnlyList<string> ComposeFiles { get; init; } = [];
 
-    /// <summary>The system of those files; null if there are none.</summary>
+    /// <summary>The test projects or solutions to explore instead of scenarios, relative to the current folder.</summary>
+    public IReadOnlyList<string> Tests { get; init; } = [];
+
+    /// <summary>The system of the Compose files; null if there are none.</summary>
     public ComposeSystem? Compose { get; init; }
 
     /// <summary>Real time for one run.</summary>

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.Commits;
+using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
@@ -74,7 +75,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
             terminal.Out.WriteLine($"New failure: {failure.Name} in {failure.Scenario}, seed {failure.Seed}");
             bool isScenario = IsScenario(failure.Scenario);
             Diagnosis diagnosis = isScenario ? await _runs.ExplainAsync(failure, cancellation) : new Diagnosis(string.Empty);
-            string origin = !isScenario ? "Not bisected: --bisect covers only scenarios."
+            string origin = !isScenario && StoredTestRun.Of(failure) is null ? "Not bisected: --bisect covers only scenarios."
                 : options.BisectTime is not { } time ? "Not bisected: see --bisect."
                 : await new Bisection(failure, _clone, terminal.Out).RunAsync(options.Revision, time, cancellation);
             await AnnounceAsync(failure, origin, cancellation);

@@ -67,13 +67,13 @@ internal sealed class Bisection(SoakFailure failure, ScratchClone clone, TextWri
         foreach (long seeds in (long[])[1, CleanRuns])
         {
             Turn turn = failure.ToTurn() with { Seeds = seeds };
-            if (await clone.RunAsync(turn, cancellation) is not { } summary)
+            if (await clone.RepeatAsync(failure, turn, cancellation) is not { } violations)
             {
                 _problem = $"the runs of {commit} ended without a result{(clone.Problem is { } why ? $" ({why})" : null)}";
                 return null;
             }
 
-            if (summary.Violations.Any(violation => violation.Class == failure.Class && violation.ToSignature() == failure.Name))
+            if (violations.Any(violation => violation.Class == failure.Class && violation.ToSignature() == failure.Name))
             {
                 return true;
             }

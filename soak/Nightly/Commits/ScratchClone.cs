@@ -1,4 +1,6 @@
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Nightly.ExistingTests;
+using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Processes;
@@ -72,12 +74,32 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
         return RunSummary.TryRead(summary);
     }
 
+    /// <summary>Looks for a failure of a scenario or of a test in the seeds of a turn, with what was built last.</summary>
+    /// <returns>Null if the runs end without a result.</returns>
+    public async Task<IReadOnlyList<RunSummaryViolation>?> RepeatAsync(SoakFailure failure, Turn turn, CancellationToken cancellation)
+    {
+        if (options.Tests is [])
+        {
+            return (await RunAsync(turn, cancellation))?.Violations;
+        }
+
+        try
+        {
+            return TestSchedule.RunInClone(failure, turn, options.Tests.Select(path => Path.Join(_folder, path)), cancellation).Violations;
+        }
+        catch (UsageException exception)
+        {
+            Problem = exception.Message;
+            return null;
+        }
+    }
+
     public void Dispose() => _workspace?.Dispose();
 
     private async Task<string> CloneAsync(CancellationToken cancellation)
     {
         string root = (await GitAsync(["rev-parse", "--show-toplevel"], cancellation))[0];
-        IReadOnlyList<string> inputs = options.Assembly is { } assembly ? [assembly] : options.ComposeFiles;
+        IReadOnlyList<string> inputs = options.Assembly is { } assembly ? [assembly] : [.. options.ComposeFiles, .. options.Tests];
         if (inputs.FirstOrDefault(path => Path.GetRelativePath(root, path).StartsWith("..", StringComparison.Ordinal)) is { } outside)
         {
             throw new UsageException($"{outside} is outside the repository {root}");

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Nightly.Variants;
 using SimGraph.Soak.Nightly.Workers;
@@ -87,10 +88,10 @@ internal sealed record SoakFailure
     /// <summary>A turn that begins with its run.</summary>
     public Turn ToTurn() => new(Scenario, Profile, Seed) { Variant = Variant };
 
-    /// <summary>The command that repeats its run; null if its scenario is neither one of these nor a suite.</summary>
+    /// <summary>The command that repeats its run; null if its scenario is neither one of these nor a set of tests.</summary>
     public string? ToCommand(IEnumerable<IScenario> scenarios) =>
         scenarios.FirstOrDefault(scenario => scenario.Name == Scenario) is { } found ? ToCommand(found)
-        : TestSuite.Find(Scenario) is null ? null : ReproduceCommand.ForTest($"{Scenario}/{Profile}", Seed);
+        : TestSuite.Find(Scenario) is null ? StoredTestRun.Of(this)?.Command : ReproduceCommand.ForTest($"{Scenario}/{Profile}", Seed);
 
     public string ToCommand(IScenario scenario) =>
         Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, Profile, Seed)

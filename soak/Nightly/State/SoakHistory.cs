@@ -15,11 +15,11 @@ internal sealed class SoakHistory(SoakDatabase database, string session)
     public List<string> Revisions() => database.Query("SELECT revision FROM session GROUP BY revision ORDER BY max(started) DESC")
         .ConvertAll(static row => (string)row[0]);
 
-    /// <summary>The seed after all that were explored, in a range of seeds.</summary>
-    public ulong NextSeed(string scenario, string profile, ulong first, ulong last) => database.Query(
+    /// <summary>The seed after all that were explored, in a range of seeds. Without a profile, all profiles count.</summary>
+    public ulong NextSeed(string scenario, string? profile, ulong first, ulong last) => database.Query(
         "SELECT max(first_seed + runs) FROM turn "
-            + "WHERE explores = 1 AND scenario = @p0 AND profile = @p1 AND first_seed BETWEEN @p2 AND @p3",
-        scenario, profile, (long)first, (long)last)[0][0] is long seed ? (ulong)seed : first;
+            + "WHERE explores = 1 AND scenario = @p0 AND @p1 IN (profile, '') AND first_seed BETWEEN @p2 AND @p3",
+        scenario, profile ?? string.Empty, (long)first, (long)last)[0][0] is long seed ? (ulong)seed : first;
 
     /// <summary>How many turns all sessions have explored of a subject.</summary>
     public long TurnsOf(Subject subject) => (long)database.Query(

@@ -74,6 +74,30 @@ internal sealed class SoakState(SoakDatabase database, string session)
     public void Add(long number, Turn turn, TurnResult result)
     {
         using DbTransaction transaction = database.BeginTransaction();
+        Insert(number, turn, result);
+        transaction.Commit();
+    }
+
+    /// <summary>Adds turns after the stored ones, all or none.</summary>
+    public void Add(IEnumerable<(Turn Turn, TurnResult Result)> turns)
+    {
+        using DbTransaction transaction = database.BeginTransaction();
+        long number = Turns;
+        foreach ((Turn turn, TurnResult result) in turns)
+        {
+            Insert(number++, turn, result);
+        }
+
+        transaction.Commit();
+    }
+
+    public void Add(SoakFailure failure, Diagnosis diagnosis) => database.TryInsert(
+        "diagnosis", session, failure.Scenario, (long)failure.Class, failure.Name, diagnosis.Events, diagnosis.Picture, diagnosis.Origin);
+
+    public void Add(CanaryResult canary) => database.TryInsert("canary", session, canary.IsFound ? 1L : 0L, canary.Description);
+
+    private void Insert(long number, Turn turn, TurnResult result)
+    {
         if (!database.TryInsert(
             "turn", session, number, turn.Scenario, turn.Profile, turn.IsRepetition ? 0L : 1L, (long)turn.FromSeed, result.Runs,
             result.VirtualTime.TotalSeconds, result.CpuTime.TotalSeconds))
@@ -99,12 +123,5 @@ internal sealed class SoakState(SoakDatabase database, string session)
         {
             database.TryInsert("probe", session, turn.Scenario, probe, result.ProbesHit.Contains(probe) ? 1L : 0L);
         }
-
-        transaction.Commit();
     }
-
-    public void Add(SoakFailure failure, Diagnosis diagnosis) => database.TryInsert(
-        "diagnosis", session, failure.Scenario, (long)failure.Class, failure.Name, diagnosis.Events, diagnosis.Picture, diagnosis.Origin);
-
-    public void Add(CanaryResult canary) => database.TryInsert("canary", session, canary.IsFound ? 1L : 0L, canary.Description);
 }

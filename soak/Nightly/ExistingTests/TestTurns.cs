@@ -1,0 +1,29 @@
+using SimGraph.Hosting.Suites;
+using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Soak.TestSuites;
+
+namespace SimGraph.Soak.Nightly.ExistingTests;
+
+/// <summary>Converts a campaign into turns. Each test is a profile, so its own runs decide whether its failure is fixed.</summary>
+internal static class TestTurns
+{
+    /// <summary>The profile of shuffled orders and parallel pairs.</summary>
+    public const string Together = "several tests";
+
+    public static List<(Turn Turn, TurnResult Result)> Of(SuiteReport report, string scenario, ulong fromSeed)
+    {
+        ILookup<string, TestFinding> failures = report.Findings.Where(TestOutcome.Fails)
+            .ToLookup(static finding => finding.Run.Tests is [{ } only] ? only.Name : Together);
+        (Turn, TurnResult) TurnOf(string profile, long runs, TimeSpan time) => (new Turn(scenario, profile, fromSeed), TurnResult.Empty with
+        {
+            Runs = runs,
+            CpuTime = time,
+            Violations = [.. failures[profile].Select(StoredTestRun.ViolationOf)],
+        });
+        return
+        [
+            .. report.Tests.Select(test => TurnOf(test.Test.Name, test.Runs, test.Elapsed)),
+            TurnOf(Together, report.CombinedRuns, TimeSpan.Zero),
+        ];
+    }
+}

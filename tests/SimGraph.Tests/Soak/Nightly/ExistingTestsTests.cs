@@ -1,0 +1,66 @@
+using SimGraph.Hosting.Suites;
+using SimGraph.Soak.Nightly.ExistingTests;
+using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Workers;
+using SimGraph.Tests.Soak.TestSuites;
+using Xunit;
+
+namespace SimGraph.Tests.Soak.Nightly;
+
+public sealed class ExistingTestsTests
+{
+    private const string Scenario = "tests:Shop";
+
+    private static readonly TestFinding Race = TestOutputsTests.Finding("Races");
+
+    [Fact]
+    public void The_runs_of_a_test_decide_whether_its_error_is_fixed()
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+        SuiteReport failing = TestOutputsTests.Report(Race, TestOutputsTests.Finding("Late", FindingRank.Warning));
+        SuiteReport passing = failing with { Findings = [], CombinedRuns = 1_000 };
+        SuiteReport[] nights = [failing, passing, passing];
+        SoakFailure[] failures = [.. nights.Select(night => Session(database, night).Failures().Single())];
+        Assert.Equal([FailureStatus.New, FailureStatus.Unseen, FailureStatus.Fixed], failures.Select(static failure => failure.Status));
+        Assert.Equal(("Cart.Races (lost)", "repeat Races"), (failures[0].Name, failures[0].ToCommand([])));
+    }
+
+    [Fact]
+    public void The_next_campaign_begins_after_the_seeds_of_all_tests()
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+        Assert.Equal(11UL, Session(database, TestOutputsTests.Report(Race)).NextSeed(Scenario, profile: null, 1, 1_000));
+    }
+
+    [Theory]
+    [InlineData("Races", "lost", 3, 1)]
+    [InlineData("Races", "other", 5, 0)]
+    [InlineData("Renamed", "lost", 0, 0)]
+    public void Another_build_is_bad_only_if_the_same_test_fails_in_the_same_way(string method, string signature, int runs, int violations)
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+        SoakFailure failure = Session(database, TestOutputsTests.Report(Race)).Failures().Single();
+        TurnResult result = StoredTestRun.Of(failure)!.Repeat(
+            failure, failure.ToTurn() with { Seeds = 5 }, new FailsWithSeedNine(method, signature), CancellationToken.None);
+        Assert.Equal((runs, violations), ((int)result.Runs, result.Violations.Count));
+    }
+
+    private static SoakHistory Session(SoakDatabase database, SuiteReport report)
+    {
+        var state = SoakState.BeginOrResume(database, "commit", "options");
+        state.Add(TestTurns.Of(report, Scenario, fromSeed: 1));
+        state.End();
+        return state.History;
+    }
+
+    private sealed class FailsWithSeedNine(string method, string signature) : ITestAssembly
+    {
+        public string Path => "Shop.dll";
+
+        public TestRunResult Run(TestRun run, CancellationToken cancellation) => run.Seed == 9
+            ? Race.Result with { Signature = signature } : new TestRunResult { Found = [new TestMethod("Cart", method)] };
+
+        public TestRunResult Replay(TestRun run, Action<string>? print, long? breakAtStep, CancellationToken cancellation) =>
+            throw new NotSupportedException();
+    }
+}
