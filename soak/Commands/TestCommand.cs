@@ -25,6 +25,7 @@ internal static class TestCommand
         new("simgraph test", "the project or solution in this folder, for about a minute"),
         new("simgraph test Shop.Tests.csproj --seeds 300 --filter Cart", "300 seeds of each test with Cart in its name"),
         new("simgraph test Shop.Tests.csproj --filter Cart.Adds_twice --seed 41 --break", "repeat a failure in a debugger"),
+        new("simgraph test --baseline flaky-baseline.txt --junit flaky.xml", "in CI: fails only if an error is new"),
         new("simgraph test --filter Prices.In_dollars --filter Cart.Total --parallel --seed 7", "repeat a run of two tests"),
     ];
 
@@ -32,7 +33,9 @@ internal static class TestCommand
     {
         var arguments = new TestArguments();
         var command = new Command(Name, Description);
+        var outputs = new TestOutputs();
         arguments.AddTo(command);
+        outputs.Options.ToList().ForEach(command.Add);
         command.SetAction(parsed =>
         {
             if (arguments.ReplayOf(parsed) is { } replay)
@@ -41,12 +44,24 @@ internal static class TestCommand
             }
 
             SuiteOptions options = arguments.OptionsOf(parsed, DefaultTime);
-            SuiteReport report = Explore(BuiltSuites.Of(arguments.PathsOf(parsed), terminal), options, terminal);
-            if (report.Tests.Count == 0 && !terminal.Interrupted.IsCancellationRequested)
+            Shard shard = outputs.ShardOf(parsed);
+            Func<SuiteReport, SuiteReport> publish = outputs.Open(parsed, terminal.Out);
+
+            // A shard may be empty, but a filter that matches no test of any shard is a mistake.
+            bool hasMatch = false;
+            bool Selects(TestMethod test)
+            {
+                hasMatch |= options.Selects(test);
+                return options.Selects(test) && shard.Includes(test);
+            }
+
+            SuiteReport report = Explore(BuiltSuites.Of(arguments.PathsOf(parsed), terminal), options with { Selects = Selects }, terminal);
+            if (!hasMatch && !terminal.Interrupted.IsCancellationRequested)
             {
                 throw new UsageException(arguments.DescribeNoTests(parsed));
             }
 
+            report = publish(report);
             SuiteView.Write(report, terminal);
             return terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted : ExitCodeOf(report);
         });

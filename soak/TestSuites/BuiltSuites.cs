@@ -33,6 +33,9 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
         }
     }
 
+    /// <summary>One instance for each assembly.</summary>
+    public IEnumerable<BuiltSuites> Split() => built.Select(suite => new BuiltSuites([suite], runtime));
+
     public TestAssembly Open(string path, CancellationToken cancellation) =>
         Checked(() => new TestAssembly(path, runtime, cancellation), cancellation);
 

@@ -51,6 +51,8 @@ internal sealed class TestOutcome(TestTotals totals, IReadOnlyList<TestFinding> 
     [
         finding.Result.Message,
         .. finding.Result.Explanation,
+        .. finding.Field is { } shared ? new[] { $"The tests share the static field {shared}." } : [],
+        .. finding.Prerequisites.Count > 0 ? new[] { $"It passes only after {string.Join(", ", finding.Prerequisites)}." } : [],
         .. finding.Margin is { } margin ? new[] { $"It fails if a thread is {margin.TotalMilliseconds:0.###} ms late." } : [],
         $"Repeat it: {finding.Command}",
     ]));
