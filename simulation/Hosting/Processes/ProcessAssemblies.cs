@@ -50,6 +50,9 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 
     public SqliteLibraries Sqlite { get; } = new();
 
+    /// <summary>Whether an assembly beside the program is found even if deps.json omits it, as in VSTest's test host.</summary>
+    public bool SearchesOwnFolder { get; set; }
+
     public Assembly? Entry { get; private set; }
 
     /// <summary>See <see cref="RuntimeProperties.Of"/>.</summary>
@@ -107,8 +110,11 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     {
         string file = $"{name.Name}.dll";
         return !_newer.Contains(file) && FrameworkFileOf(file) is { } path ? _link + path[SharedFrameworks.Length..]
-            : _resolver.ResolveAssemblyToPath(name);
+            : _resolver.ResolveAssemblyToPath(name) ?? UnlistedFileOf(file);
     }
+
+    private string? UnlistedFileOf(string file) =>
+        SearchesOwnFolder && Path.Join(Path.GetDirectoryName(_program), file) is var path && File.Exists(path) ? path : null;
 
     private string? FrameworkFileOf(string file) =>
         _frameworks.Select(folder => Path.Combine(folder, file)).FirstOrDefault(File.Exists);

@@ -76,6 +76,7 @@ internal sealed class TestSession
     /// <summary>Executes the run on the main thread of the process.</summary>
     public void Execute()
     {
+        Process.Assemblies.SearchesOwnFolder = true;
         Assembly tests = Process.Assemblies.LoadEntry(Process.Statics.Loaded);
         var run = SystemCalls.Unsimulated(() => Process.Assemblies.LoadFromAssemblyPath(_runner)
             .GetType("SimGraph.TestRunner.EntryPoint", throwOnError: true)!.GetMethod("Run")!

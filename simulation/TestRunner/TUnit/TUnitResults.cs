@@ -1,6 +1,7 @@
 using Microsoft.Testing.Platform.Extensions;
 using Microsoft.Testing.Platform.Extensions.Messages;
 using SimGraph.Hosting.Suites;
+using TUnit.Engine.Exceptions;
 
 namespace SimGraph.TestRunner.TUnit;
 
@@ -58,11 +59,7 @@ internal sealed class TUnitResults(Session session, IReadOnlyList<TestMethod> te
         };
 
         // TUnit wraps the test's exception in order to shorten its stack trace.
-        while (failure is { InnerException: { } inner } && failure.GetType().Namespace is "TUnit.Engine.Exceptions")
-        {
-            failure = inner;
-        }
-
+        failure = TUnitFailedException.Unwrap(failure);
         session.Failed(test, failure?.GetType().FullName, failure?.Message ?? state.Explanation, failure?.StackTrace);
     }
 }
