@@ -1,0 +1,80 @@
+using SimGraph.Hosting.Programs;
+using SimGraph.Hosting.Suites;
+using SimGraph.Soak;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Rendering;
+using SimGraph.Tests.Hosting.Suites;
+using SimGraph.Tests.Simulation;
+using Xunit;
+using static SimGraph.Tests.Hosting.Suites.ScriptedSuite;
+
+namespace SimGraph.Tests.Soak;
+
+public sealed class TestCommandTests
+{
+    private static readonly TestMethod Adds = Test("Cart.Adds"), AddsTwice = Test("Cart.Adds_twice");
+
+    [Theory]
+    [InlineData("--seed 1", "--seed needs --filter")]
+    [InlineData("--break", "need --seed")]
+    [InlineData("--filter A --seed 1 --seeds 5", "cannot be combined with --seeds")]
+    [InlineData("--filter A --seed 1 --parallel", "--parallel needs a --filter for each")]
+    [InlineData("--sedes 5", "unrecognized option '--sedes'")]
+    [InlineData("Missing.csproj", "there is no file or folder 'Missing.csproj'")]
+    public void Wrong_usage_is_explained(string arguments, string problem) =>
+        CommandRun.Of([], ["test", .. arguments.Split(' ')]).AssertIsUsageError(problem);
+
+    [Theory]
+    [InlineData("All.sln", "Project(\"{1}\") = \"A\", \"a\\A.csproj\", \"{2}\"\r\nProject(\"{3}\") = \"docs\", \"docs\", \"{4}\"")]
+    [InlineData("All.slnx", "<Solution><Folder Name=\"/a/\"><Project Path=\"a/A.csproj\" /></Folder></Solution>")]
+    [InlineData("a/A.csproj", "")]
+    public void A_folder_has_the_projects_of_its_solution_or_else_those_below_it(string file, string text)
+    {
+        using var folder = new TemporaryFolder();
+        Directory.CreateDirectory(Path.Join(folder.Path, "a/obj"));
+        File.WriteAllText(Path.Join(folder.Path, "a/obj/Generated.csproj"), string.Empty);
+        File.WriteAllText(Path.Join(folder.Path, file), text);
+
+        Assert.Equal([Path.Join(folder.Path, "a/A.csproj")], TestProjects.ProjectsIn(folder.Path));
+    }
+
+    [Fact]
+    public void The_report_names_only_failing_tests_and_prints_their_text_harmlessly()
+    {
+        var suite = new ScriptedSuite(
+            [AddsTwice, Test("Prices.Rounds")],
+            static run => run.Tests[0] == AddsTwice && run.Seed == 2 ? Failed(AddsTwice) with { Message = "\e[2J[red]" } : Passed);
+        SuiteReport report = suite.Explore(new SuiteOptions { Seeds = 9 });
+        using var output = new StringWriter();
+
+        SuiteView.Write(report, Terminal.Of(output, output, isInteractive: false, CancellationToken.None));
+
+        Assert.Contains("error: Cart.Adds_twice fails in 1 of 10 runs\n  \uFFFD[2J[red]\n", output.ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain("Prices", output.ToString(), StringComparison.Ordinal);
+        Assert.Matches(@"\n2 tests, 20 runs in .*: 1 error, 0 warnings\.\n$", output.ToString());
+        Assert.Equal(2, TestCommand.ExitCodeOf(report));
+        Assert.Equal(0, TestCommand.ExitCodeOf(report with { Findings = [report.Findings[0] with { IsAccepted = true }] }));
+        Assert.Equal(0, TestCommand.ExitCodeOf(report with { Findings = [report.Findings[0] with { Rank = FindingRank.Warning }] }));
+    }
+
+    [Fact]
+    public void The_command_of_a_run_has_its_tests_in_their_order()
+    {
+        var run = new TestRun([Test("Cart`1.It's here"), Adds], 7) { IsParallel = true };
+
+        Assert.EndsWith(
+            @" test Shop.csproj --filter 'Cart`1.It'\''s here' --filter Cart.Adds --parallel --seed 7",
+            ReproduceCommand.ForTests(Path.GetFullPath("Shop.csproj"), run), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_replay_needs_a_full_name_or_a_part_that_only_one_test_has()
+    {
+        var suite = new ScriptedSuite([Adds, AddsTwice], static run => run.Tests[0] == AddsTwice ? Failed(AddsTwice) : Passed);
+        Terminal terminal = Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None);
+        int? Replay(params string[] names) => new TestReplay(new TestReplayOptions(names, 7, false, false), terminal).Run(suite);
+
+        Assert.Equal([0, 2, null], [Replay("Cart.Adds", "twice"), Replay("twice", "Cart.Adds"), Replay("Prices")]);
+        Assert.Contains("2 have it", Assert.Throws<UsageException>(() => Replay("Cart")).Message, StringComparison.Ordinal);
+    }
+}
