@@ -14,7 +14,7 @@ internal sealed class TestArguments
 
     private readonly Option<string[]> _filters = new("--filter")
     {
-        Description = "Only tests with this text in their full name. Repeat it for more. With --seed, each names one test, in their order.",
+        Description = "Only tests with this text in their full name. Repeat it for more. With --seed, each names one test, in order.",
         HelpName = "TEXT",
     };
 
@@ -68,7 +68,8 @@ internal sealed class TestArguments
         }
 
         Option[] allowed = [_filters, _seed, _parallel, _break];
-        return parsed.CommandResult.Command.Options.Except(allowed).FirstOrDefault(one => parsed.GetResult(one) is { Implicit: false }) switch
+        IEnumerable<Option> others = parsed.CommandResult.Command.Options.Except(allowed);
+        return others.FirstOrDefault(one => parsed.GetResult(one) is { Implicit: false }) switch
         {
             { } other => throw new UsageException($"--seed repeats one run, and cannot be combined with {other.Name}"),
             _ when filters.Length == 0 => throw new UsageException("--seed needs --filter with the name of a test"),

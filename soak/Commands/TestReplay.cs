@@ -28,7 +28,8 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
     /// <summary>Returns null if the assembly lacks one of the tests.</summary>
     internal int? Run(ITestAssembly assembly)
     {
-        IReadOnlyList<TestMethod> listed = BuiltSuites.Checked(() => SuiteCampaign.List(assembly, terminal.Interrupted), terminal.Interrupted);
+        IReadOnlyList<TestMethod> listed =
+            BuiltSuites.Checked(() => SuiteCampaign.List(assembly, terminal.Interrupted), terminal.Interrupted);
         TestMethod[] tests = [.. options.Names.Select(name => Find(listed, name)).OfType<TestMethod>()];
         if (tests.Length < options.Names.Count)
         {

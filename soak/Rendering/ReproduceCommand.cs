@@ -44,8 +44,9 @@ internal static class ReproduceCommand
             + FormattableString.Invariant($"{(run.IsParallel ? "--parallel " : string.Empty)}--seed {run.Seed}");
     }
 
-    private static string Quote(string word) => word.All(static letter => char.IsLetterOrDigit(letter) || letter is '.' or '_' or '/' or '+' or '-')
-        ? word : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    private static string Quote(string word) =>
+        word.All(static letter => char.IsLetterOrDigit(letter) || letter is '.' or '_' or '/' or '+' or '-')
+            ? word : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     private static string AssemblyOf(IScenario scenario) => ScenarioAssembly.PathOf(scenario) switch
     {

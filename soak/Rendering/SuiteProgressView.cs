@@ -12,7 +12,8 @@ internal static class SuiteProgressView
     public static SuiteReport Watch(Terminal terminal, Func<Action<string, SuiteProgress>, SuiteReport> explore)
     {
         var clock = Stopwatch.StartNew();
-        string Status(string assembly, SuiteProgress progress) => $"{Quantity.Time(clock.Elapsed)}: {TestText.Line(assembly)}: {Describe(progress)}";
+        string Status(string assembly, SuiteProgress progress) =>
+            $"{Quantity.Time(clock.Elapsed)}: {TestText.Line(assembly)}: {Describe(progress)}";
         if (terminal.IsInteractive)
         {
             return terminal.Console.Status().Start(
@@ -34,7 +35,8 @@ internal static class SuiteProgressView
     private static string Describe(SuiteProgress progress) => progress switch
     {
         { IsExplaining: true } => "shrinking and confirming the findings",
-        _ when progress.Runs <= progress.Tests => $"first run of {Quantity.Count(progress.Runs)} of {Quantity.Count(progress.Tests)} tests",
-        _ => $"{Quantity.Count(progress.Runs)} runs, {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests)} tests have failed",
+        _ when progress.Runs <= progress.Tests =>
+            $"first run of {Quantity.Count(progress.Runs)} of {Quantity.Count(progress.Tests)} tests",
+        _ => $"{Quantity.Count(progress.Runs)} runs, {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests)} tests failed",
     };
 }

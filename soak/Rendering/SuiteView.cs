@@ -29,12 +29,13 @@ internal static class SuiteView
             (report.Tests.Count(static test => test.Quiet == TestVerdict.Skipped), "skipped"),
             (report.Findings.Count(static finding => finding.IsAccepted), "accepted"),
         ];
+        string start = terminal.Interrupted.IsCancellationRequested ? "Interrupted after " : string.Empty;
+        long runs = report.Tests.Sum(static test => (long)test.Runs) + report.CombinedRuns;
+        string rest = string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {one.Count} {one.Text}"));
         terminal.Out.WriteLine();
         terminal.Out.WriteLine(
-            $"{(terminal.Interrupted.IsCancellationRequested ? "Interrupted after " : string.Empty)}{Counted(report.Tests.Count, "test")}, "
-            + $"{Counted(report.Tests.Sum(static test => (long)test.Runs) + report.CombinedRuns, "run")} in {Quantity.Time(report.Elapsed)}: "
-            + $"{Counted(ranks[FindingRank.Error].Count(), "error")}, {Counted(ranks[FindingRank.Warning].Count(), "warning")}"
-            + $"{string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {Quantity.Count(one.Count)} {one.Text}"))}.");
+            $"{start}{Counted(report.Tests.Count, "test")}, {Counted(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
+            + $"{Counted(ranks[FindingRank.Error].Count(), "error")}, {Counted(ranks[FindingRank.Warning].Count(), "warning")}{rest}.");
     }
 
     /// <summary>Prints the failure of a single run, with its whole message.</summary>
@@ -91,7 +92,7 @@ internal static class SuiteView
 
         if (finding.Repeats == false)
         {
-            yield return "This run did not fail in the same way in a new process. The test may depend on something outside the simulation.";
+            yield return "A new process did not repeat this failure. The test may depend on something outside the simulation.";
         }
     }
 

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace SimGraph.Soak.Rendering;
 
 /// <summary>Makes text from tests safe to print.</summary>
@@ -9,9 +7,8 @@ internal static class TestText
     public static string Line(string text) => string.Concat(text.Select(static letter => letter switch
     {
         '\t' => letter,
-        (>= '\u202A' and <= '\u202E') or (>= '\u2066' and <= '\u2069') => '\uFFFD',
-        _ => char.GetUnicodeCategory(letter) is UnicodeCategory.Control or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator
-            ? '\uFFFD' : letter,
+        (>= '\u2028' and <= '\u202E') or (>= '\u2066' and <= '\u2069') => '\uFFFD',
+        _ => char.IsControl(letter) ? '\uFFFD' : letter,
     }));
 
     /// <summary>The first lines of a text that are not empty, each cut at a length that a terminal can still show.</summary>
@@ -19,7 +16,8 @@ internal static class TestText
     {
         const int LengthMax = 300;
         string[] lines = [.. text.ReplaceLineEndings("\n").Split('\n').Where(static line => !string.IsNullOrWhiteSpace(line))];
-        IEnumerable<string> shown = lines.Take(linesMax).Select(static line => Line(line.Length > LengthMax ? $"{line[..LengthMax]}..." : line));
+        IEnumerable<string> shown = lines.Take(linesMax)
+            .Select(static line => Line(line.Length > LengthMax ? $"{line[..LengthMax]}..." : line));
         return lines.Length > linesMax && linesMax > 1 ? shown.Append("...") : shown;
     }
 }

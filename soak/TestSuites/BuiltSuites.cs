@@ -55,10 +55,11 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
             {
                 cancellation.ThrowIfCancellationRequested();
                 using TestAssembly assembly = Open(path, cancellation);
-                var campaign = new SuiteCampaign(
-                    assembly, options with { Time = left > least ? left : least }, TimeProvider.System, now => progress?.Invoke(name, now));
+                SuiteOptions part = options with { Time = left > least ? left : least };
+                var campaign = new SuiteCampaign(assembly, part, TimeProvider.System, now => progress?.Invoke(name, now));
                 SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
-                TestFinding[] findings = [.. one.Findings.Select(found => found with { Command = ReproduceCommand.ForTests(source, found.Run) })];
+                TestFinding[] findings =
+                    [.. one.Findings.Select(found => found with { Command = ReproduceCommand.ForTests(source, found.Run) })];
                 all = new SuiteReport([.. all.Tests, .. one.Tests], [.. all.Findings, .. findings], all.Elapsed + one.Elapsed)
                 {
                     CombinedRuns = all.CombinedRuns + one.CombinedRuns,

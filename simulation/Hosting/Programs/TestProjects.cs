@@ -21,7 +21,7 @@ internal sealed partial class TestProjects(Action<string> progress)
         return [.. sources.Select(source => (source, AssemblyOf(source, cancellation))).DistinctBy(static built => built.Item2)];
     }
 
-    /// <summary>The projects of a solution, or those of a folder: in its only solution, else in the folder, else in all below it.</summary>
+    /// <summary>The projects of a solution, or of a folder: those of its only solution, or else all in and below it.</summary>
     /// <exception cref="FormatException">The folder has several solutions.</exception>
     internal static IEnumerable<string> ProjectsIn(string path)
     {
@@ -87,7 +87,8 @@ internal sealed partial class TestProjects(Action<string> progress)
             "msbuild", project, "-nodeReuse:false", "-property:Configuration=Release", "-getItem:PackageReference",
             "-getProperty:IsTestProject,UsingMSTestSdk,TargetFramework,TargetFrameworks",
         ];
-        (int code, string output, string error) = ToolProcess.Run(ToolProcess.Dotnet, arguments, Path.GetDirectoryName(project)!, cancellation);
+        (int code, string output, string error) =
+            ToolProcess.Run(ToolProcess.Dotnet, arguments, Path.GetDirectoryName(project)!, cancellation);
         if (code != 0 || ProjectBuild.JsonIn(output) is not { } evaluated)
         {
             progress($"Skipping {project}, which cannot be loaded: {ToolProcess.ErrorsIn($"{error}\n{output}").FirstOrDefault()}");

@@ -36,7 +36,8 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
         TimeSpan? time = options.Time / 2 < ShrinkTimeMax ? ShrinkTimeMax : options.Time / 2;
 
         // Findings with a stall come first, because shrinking decides their rank.
-        int[] flaky = [.. Flaky(findings).OrderBy(index => !findings[index].Result.Interruptions.Any(static one => one.Stall > TimeSpan.Zero))];
+        int[] flaky =
+            [.. Flaky(findings).OrderBy(index => findings[index] is not { Rank: FindingRank.Warning, Result.Verdict: not TestVerdict.Leak })];
         void Explain(int index)
         {
             if (!(clock.GetElapsedTime(start) >= time))

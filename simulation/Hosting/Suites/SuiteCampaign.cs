@@ -7,7 +7,8 @@ namespace SimGraph.Hosting.Suites;
 /// <param name="options">What to explore.</param>
 /// <param name="clock">Measures the cost of runs.</param>
 /// <param name="progress">Is called after each run, by one thread at a time.</param>
-internal sealed class SuiteCampaign(ITestAssembly assembly, SuiteOptions options, TimeProvider clock, Action<SuiteProgress>? progress = null)
+internal sealed class SuiteCampaign(
+    ITestAssembly assembly, SuiteOptions options, TimeProvider clock, Action<SuiteProgress>? progress = null)
 {
     private const double SoloShare = 0.5;
     private const double OrderShare = 0.15;

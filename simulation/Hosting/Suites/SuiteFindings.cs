@@ -35,7 +35,8 @@ internal static class SuiteFindings
 
     private static IEnumerable<TestFinding> Together(string assembly, SoloTrial[] tests, Trial[] trials, IReadOnlyList<SharedField> fields)
     {
-        var alone = tests.SelectMany(static test => test.Failures.Select(failure => (test.Test.Name, failure.Result.Signature))).ToHashSet();
+        var alone = tests.SelectMany(static test => test.Failures.Select(failure => (test.Test.Name, failure.Result.Signature)))
+            .ToHashSet();
 
         // An assertion belongs to its test. A leak or a failed task of one test may be noticed at the end of another.
         bool IsShownAlone(FailureTally failure) => failure.Run.Tests.Any(test =>

@@ -5,7 +5,7 @@ namespace SimGraph.Hosting.Suites;
 /// <summary>Executes blocking work on threads of its own, and returns when all of them have ended.</summary>
 internal static class Workers
 {
-    /// <summary>Calls <paramref name="step"/> until it returns false. The first exception stops all threads, and is thrown again.</summary>
+    /// <summary>Calls <paramref name="step"/> until it returns false. The first exception stops all threads, and is rethrown.</summary>
     public static void Repeat(int jobs, Func<bool> step, CancellationToken cancellation)
     {
         ExceptionDispatchInfo? failure = null;

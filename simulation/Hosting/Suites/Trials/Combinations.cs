@@ -114,7 +114,8 @@ internal sealed class Combinations
         Random random = RandomAt(number);
         T Draw<T>(IEnumerable<T> items) => items.ElementAt(random.Next(items.Count()));
         IGrouping<string, TestMethod> first = Draw(writers);
-        IGrouping<string, TestMethod> second = Draw((writers.Length > 1 && number % 2 == 0 ? writers : users).Where(group => group.Key != first.Key));
+        IGrouping<string, TestMethod> second =
+            Draw((writers.Length > 1 && number % 2 == 0 ? writers : users).Where(group => group.Key != first.Key));
         TestMethod[] pair = [Draw(first), Draw(second)];
         random.Shuffle(pair);
         return new TestRun(pair, unchecked(_fromSeed + (ulong)number)) { IsParallel = true };

@@ -9,7 +9,7 @@ internal sealed record SharedField(string Name, TestMethod[] Writers, TestMethod
     /// <summary>A field that each of its users writes is usually a cache that is filled on first use, which is harmless.</summary>
     public double Promise => Writers.Length < Users.Length ? 4 : 1;
 
-    /// <summary>Returns the most suspicious fields first. Of fields that the same tests use in the same way, it returns only one.</summary>
+    /// <summary>Returns the most suspicious fields first, and only one of those that the same tests use in the same way.</summary>
     public static SharedField[] Of(IReadOnlyList<SoloTrial> tests)
     {
         ILookup<string, int> Index(Func<TestRunResult, IEnumerable<string>> fields) => tests
@@ -23,7 +23,9 @@ internal sealed record SharedField(string Name, TestMethod[] Writers, TestMethod
                 .OrderBy(static writers => writers.Key, StringComparer.Ordinal)
                 .DistinctBy(writers => $"{string.Join(' ', writers)}/{string.Join(' ', users[writers.Key])}")
                 .Select(writers => new SharedField(
-                    writers.Key, [.. writers.Select(index => tests[index].Test)], [.. users[writers.Key].Select(index => tests[index].Test)]))
+                    writers.Key,
+                    [.. writers.Select(index => tests[index].Test)],
+                    [.. users[writers.Key].Select(index => tests[index].Test)]))
                 .OrderByDescending(static field => field.Promise).ThenBy(static field => field.Users.Length),
         ];
     }

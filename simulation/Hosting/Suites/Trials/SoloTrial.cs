@@ -1,7 +1,8 @@
 namespace SimGraph.Hosting.Suites.Trials;
 
 /// <summary>Runs one test alone: first with the quiet seed, and then with others if the test can vary.</summary>
-internal sealed class SoloTrial(TestMethod test, SuiteOptions options) : Trial(Math.Min(options.Seeds ?? int.MaxValue, int.MaxValue - 1) + 1)
+internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
+    : Trial(Math.Min(options.Seeds ?? int.MaxValue, int.MaxValue - 1) + 1)
 {
     /// <summary>This many failures estimate a rate to within a third.</summary>
     private const int FailuresEnough = 10;
@@ -23,7 +24,8 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options) : Trial(M
 
     protected override bool IsDecided => Quiet is not null
         && (Quiet is { Usage: TestUsage.None } or { Verdict: TestVerdict.Skipped or TestVerdict.NotSimulated }
-            || (AlwaysFails ? Runs >= RunsWithoutPassMax : Failures.Any(static failure => failure is { IsError: true, Count: >= FailuresEnough })));
+            || (AlwaysFails ? Runs >= RunsWithoutPassMax
+                : Failures.Any(static failure => failure is { IsError: true, Count: >= FailuresEnough })));
 
     // A test that has not passed yet comes first, because one pass changes its rank. Random values do not show in the behavior,
     // so no test drops to zero.

@@ -53,7 +53,8 @@ public sealed class SuiteCampaignTests
 
         TestFinding finding = Assert.Single(suite.Explore(Seeds with { Jobs = jobs }).Findings);
 
-        Assert.Equal((FindingRank.Error, 3UL, 10, 67, true), (finding.Rank, finding.Run.Seed, finding.Failures, finding.Runs, finding.Repeats));
+        Assert.Equal(
+            (FindingRank.Error, 3UL, 10, 67, true), (finding.Rank, finding.Run.Seed, finding.Failures, finding.Runs, finding.Repeats));
     }
 
     [Theory]
@@ -88,7 +89,8 @@ public sealed class SuiteCampaignTests
 
         IReadOnlyList<TestFinding> findings = suite.Explore(Seeds).Findings;
 
-        Assert.Equal(isOrdered ? [] : [(FindingRank.Error, A.Name)], findings.Select(static one => (one.Rank, one.Prerequisites.Single())));
+        Assert.Equal(
+            isOrdered ? [] : [(FindingRank.Error, A.Name)], findings.Select(static one => (one.Rank, one.Prerequisites.Single())));
     }
 
     [Fact]
@@ -135,7 +137,8 @@ public sealed class SuiteCampaignTests
 
         Assert.Equal(("Clock.Now", true), (finding.Field, finding.Run.IsParallel));
         Assert.NotEmpty(finding.OtherTests);
-        Assert.All(suite.Runs.Where(static run => run.IsParallel), static run => Assert.Distinct(run.Tests.Select(static t => t.ParallelGroup)));
+        Assert.All(
+            suite.Runs.Where(static run => run.IsParallel), static run => Assert.Distinct(run.Tests.Select(static t => t.ParallelGroup)));
     }
 
     [Fact]
