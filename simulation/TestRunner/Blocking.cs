@@ -5,5 +5,7 @@ internal static class Blocking
 {
 #pragma warning disable VSTHRD002
     public static void Wait(Task task) => task.GetAwaiter().GetResult();
+
+    public static T Result<T>(Task<T> task) => task.GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
 }

@@ -8,6 +8,7 @@ using SimGraph.TestRunner.MSTest;
 using SimGraph.TestRunner.NUnit;
 using SimGraph.TestRunner.TUnit;
 using SimGraph.TestRunner.XunitV2;
+using SimGraph.TestRunner.XunitV3;
 
 namespace SimGraph.TestRunner;
 
@@ -17,6 +18,7 @@ internal static class EntryPoint
     // Each engine is created in a method of its own, so the runtime loads no types of the other frameworks.
     private static readonly (string Library, Func<Assembly, Session, ITestEngine> Create)[] Engines =
     [
+        ("xunit.v3.core", static (assembly, session) => new XunitV3Engine(assembly, session)),
         ("xunit.core", static (assembly, session) => new XunitV2Engine(assembly, session)),
         ("nunit.framework", static (assembly, session) => new NUnitEngine(assembly, session)),
         ("MSTest.TestFramework", static (assembly, session) => new MSTestEngine(assembly, session)),

@@ -94,7 +94,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
             Verdict = TestFailureText.VerdictOf(violation),
             Test = request.Plan.Test!.Tests is [.., var last] ? last.Name : null,
             Signature = violation.Name,
-            Message = violation.Message,
+            Message = TestFailureText.Of(violation),
             Step = violation.Step,
         };
     }

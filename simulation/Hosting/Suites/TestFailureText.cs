@@ -9,6 +9,7 @@ internal static class TestFailureText
 {
     private const int FramesMax = 12;
     private const int MessageLengthMax = 4000;
+    private const string Deadlock = "liveness.deadlock";
 
     private static readonly string[] Libraries =
     [
@@ -35,6 +36,30 @@ internal static class TestFailureText
         return ($"{type ?? "failure"}{place}", string.Join('\n', frames.Prepend(type is null ? text : $"{type}: {text}")));
     }
 
+    /// <summary>Reduces the stacks in the message of a violation to the user's frames, and omits the waits of the framework.</summary>
+    public static string Of(Violation violation)
+    {
+        List<List<string>> blocks = [];
+        foreach (string line in violation.Message.Split('\n'))
+        {
+            if (blocks is [] || !IsFrame(line))
+            {
+                blocks.Add([]);
+            }
+
+            blocks[^1].Add(line);
+        }
+
+        if (violation.Name == Deadlock)
+        {
+            blocks[0][0] = "The test never ends: all threads and tasks wait, and no timer is set.";
+        }
+
+        bool showsUser = blocks.Exists(HasUserFrame);
+        return string.Join('\n', blocks.Where((block, index) => index == 0 || block is [_] || HasUserFrame(block) || !showsUser)
+            .SelectMany(static block => UserFrames(string.Join('\n', block.Skip(1))).Prepend(block[0])));
+    }
+
     /// <summary>Removes the frames of .NET, the simulator, test frameworks and assertion libraries.</summary>
     public static string[] UserFrames(string? stack) =>
     [
@@ -50,6 +75,10 @@ internal static class TestFailureText
         { Class: ViolationClass.Harness, Name: not Running.RunProcess.EndedWithoutResult } => TestVerdict.NotSimulated,
         _ => TestVerdict.Failed,
     };
+
+    private static bool IsFrame(string line) => line.TrimStart().StartsWith("at ", StringComparison.Ordinal);
+
+    private static bool HasUserFrame(List<string> block) => block.Exists(static line => IsUserFrame(line.Trim()));
 
     // The user's own code may be in a namespace such as Microsoft.Extensions. It has a source file, and that of a package is elsewhere.
     private static bool IsUserFrame(string line) => line.StartsWith("at ", StringComparison.Ordinal)
