@@ -7,8 +7,8 @@ namespace SimGraph.Soak.Rendering;
 /// <summary>Prints the report of <c>simgraph test</c>. Text from tests is never parsed as markup, and never wrapped.</summary>
 internal static class SuiteView
 {
-    private const int MessageLinesMax = 8;
-    private const int ExplanationLinesMax = 8;
+    private const int MessageLinesMax = 10;
+    private const int FramesMax = 3;
     private const int NamesMax = 5;
 
     public static void Write(SuiteReport report, Terminal terminal)
@@ -16,8 +16,10 @@ internal static class SuiteView
         ILookup<FindingRank, TestFinding> ranks = report.Findings.Where(static one => !one.IsAccepted).ToLookup(static one => one.Rank);
         foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
         {
-            WriteFinding(finding, $"in {Quantity.Count(finding.Failures)} of {Counted(finding.Runs, "run")}", MessageLinesMax, terminal);
-            terminal.Out.WriteLine($"  {TestText.Line(finding.Command)}");
+            string frequency = finding.Prerequisites.Count > 0 ? "when it runs alone"
+                : $"in {Quantity.Count(finding.Failures)} of {Counted(finding.Runs, "run")}";
+            WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
+            terminal.Out.WriteLine($"  Repeat: {TestText.Line(finding.Command)}");
         }
 
         WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
@@ -53,13 +55,22 @@ internal static class SuiteView
         terminal.Out.WriteLine();
         terminal.Console.Write(new Text(label, new Style(color, decoration: Decoration.Bold)));
         terminal.Out.WriteLine($": {TestText.Line(NameOf(finding))} {VerbOf(finding.Result.Verdict)} {frequency}");
-        IEnumerable<string> lines = Conditions(finding).Select(TestText.Line)
-            .Concat(TestText.Lines(finding.Result.Message, linesMax))
-            .Concat(TestText.Lines(string.Join('\n', finding.Result.Explanation), Math.Max(linesMax, ExplanationLinesMax)));
+        IEnumerable<string> lines = TestText.Lines(finding.Result.Message, linesMax)
+            .Concat(TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
+                .Select(static (line, index) => $"{(index == 0 ? "Why:" : "    ")} {line}"));
         foreach (string line in lines)
         {
             terminal.Out.WriteLine($"  {line}");
         }
+    }
+
+    /// <summary>Keeps the first frames of each stack, so that a message with several stacks shows all of them.</summary>
+    private static TestRunResult Shortened(TestRunResult result)
+    {
+        string[] lines = result.Message.Split('\n');
+        bool IsFrame(int index) => index >= 0 && lines[index].TrimStart().StartsWith("at ", StringComparison.Ordinal);
+        IEnumerable<string> kept = lines.Where((_, index) => !Enumerable.Range(index - FramesMax, FramesMax + 1).All(IsFrame));
+        return result with { Message = string.Join('\n', kept) };
     }
 
     private static IEnumerable<string> Conditions(TestFinding finding)
@@ -67,32 +78,33 @@ internal static class SuiteView
         string[] others = [.. finding.Run.Tests.Select(static test => test.Name).Where(name => name != NameOf(finding))];
         if (others.Length > 0)
         {
-            yield return $"This happens when it runs {(finding.Run.IsParallel ? "in parallel with" : "after")} {List(others)}.";
+            yield return $"it runs {(finding.Run.IsParallel ? "in parallel with" : "after")} {List(others)}";
         }
 
         if (finding.Field is not null)
         {
-            yield return $"The tests share the static field {finding.Field}.";
+            yield return $"the tests share static state, probably {finding.Field}";
         }
 
         if (finding.OtherTests.Count > 0)
         {
-            yield return $"That field also affects {List(finding.OtherTests)}.";
+            yield return $"this also affects {List(finding.OtherTests)}";
         }
 
         if (finding.Prerequisites.Count > 0)
         {
-            yield return $"It depends on the order: it fails alone, and passes after {List(finding.Prerequisites)}.";
+            yield return $"it depends on the order, and passes after {List(finding.Prerequisites)}";
         }
 
-        if (finding.Margin is { } margin)
+        // An explanation has the margin too.
+        if (finding is { Margin: { } margin, Result.Explanation: [] })
         {
-            yield return string.Create(CultureInfo.InvariantCulture, $"It fails if a thread is {margin.TotalMilliseconds:0.###} ms late.");
+            yield return string.Create(CultureInfo.InvariantCulture, $"fails if a thread is {margin.TotalMilliseconds:0.###} ms late");
         }
 
         if (finding.Repeats == false)
         {
-            yield return "A new process did not repeat this failure. The test may depend on something outside the simulation.";
+            yield return "a new process did not repeat this failure, so the test may depend on something outside the simulation";
         }
     }
 

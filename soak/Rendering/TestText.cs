@@ -14,7 +14,7 @@ internal static class TestText
     /// <summary>The first lines of a text that are not empty, each cut at a length that a terminal can still show.</summary>
     public static IEnumerable<string> Lines(string text, int linesMax)
     {
-        const int LengthMax = 300;
+        const int LengthMax = 600;
         string[] lines = [.. text.ReplaceLineEndings("\n").Split('\n').Where(static line => !string.IsNullOrWhiteSpace(line))];
         IEnumerable<string> shown = lines.Take(linesMax)
             .Select(static line => Line(line.Length > LengthMax ? $"{line[..LengthMax]}..." : line));

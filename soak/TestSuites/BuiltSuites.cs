@@ -43,7 +43,7 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
     /// Explores one assembly after the other, each for an equal part of the time that is left. After a cancellation, the report has
     /// what was found until then.
     /// </summary>
-    /// <exception cref="UsageException">The tests of an assembly cannot be listed.</exception>
+    /// <exception cref="UsageException">No assembly has tests that can be listed.</exception>
     public SuiteReport Explore(SuiteOptions options, Action<string, SuiteProgress>? progress, CancellationToken cancellation)
     {
         var all = new SuiteReport([], [], TimeSpan.Zero);
@@ -68,6 +68,17 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
             {
                 break;
+            }
+            catch (UsageException exception) when (all.Tests.Count > 0 || index < built.Count - 1)
+            {
+                // One assembly that cannot run must not cost the findings of the others.
+                var reason = new TestRunResult
+                {
+                    Verdict = TestVerdict.NotSimulated,
+                    Test = name,
+                    Message = exception.Message.Replace("\n ", string.Empty, StringComparison.Ordinal),
+                };
+                all = all with { Findings = [.. all.Findings, new(FindingRank.NotSimulated, name, new([], TestRun.QuietSeed), reason)] };
             }
         }
 

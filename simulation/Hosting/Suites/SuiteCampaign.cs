@@ -13,6 +13,7 @@ internal sealed class SuiteCampaign(
     private const double SoloShare = 0.5;
     private const double OrderShare = 0.15;
     private const double PairShare = 0.35;
+    private const double VictimShare = 0.1;
 
     private readonly SuiteOptions _options = options.Validated();
     private readonly Lock _gate = new();
@@ -68,11 +69,19 @@ internal sealed class SuiteCampaign(
 
     private void Explore(TimeSpan? time, CancellationToken cancellation)
     {
-        long start = clock.GetTimestamp();
         var combinations = new Combinations(_tests, _options);
         Trial[] orders = [.. combinations.Prerequisites(), .. combinations.Orders()], pairs = [.. combinations.Pairs()];
         (_combined, _fields) = ([.. orders, .. pairs], combinations.Fields);
-        TrialShare[] shares = [new(SoloShare, _tests), new(OrderShare, orders), new(PairShare, pairs)];
+        Execute([new(SoloShare, _tests), new(OrderShare, orders), new(PairShare, pairs)], time * (1 - VictimShare), cancellation);
+
+        // A test that has failed beside another may simply be flaky, and in a large suite it has had too few seeds alone to show that.
+        var victims = _combined.SelectMany(static trial => trial.Failures).Select(static failure => failure.Result.Test).ToHashSet();
+        Execute([new(1, _tests.Where(test => victims.Contains(test.Test.Name)))], time * VictimShare, cancellation);
+    }
+
+    private void Execute(TrialShare[] shares, TimeSpan? time, CancellationToken cancellation)
+    {
+        long start = clock.GetTimestamp();
         bool Step()
         {
             TrialShare share;

@@ -114,6 +114,16 @@ public sealed class SuiteCampaignTests
     }
 
     [Fact]
+    public void A_test_that_fails_in_a_pair_gets_more_seeds_alone_before_the_pair_is_blamed()
+    {
+        TestMethod[] tests = [A, B, .. Enumerable.Range(0, 1000).Select(static index => Test($"T{index}.One"))];
+        var suite = new ScriptedSuite(tests, static run => run.Tests.Contains(A) && run.Seed == 50 ? Failed(A)
+            : Passed with { WrittenFields = run.Tests[0] == A || run.Tests[0] == B ? ["Clock.Now"] : [] });
+
+        Assert.Equal([A], Assert.Single(suite.Explore(Minute).Findings).Run.Tests);
+    }
+
+    [Fact]
     public void A_minute_finds_the_class_that_shares_a_static_field_among_two_thousand_tests()
     {
         // Ten classes set a clock, and all but one of them are in the same group. All tests read the clock, and fill some caches.
