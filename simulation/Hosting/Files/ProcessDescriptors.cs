@@ -21,6 +21,9 @@ internal sealed class ProcessDescriptors(Machine machine, IProgramOutput output)
     private readonly ConsoleStream _output = new(machine, output, isError: false);
     private readonly ConsoleStream _error = new(machine, output, isError: true);
 
+    /// <summary>Raised with the number of each new descriptor.</summary>
+    public event Action<nint>? Added;
+
     /// <summary>Whether each open descriptor records the stack that opened it. This is slow.</summary>
     public bool KeepsOrigins { get; init; }
 
@@ -47,6 +50,7 @@ internal sealed class ProcessDescriptors(Machine machine, IProgramOutput output)
             _origins.Add(number, StackText.OfCaller());
         }
 
+        Added?.Invoke(number);
         return number;
     }
 

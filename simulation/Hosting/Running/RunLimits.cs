@@ -27,6 +27,9 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
     private TimeSpan _cpuAtProgress = start;
     private TimeSpan _blocked;
 
+    /// <summary>Whether the limit also applies to the entire run, which otherwise may take much longer than one step.</summary>
+    public bool LimitsTotal { get; init; }
+
     /// <summary>Says why the current step must be ended; null while it may continue.</summary>
     public string? StuckReason =>
         _cpu - _cpuAtProgress > limit ? $"has computed for {Seconds(limit)} of CPU time without waiting for anything"
@@ -34,7 +37,7 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
         : null;
 
     /// <summary>Says why the whole run must be ended; null while it may continue.</summary>
-    public string? Overrun => _cpu - _start > TotalMin && (_cpu - _start) / TotalFactor > limit
+    public string? Overrun => (LimitsTotal ? _cpu - _start > limit : _cpu - _start > TotalMin && (_cpu - _start) / TotalFactor > limit)
         ? $"the run still makes progress, but has not ended after {Seconds(_cpu - _start)} of CPU time (`--run-limit` raises the limit)"
         : null;
 

@@ -21,9 +21,10 @@ internal static partial class RunWatchdog
     private static Run? s_run;
 
     /// <summary>Watches this run until the next one starts.</summary>
-    public static Run Watch(World world, ThreadControl threads, NativeActivity natives, ParentChannel parent, TimeSpan limit)
+    public static Run Watch(
+        World world, ThreadControl threads, NativeActivity natives, ParentChannel parent, TimeSpan limit, bool limitsTotal)
     {
-        var run = new Run(world, threads, natives, parent, new RunLimits(limit, CpuTime()));
+        var run = new Run(world, threads, natives, parent, new RunLimits(limit, CpuTime()) { LimitsTotal = limitsTotal });
         if (Interlocked.Exchange(ref s_run, run) is null)
         {
             new Thread(Serve) { IsBackground = true }.UnsafeStart();

@@ -50,7 +50,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 
     public string Path { get; }
 
-    /// <summary>The CPU time after which a run that does not end counts as hung.</summary>
+    /// <summary>The CPU time after which a run that does not end counts as not simulated.</summary>
     public TimeSpan RunTimeout { get; init; } = TimeSpan.FromSeconds(20);
 
     public TestRunResult Run(TestRun run, CancellationToken cancellation)
@@ -94,7 +94,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
             Verdict = TestFailureText.VerdictOf(violation),
             Test = request.Plan.Test!.Tests is [.., var last] ? last.Name : null,
             Signature = violation.Name,
-            Message = TestFailureText.Of(violation),
+            Message = ViolationText.Of(violation),
             Step = violation.Step,
         };
     }

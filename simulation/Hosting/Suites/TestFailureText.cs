@@ -70,6 +70,7 @@ internal static class TestFailureText
     public static TestVerdict VerdictOf(Violation violation) => violation switch
     {
         { Name: HostedChecks.CollectionRace } => TestVerdict.CollectionRace,
+        { Name: Running.RunLimits.Stuck or Running.RunLimits.EndlessRun } => TestVerdict.NotSimulated,
         { Class: ViolationClass.Liveness } => TestVerdict.Hung,
         { Class: ViolationClass.Leak } => TestVerdict.Leak,
         { Class: ViolationClass.Harness, Name: not Running.RunProcess.EndedWithoutResult } => TestVerdict.NotSimulated,

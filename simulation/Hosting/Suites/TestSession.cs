@@ -104,7 +104,7 @@ internal sealed class TestSession
     {
         if (world.Violation is { } violation)
         {
-            Report(TestFailureText.VerdictOf(violation), violation.Name, TestFailureText.Of(violation));
+            Report(TestFailureText.VerdictOf(violation), violation.Name, ViolationText.Of(violation));
         }
         else if (_worst is null && Run.Tests.Count > 0)
         {

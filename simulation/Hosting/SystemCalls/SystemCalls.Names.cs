@@ -76,6 +76,7 @@ internal static unsafe partial class SystemCalls
         uint[]? addresses = NameServer.Resolve(process, hostName, () => process.WaitDuring(SystemCallFault.DnsStall));
         if (addresses is null or [])
         {
+            process.Observer?.Outside.OnUnknownName(hostName);
             return addresses is null ? TryAgain : HostNotFound;
         }
 

@@ -42,7 +42,7 @@ internal static unsafe partial class SystemCalls
 
     public static int Bind(nint socket, int protocolType, byte* address, int length, ref bool real) => Find(socket, ref real) switch
     {
-        TcpSocket tcp => Result(tcp.Bind(new(address, length))),
+        TcpSocket tcp => Result(BindTcp(tcp, new(address, length))),
         UdpSocket udp => Result(udp.Bind(new(address, length))),
         UnixSocket unix => BindUnix(unix, SocketAddress.ReadUnix(new(address, length))),
         _ => Missing(real),
@@ -94,9 +94,17 @@ internal static unsafe partial class SystemCalls
         return Connect(socket, address, length, ref real);
     }
 
+    private static int BindTcp(TcpSocket socket, ReadOnlySpan<byte> address)
+    {
+        int error = socket.Bind(address);
+        Caller!.Observer?.Outside.OnBound(socket.LocalPort);
+        return error;
+    }
+
     private static int ConnectTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {
         int error = socket.Connect(address);
+        Caller!.Observer?.Outside.OnConnect(SocketAddress.ReadTarget(address), error);
         return error == ErrorNumber.InProgress && WaitUntil(socket, () => !socket.IsConnecting, socket.SendTimeout, "a peer to answer")
             ? socket.Connect(address)
             : error;

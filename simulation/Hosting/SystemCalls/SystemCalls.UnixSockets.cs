@@ -69,6 +69,12 @@ internal static unsafe partial class SystemCalls
         }
         while (error == ErrorNumber.TryAgain && WaitUntil(socket, () => !listener!.IsBacklogFull, socket.SendTimeout, "a peer to accept"));
 
+        // The named pipes of .NET are Unix sockets, and their clients try until the server exists.
+        if (error == ErrorNumber.NoSuchFile && !name.StartsWith(Path.GetTempPath(), StringComparison.Ordinal))
+        {
+            Caller!.Observer?.Outside.OnMissingSocket(name);
+        }
+
         return error == ErrorNumber.NoSuchFile && IsReal(name) ? ErrorNumber.ConnectionRefused : error;
     }
 

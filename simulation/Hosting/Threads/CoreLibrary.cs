@@ -31,6 +31,8 @@ internal static class CoreLibrary
 
     private static readonly FieldInfo TimerThreshold = TimerQueue.GetField("_currentAbsoluteThreshold", Any)!;
 
+    private static readonly FieldInfo TimerState = TypeOf("System.Threading.TimerQueueTimer").GetField("_state", Any)!;
+
     /// <summary>Limits the number of concurrent processes: each needs its own processor for its timers, and 0 is the simulator's.</summary>
     public static int ProcessorsMax => TimerQueues.Length;
 
@@ -103,6 +105,8 @@ internal static class CoreLibrary
             }
         }
     }
+
+    public static object? StateOfTimer(object timer) => SystemCalls.Unsimulated(() => TimerState.GetValue(timer));
 
     public static IEnumerable<Action<PosixSignalContext>> HandlersOf(PosixSignal signal)
     {

@@ -41,6 +41,11 @@ internal static class ThreadCalls
             return (ThreadCall)call == ThreadCall.Begin ? BeginThread(subject!) : Unanswered;
         }
 
+        if (process.Observer is { } observer && SystemCalls.Caller is not null)
+        {
+            observer.OnCall(ThreadControl.Self!, (ThreadCall)call, subject);
+        }
+
         switch ((ThreadCall)call)
         {
             case >= ThreadCall.UseClock and <= ThreadCall.ChangeTimer:

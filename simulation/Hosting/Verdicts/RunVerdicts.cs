@@ -44,7 +44,8 @@ internal sealed class RunVerdicts
         _hangs = new HangWatch(world, processes, natives, _workload);
         _limits = RunWatchdog.Watch(
             world, threads, natives.Activity, parent,
-            request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : _plan.RunTimeout);
+            request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : _plan.RunTimeout,
+            limitsTotal: _plan.Test is { Tests.Count: 1 });
         threads.Stepped = OnStep;
         natives.Activity.Stepped = CheckProgress;
     }
