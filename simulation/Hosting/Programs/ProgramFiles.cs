@@ -159,7 +159,7 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     }
 
     /// <summary>Returns null if the file is not a .NET assembly.</summary>
-    private static CorHeader? HeaderOf(string path)
+    internal static CorHeader? HeaderOf(string path)
     {
         try
         {

@@ -62,14 +62,14 @@ internal sealed partial class TestProjects(Action<string> progress)
         }
 
         path = Path.GetFullPath(path);
-        if (File.Exists(path) && !IsSolution(path))
-        {
-            return ProjectBuild.IsProject(path) || Path.GetExtension(path) == ".dll" ? [path]
-                : throw new FormatException($"{path} has no tests; {Forms}");
-        }
-
         try
         {
+            if (File.Exists(path) && !IsSolution(path))
+            {
+                return ProjectBuild.IsProject(path) || ProgramFiles.HeaderOf(path) is not null ? [path]
+                    : throw new FormatException($"{path} is neither a project nor a .NET assembly; {Forms}");
+            }
+
             return ProjectsIn(path).Where(project => HasTests(project, cancellation)).ToArray() is [_, ..] projects ? projects
                 : throw new FormatException($"there is no test project in {path}; {Forms}");
         }
