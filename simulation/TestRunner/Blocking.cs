@@ -1,6 +1,6 @@
 namespace SimGraph.TestRunner;
 
-/// <summary>Lets the main thread of a run wait for a framework. That thread has no synchronization context, and is not of the pool.</summary>
+/// <summary>Lets the main thread of a run wait for a framework. It has no synchronization context, and is not a pool thread.</summary>
 internal static class Blocking
 {
 #pragma warning disable VSTHRD002

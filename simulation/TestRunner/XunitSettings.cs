@@ -15,7 +15,8 @@ internal sealed class XunitSettings(Assembly assembly)
 
     public bool IsOrdered(Type? testClass, Type? definition)
     {
-        IEnumerable<CustomAttributeData> attributes = assembly.GetCustomAttributesData().Concat(definition?.GetCustomAttributesData() ?? []);
+        IEnumerable<CustomAttributeData> attributes =
+            assembly.GetCustomAttributesData().Concat(definition?.GetCustomAttributesData() ?? []);
         for (Type? type = testClass; type is not null; type = type.BaseType)
         {
             attributes = attributes.Concat(type.GetCustomAttributesData());
@@ -33,9 +34,9 @@ internal sealed class XunitSettings(Assembly assembly)
         bool isEnabled = file.TryGetValue("parallelMode", out string? mode) ? !mode.Equals("none", StringComparison.OrdinalIgnoreCase)
             : file.TryGetValue("parallelizeTestCollections", out string? value) ? value != bool.FalseString
             : Argument(attributes, "CollectionBehavior", "DisableTestParallelization") is not true && !HasModeNone(attributes);
-        string? threads = file.GetValueOrDefault("maxParallelThreads")
-            ?? $"{Argument(attributes, "CollectionBehavior", "MaxParallelThreads") ?? Argument(attributes, "Parallelization", "MaxThreads")}";
-        return isEnabled && threads != "1";
+        object? threads = file.GetValueOrDefault("maxParallelThreads")
+            ?? Argument(attributes, "CollectionBehavior", "MaxParallelThreads") ?? Argument(attributes, "Parallelization", "MaxThreads");
+        return isEnabled && threads is not ("1" or 1);
     }
 
     private static bool HasModeNone(IList<CustomAttributeData> attributes) =>

@@ -23,6 +23,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     public const char LastResult = 'l';
     public const char Stuck = 's';
     public const char Tests = 't';
+    public const char TestBegan = 'b';
 
     /// <summary>Encloses the boot number that precedes a line of standard output which may belong to the history.</summary>
     public const char MayBeEvent = '\u0002';
@@ -86,6 +87,9 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     }
 
     public void SendResult(RunResult result, bool isLast) => Send(isLast ? LastResult : Result, RecordCodec.Encode(result));
+
+    /// <summary>Lets the parent name the right test if this process dies or is stuck.</summary>
+    public void SendTestBegan(Suites.TestMethod test) => Send(TestBegan, test.Name);
 
     /// <summary>Precedes the result of a run of tests.</summary>
     public void SendTests(Suites.TestRunResult result) => Send(Tests, RecordCodec.Encode(result));

@@ -36,6 +36,9 @@ internal sealed class RunProcess : IDisposable
     /// <summary>What the latest run has reported about its tests, if anything.</summary>
     public Suites.TestRunResult? TestResult { get; private set; }
 
+    /// <summary>The name of the test that began last in the latest run, if that had several.</summary>
+    public string? LatestTest { get; private set; }
+
     /// <summary>Executes a run.</summary>
     /// <param name="request">The run to execute.</param>
     /// <param name="caller">
@@ -45,7 +48,7 @@ internal sealed class RunProcess : IDisposable
     public RunResult Run(HostedRequest request, ScenarioRequest caller, Action<string> print)
     {
         AcceptsMore = false;
-        TestResult = null;
+        (TestResult, LatestTest) = (null, null);
         Violation? stuck = null;
         using CancellationTokenRegistration kill = caller.Abort.Register(_process.Kill);
         Send(RecordCodec.Encode(request));
@@ -67,6 +70,9 @@ internal sealed class RunProcess : IDisposable
                     break;
                 case [ParentChannel.Mark, ParentChannel.Tests, .. var content, ParentChannel.Mark]:
                     TestResult = RecordCodec.Decode<Suites.TestRunResult>(content);
+                    break;
+                case [ParentChannel.Mark, ParentChannel.TestBegan, .. var content, ParentChannel.Mark]:
+                    LatestTest = content;
                     break;
                 case not [ParentChannel.Mark, ..]:
                     print(line);

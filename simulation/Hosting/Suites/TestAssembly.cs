@@ -80,7 +80,8 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 
     private static TestRunResult Execute(RunProcess process, HostedRequest request, Action<string>? print, CancellationToken cancellation)
     {
-        RunResult world = process.Run(request, new ScenarioRequest { Seed = request.Seed, Abort = cancellation }, print ?? (static _ => { }));
+        var caller = new ScenarioRequest { Seed = request.Seed, Abort = cancellation };
+        RunResult world = process.Run(request, caller, print ?? (static _ => { }));
         cancellation.ThrowIfCancellationRequested();
         if (process.TestResult is { } result)
         {
@@ -92,7 +93,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
         return new TestRunResult
         {
             Verdict = TestFailureText.VerdictOf(violation),
-            Test = request.Plan.Test!.Tests is [.., var last] ? last.Name : null,
+            Test = process.LatestTest ?? (request.Plan.Test!.Tests is [var first, ..] ? first.Name : null),
             Signature = violation.Name,
             Message = ViolationText.Of(violation),
             Step = violation.Step,

@@ -10,6 +10,7 @@ internal static class TestFailureText
     private const int FramesMax = 12;
     private const int MessageLengthMax = 4000;
     private const string Deadlock = "liveness.deadlock";
+    private const string HintOfHost = " (`--run-limit` raises the limit)";
 
     private static readonly string[] Libraries =
     [
@@ -40,7 +41,7 @@ internal static class TestFailureText
     public static string Of(Violation violation)
     {
         List<List<string>> blocks = [];
-        foreach (string line in violation.Message.Split('\n'))
+        foreach (string line in violation.Message.Replace(HintOfHost, string.Empty, StringComparison.Ordinal).Split('\n'))
         {
             if (blocks is [] || !IsFrame(line))
             {

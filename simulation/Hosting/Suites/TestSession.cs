@@ -86,6 +86,13 @@ internal sealed class TestSession
         Finished?.Invoke();
     }
 
+    /// <summary>Records a call of <see cref="Environment.FailFast(string)"/>, such as that of a failed <c>Debug.Assert</c>.</summary>
+    public void OnFailFast(string? reason, string stack)
+    {
+        (string signature, string message) = TestFailureText.Of("Process terminated", reason, stack);
+        Report(TestVerdict.Failed, signature, message);
+    }
+
     /// <summary>Judges the end of the process. Like a real test host, it does not wait for the threads that tests have left.</summary>
     public void OnExit(HostedExit exit)
     {
