@@ -20,4 +20,9 @@ internal enum TestChoice
 
     Randomness = 16,
     HashOrder = 32,
+
+    /// <summary>Whether a bounded pool is slow to replace blocked threads, as it is when memory is short.</summary>
+    Memory = 64,
+
+    All = Date | Pool | Timers | Order | Randomness | HashOrder | Memory,
 }

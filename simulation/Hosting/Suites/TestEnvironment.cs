@@ -36,6 +36,7 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
         {
             Processors = isBounded ? Pick("processors", 1, 2, 2, 4) : QuietProcessors,
             IsPoolBounded = isBounded,
+            IsLowOnMemory = isBounded && Has(TestChoice.Memory, odds: 4),
             WorkerChangePercent = Has(TestChoice.Order, odds: 4) ? Pick("workers", 50, 100) : 0,
             Tick = TimeSpan.FromMilliseconds(hasTicks ? Pick("tick", 1, 4, 4) : 0),
             TickOffset = TimeSpan.FromMicroseconds(hasTicks ? choices.Draw("test.tick-offset", 4_000) : 0),
@@ -77,7 +78,8 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
         TestChoice.Timers => string.Create(
             CultureInfo.InvariantCulture,
             $"timers fired slightly early or late, as with a kernel that ticks every {Scheduling.Tick.TotalMilliseconds} ms"),
-        TestChoice.Order => "work that was ready at the same time ran in another order, or on other threads",
+        TestChoice.Order => "the failure depends on the order in which ready work runs, or on the thread that runs it",
+        TestChoice.Memory => "the pool replaced blocked threads only twice per second, as it does when memory is short",
         TestChoice.Randomness => "the failure depends on random numbers or GUIDs",
         _ => "the failure depends on hash codes, which differ between processes",
     };

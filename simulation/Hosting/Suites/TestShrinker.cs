@@ -3,8 +3,12 @@ namespace SimGraph.Hosting.Suites;
 /// <summary>Reduces a failing run to the interruptions and choices that the failure needs, and explains it.</summary>
 internal sealed class TestShrinker
 {
-    private static readonly TestChoice[] Choices =
-        [TestChoice.Date, TestChoice.Pool, TestChoice.Timers, TestChoice.Randomness, TestChoice.HashOrder, TestChoice.Order];
+    private const ulong SeedsPerChoice = 6;
+
+    private static readonly TestChoice[] OfMachine = [TestChoice.Date, TestChoice.Memory, TestChoice.Pool, TestChoice.Timers];
+
+    // A quiet run has to make these choices too, so it can fail because of them.
+    private static readonly TestChoice[] Arbitrary = [TestChoice.Randomness, TestChoice.HashOrder, TestChoice.Order];
 
     private readonly ITestAssembly _assembly;
     private readonly TestRunResult _failure;
@@ -40,9 +44,10 @@ internal sealed class TestShrinker
 
         TestEnvironment environment = TestEnvironment.Of(shrinker._smallest);
         TimeSpan? margin = shrinker.Kept.Where(IsStall).Max(static stall => (TimeSpan?)stall.Stall);
+        bool isWarning = margin is not null || needed.Contains(TestChoice.Memory) || described.Verdict == TestVerdict.Leak;
         return finding with
         {
-            Rank = !isFlaky ? finding.Rank : margin is null && described.Verdict != TestVerdict.Leak ? FindingRank.Error : FindingRank.Warning,
+            Rank = !isFlaky ? finding.Rank : isWarning ? FindingRank.Warning : FindingRank.Error,
             Margin = isFlaky ? margin : null,
             Result = described with { Explanation = [.. described.Explanation, .. needed.Select(environment.Describe)] },
         };
@@ -73,7 +78,24 @@ internal sealed class TestShrinker
         }
 
         // Interruptions are part of an order, and their lines say more about it.
-        return Kept.Count > 0 ? needed.FindAll(static choice => choice != TestChoice.Order) : needed;
+        return Kept.Count > 0 ? needed.FindAll(static choice => choice != TestChoice.Order)
+            : needed.Count > 0 || _failure.Verdict == TestVerdict.Leak ? needed
+            : [.. Arbitrary.Where(CanAvoidFailure).Take(1)];
+    }
+
+    // For a failure of the quiet run: whether the test passes when only this choice is made differently.
+    private bool CanAvoidFailure(TestChoice choice)
+    {
+        for (ulong seed = 1; seed <= SeedsPerChoice; seed++)
+        {
+            TestRun quiet = _smallest with { Seed = seed, Quiet = TestChoice.All };
+            if (Run(quiet with { Quiet = TestChoice.All & ~choice }) is { Verdict: TestVerdict.Passed })
+            {
+                return Run(quiet) is { } control && IsSame(control);
+            }
+        }
+
+        return false;
     }
 
     // Delta debugging: removes halves, then quarters, and finally single interruptions until none can be removed.
@@ -97,11 +119,10 @@ internal sealed class TestShrinker
     private List<TestChoice> QuietenChoices()
     {
         List<TestChoice> needed = [];
-        foreach (TestChoice choice in Choices)
+        foreach (TestChoice choice in OfMachine.Concat(Arbitrary))
         {
             TestRun quieter = _smallest with { Quiet = _smallest.Quiet | choice };
-            bool isUnused = choice is TestChoice.Date or TestChoice.Pool or TestChoice.Timers
-                && TestEnvironment.Of(quieter) == TestEnvironment.Of(_smallest);
+            bool isUnused = OfMachine.Contains(choice) && TestEnvironment.Of(quieter) == TestEnvironment.Of(_smallest);
             if (!isUnused && _runsLeft > 0 && !Try(quieter))
             {
                 needed.Add(choice);
@@ -127,20 +148,25 @@ internal sealed class TestShrinker
 
     private bool Try(TestRun run)
     {
-        if (_runsLeft == 0)
+        if (Run(run) is not { } result || !IsSame(result))
         {
             return false;
         }
 
-        _runsLeft--;
-        TestRunResult result = _assembly.Run(run, _cancellation);
-        if (IsSame(result))
+        // The run may not have reached every point.
+        _smallest = run with { Interruptions = result.Interruptions };
+        return true;
+    }
+
+    private TestRunResult? Run(TestRun run)
+    {
+        if (_runsLeft == 0)
         {
-            // The run may not have reached every point.
-            _smallest = run with { Interruptions = result.Interruptions };
+            return null;
         }
 
-        return IsSame(result);
+        _runsLeft--;
+        return _assembly.Run(run, _cancellation);
     }
 
     private bool IsSame(TestRunResult result) =>

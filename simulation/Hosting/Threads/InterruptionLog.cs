@@ -84,7 +84,8 @@ internal sealed class InterruptionLog
             string thread = line is not null ? $"the thread that runs {line}"
                 : origin is not null ? $"the work that {origin} starts"
                 : "a timer or a thread of a library";
-            yield return string.Create(CultureInfo.InvariantCulture, $"fails if {thread} is {episode.Stall.TotalMilliseconds:0.###} ms late");
+            double milliseconds = episode.Stall.TotalMilliseconds;
+            yield return string.Create(CultureInfo.InvariantCulture, $"fails if {thread} is {milliseconds:0.###} ms late");
         }
         else if (conflict is null)
         {

@@ -29,14 +29,19 @@ internal sealed class PoolSize(int processors, bool isBounded)
     /// <summary>The number of workers that are blocked in <see cref="Task.Wait()"/>.</summary>
     public int Blocked { get; set; }
 
+    /// <summary>Above 80 % of its memory limit, the runtime treats blocked threads like any other shortage.</summary>
+    public bool IsLowOnMemory { get; init; }
+
     /// <summary>The number of work items that may run at once.</summary>
     public int Goal => isBounded
-        ? Math.Min(Max.Workers, Math.Max(_afterStarvation, Math.Min(Min.Workers + Blocked, Math.Max(WithoutDelay, _afterInjection))))
+        ? Math.Min(Max.Workers, Math.Max(_afterStarvation, Math.Min(Wanted, Math.Max(WithoutDelay, _afterInjection))))
         : Max.Workers;
 
     private int WithoutDelay => Min.Workers + _processors;
 
-    private bool ReplacesBlocked => Goal < Min.Workers + Blocked;
+    private int Wanted => Min.Workers + (IsLowOnMemory ? 0 : Blocked);
+
+    private bool ReplacesBlocked => Goal < Wanted;
 
     /// <summary>Applies the limits of the runtime configuration, which the program cannot change. Zero means no such limit.</summary>
     public void Force(int min, int max)

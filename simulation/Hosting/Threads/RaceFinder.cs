@@ -41,6 +41,7 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
         {
             // Waits for the report, because the call could throw first.
             other.Conflict = Describe(self, writes);
+            Schedule?.Record(self, call, subject);
             threads.Wait(() => !_accesses.Contains(other), Timeout.Infinite, "its turn");
             return;
         }

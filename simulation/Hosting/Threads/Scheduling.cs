@@ -36,6 +36,9 @@ public sealed record Scheduling
     /// <summary>The longest time for which a runnable thread gets no processor. Zero for no stalls.</summary>
     public TimeSpan StallMax { get; init; }
 
+    /// <summary>See <see cref="PoolSize.IsLowOnMemory"/>. Only runs of tests have it.</summary>
+    internal bool IsLowOnMemory { get; init; }
+
     internal static Scheduling Draw(PlanChoices choices, string profile)
     {
         if (profile == Profiles.Performance)

@@ -91,6 +91,9 @@ internal sealed class TestSchedule
         return stall;
     }
 
+    /// <summary>Adds an access to the explanation that ends the run before it can be interrupted.</summary>
+    public void Record(HostedThread self, ThreadCall call, object? subject) => _log?.OnAccess(self.Strand!, call, subject);
+
     /// <summary>Lets the other threads run, and stalls the calling thread if <paramref name="stall"/> is positive.</summary>
     public void Interrupt(HostedThread self, TimeSpan stall, ThreadCall? call, object? subject)
     {

@@ -44,7 +44,7 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
     public void Configure()
     {
         Processors = PoolSettings.Processors ?? (options.Processors > 0 ? options.Processors : CoreLibrary.ProcessorsMax);
-        Size = new PoolSize(Processors, options.IsPoolBounded);
+        Size = new PoolSize(Processors, options.IsPoolBounded) { IsLowOnMemory = options.IsLowOnMemory };
         Size.Force(PoolSettings.MinThreads, PoolSettings.MaxThreads);
     }
 
