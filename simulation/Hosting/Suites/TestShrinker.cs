@@ -77,8 +77,8 @@ internal sealed class TestShrinker
             Shorten(stall);
         }
 
-        // Interruptions are part of an order, and their lines say more about it.
-        return Kept.Count > 0 ? needed.FindAll(static choice => choice != TestChoice.Order)
+        // Other choices can move the points of the interruptions, so the failure may need them for that reason alone.
+        return Kept.Count > 0 ? needed.FindAll(static choice => choice is TestChoice.Date or TestChoice.Memory)
             : needed.Count > 0 || _failure.Verdict == TestVerdict.Leak ? needed
             : [.. Arbitrary.Where(CanAvoidFailure).Take(1)];
     }
