@@ -4,6 +4,7 @@ namespace SimGraph.Hosting.Suites;
 internal sealed class TestShrinker
 {
     private const ulong SeedsPerChoice = 6;
+    private const ulong SeedsForSwitches = 24;
 
     private static readonly TestChoice[] OfMachine = [TestChoice.Date, TestChoice.Memory, TestChoice.Pool, TestChoice.Timers];
 
@@ -55,11 +56,13 @@ internal sealed class TestShrinker
 
     private static bool IsStall(Interruption interruption) => interruption.Stall > TimeSpan.Zero;
 
+    private static Interruption AsSwitch(Interruption interruption) => interruption with { Stall = TimeSpan.Zero };
+
     /// <summary>Returns the choices of the seed that the failure is known to need.</summary>
     private List<TestChoice> Reduce()
     {
         // The rank comes first, in case the runs are not enough for the rest.
-        if (Kept.Count > 0 && !Try([]) && Kept.Any(IsStall) && !Try([.. Kept.Select(static one => one with { Stall = TimeSpan.Zero })]))
+        if (Kept.Count > 0 && !Try([]) && Kept.Any(IsStall) && !Try([.. Kept.Select(AsSwitch)]))
         {
             _ = Kept.All(IsStall) || Try([.. Kept.Where(IsStall)]) || Try([.. Kept.Where(static one => !IsStall(one))]);
         }
@@ -67,6 +70,11 @@ internal sealed class TestShrinker
         RemoveInterruptions();
         int count = Kept.Count;
         List<TestChoice> needed = _smallest.Seed == TestRun.QuietSeed ? [] : QuietenChoices();
+        if (count == 0 && needed is [TestChoice.Order] && ReplaceOrderWithSwitches())
+        {
+            (count, needed) = (Kept.Count, []);
+        }
+
         if (count > 1 && !needed.Contains(TestChoice.Order))
         {
             RemoveInterruptions();
@@ -81,6 +89,22 @@ internal sealed class TestShrinker
         return Kept.Count > 0 ? needed.FindAll(static choice => choice is TestChoice.Date or TestChoice.Memory)
             : needed.Count > 0 || _failure.Verdict == TestVerdict.Leak ? needed
             : [.. Arbitrary.Where(CanAvoidFailure).Take(1)];
+    }
+
+    // An order has no source lines. So this looks for a seed whose switches cause the same failure in the quiet order.
+    private bool ReplaceOrderWithSwitches()
+    {
+        for (ulong seed = 1; seed <= SeedsForSwitches; seed++)
+        {
+            TestRun run = _smallest with { Seed = seed, Quiet = TestChoice.All, Interruptions = null };
+            if (Run(run) is { Interruptions: [_, ..] occurred } result && IsSame(result)
+                && Try(run with { Interruptions = [.. occurred.Select(AsSwitch)] }))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     // For a failure of the quiet run: whether the test passes when only this choice is made differently.

@@ -55,6 +55,8 @@ internal sealed class TestSchedule
         var strand = new Strand((parent ?? _root).NextChildId()) { IsCreatedInTest = _session.IsInTest };
         if (strand.IsCreatedInTest && parent is not null)
         {
+            // A quiet run may end before the new strand starts.
+            _usesThreads = true;
             _log?.OnFork(strand);
         }
 
@@ -91,7 +93,7 @@ internal sealed class TestSchedule
         return stall;
     }
 
-    /// <summary>Adds an access to the explanation that ends the run before it can be interrupted.</summary>
+    /// <summary>Adds the second access of a collection race to the explanation.</summary>
     public void Record(HostedThread self, ThreadCall call, object? subject) => _log?.OnAccess(self.Strand!, call, subject);
 
     /// <summary>Lets the other threads run, and stalls the calling thread if <paramref name="stall"/> is positive.</summary>

@@ -18,7 +18,7 @@ internal sealed class NUnitEngine(Assembly assembly, Session session) : ITestEng
         {
             ["LOAD"] = tests.Select(static test => test.Name).ToList(),
             ["SynchronousEvents"] = true,
-            ["NumberOfTestWorkers"] = isParallel ? Math.Clamp(tests.Count, 2, Environment.ProcessorCount) : 0,
+            ["NumberOfTestWorkers"] = isParallel ? Math.Max(2, Math.Min(tests.Count, Environment.ProcessorCount)) : 0,
         });
         if (runner?.LoadedTest is { } root)
         {
