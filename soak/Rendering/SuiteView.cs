@@ -17,7 +17,7 @@ internal static class SuiteView
         foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
         {
             string frequency = finding.Prerequisites.Count > 0 ? "when it runs alone"
-                : $"in {Quantity.Count(finding.Failures)} of {Counted(finding.Runs, "run")}";
+                : $"in {Quantity.Count(finding.Failures)} of {Counted(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run")}";
             WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
             terminal.Out.WriteLine($"  Repeat: {TestText.Line(finding.Command)}");
         }

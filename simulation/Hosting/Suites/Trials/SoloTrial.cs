@@ -7,7 +7,7 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
     /// <summary>This many failures estimate a rate to within a third.</summary>
     private const int FailuresEnough = 10;
 
-    private const int RunsWithoutPassMax = 32;
+    private const int RunsForEstimate = 32;
     private const int BehaviorsMax = 4096;
 
     private readonly HashSet<ulong> _behaviors = [];
@@ -24,12 +24,13 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
 
     protected override bool IsDecided => Quiet is not null
         && (Quiet is { Usage: TestUsage.None } or { Verdict: TestVerdict.Skipped or TestVerdict.NotSimulated }
-            || (AlwaysFails ? Runs >= RunsWithoutPassMax
+            || (AlwaysFails ? Runs >= RunsForEstimate
                 : Failures.Any(static failure => failure is { IsError: true, Count: >= FailuresEnough })));
 
-    // A test that has not passed yet comes first, because one pass changes its rank. Random values do not show in the behavior,
-    // so no test drops to zero.
-    protected override double Promise => AlwaysFails ? 8 : (0.2 + _novelty) / (Failures.Sum(static failure => failure.Count) > 2 ? 4 : 1);
+    // A test that has failed comes first until its rank and its rate are roughly known, and last afterwards. Random values do not
+    // show in the behavior, so no test drops to zero.
+    protected override double Promise => Failures.Count > 0 && Runs < RunsForEstimate ? 16
+        : (0.2 + _novelty) / (Failures.Sum(static failure => failure.Count) > 2 ? 4 : 1);
 
     protected override TestRun RunAt(long number) =>
         new([test], number == 0 ? TestRun.QuietSeed : unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));

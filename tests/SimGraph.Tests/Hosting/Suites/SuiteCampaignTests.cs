@@ -72,6 +72,15 @@ public sealed class SuiteCampaignTests
     }
 
     [Fact]
+    public void A_test_that_has_failed_gets_enough_seeds_for_an_estimate_in_a_large_suite()
+    {
+        TestMethod[] tests = [A, .. Enumerable.Range(0, 1000).Select(static index => Test($"T{index}.One"))];
+        var suite = new ScriptedSuite(tests, static run => run.Tests[0] == A && run.Seed == 1 ? Failed(A) : Passed);
+
+        Assert.InRange(Assert.Single(suite.Explore(Minute).Findings).Runs, 32, 40);
+    }
+
+    [Fact]
     public void A_test_that_fails_quietly_but_passes_with_another_seed_is_flaky()
     {
         var suite = new ScriptedSuite([A], static run => run.Seed == 20 ? Passed : Failed(A));
