@@ -17,16 +17,16 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     public async Task Each_flaky_test_is_reported_and_no_sound_one()
     {
         using TestAssembly assembly = await BuildAsync("xunit2");
-        SuiteReport report =
-            new SuiteCampaign(assembly, new SuiteOptions { Seeds = Seeds, Confirmations = 1 }, TimeProvider.System).Run(Cancellation);
-
-        string[] alone =
-        [
-            .. report.Tests.Where(static one => one.Test.Class is $"{Prefix}Flaky" or $"{Prefix}Leaky").Select(static one => one.Test.Name),
-        ];
+        TestMethod[] alone =
+            [.. SuiteCampaign.List(assembly, Cancellation).Where(static test => test.Class is $"{Prefix}Flaky" or $"{Prefix}Leaky")];
         Assert.NotEmpty(alone);
+        Assert.All(alone, test => Assert.Equal(test.Name, FirstFailure(assembly, test)?.Test));
+
+        // A campaign continues after the first failure, which would take too long for the tests above.
+        var options = new SuiteOptions { Selects = test => !alone.Contains(test), Seeds = 40, Confirmations = 1 };
+        SuiteReport report = new SuiteCampaign(assembly, options, TimeProvider.System).Run(Cancellation);
         Assert.Equal(
-            alone.Append($"{Prefix}Ordered.Sees_the_user").Append($"{Prefix}StaticReader.Reads_the_static").Order(StringComparer.Ordinal),
+            [$"{Prefix}Ordered.Sees_the_user", $"{Prefix}StaticReader.Reads_the_static"],
             NamesOf(static rank => rank is FindingRank.Error or FindingRank.Warning));
         Assert.Equal([$"{Prefix}Broken.Exceeds_its_timeout"], NamesOf(static rank => rank == FindingRank.AlwaysFails));
         Assert.Equal([$"{Prefix}Outside.Needs_a_host"], NamesOf(static rank => rank == FindingRank.NotSimulated));
@@ -46,22 +46,28 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         using TestAssembly assembly = await BuildAsync(framework);
         IReadOnlyList<TestMethod> tests = SuiteCampaign.List(assembly, Cancellation);
 
-        Assert.Equal((TestVerdict.Passed, 4), Outcome(Run(0, "Sound.Squares", "SoundFixture.Uses_its_fixture")));
-        Assert.Equal((TestVerdict.Skipped, 0), Outcome(Run(0, "Sound.Is_skipped")));
-        Assert.Equal((TestVerdict.Failed, 1), Outcome(Run(0, "Broken.Exceeds_its_timeout")));
-        Assert.Equal((TestVerdict.Passed, 2), Outcome(Run(0, "Ordered.Adds_a_user", "Ordered.Sees_the_user")));
-        Assert.Equal((TestVerdict.Failed, 2), Outcome(Run(0, "Ordered.Sees_the_user", "Ordered.Adds_a_user")));
+        Assert.Equal((TestVerdict.Passed, 4), Outcome("Sound.Squares", "SoundFixture.Uses_its_fixture"));
+        Assert.Equal((TestVerdict.Skipped, 0), Outcome("Sound.Is_skipped"));
+        Assert.Equal((TestVerdict.Failed, 1), Outcome("Broken.Exceeds_its_timeout"));
+        Assert.Equal((TestVerdict.Passed, 2), Outcome("Ordered.Adds_a_user", "Ordered.Sees_the_user"));
+        Assert.Equal((TestVerdict.Failed, 2), Outcome("Ordered.Sees_the_user", "Ordered.Adds_a_user"));
 
-        TestRunResult race = Enumerable.Range(1, Seeds).Select(seed => Run((ulong)seed, "Flaky.Lost_update"))
-            .First(static run => run.IsFailure);
+        TestRunResult? race = FirstFailure(assembly, Find("Flaky.Lost_update"));
+        Assert.NotNull(race);
         Assert.StartsWith("System.InvalidOperationException: Expected 4, but found ", race.Message, StringComparison.Ordinal);
         Assert.Contains("Flaky.Lost_update", race.Message, StringComparison.Ordinal);
 
-        TestRunResult Run(ulong seed, params string[] names) =>
-            assembly.Run(new TestRun([.. names.Select(name => tests.Single(test => test.Name == Prefix + name))], seed), Cancellation);
+        TestMethod Find(string name) => tests.Single(test => test.Name == Prefix + name);
 
-        static (TestVerdict, int) Outcome(TestRunResult result) => (result.Verdict, result.Rows);
+        (TestVerdict, int) Outcome(params string[] names)
+        {
+            TestRunResult result = assembly.Run(new TestRun([.. names.Select(Find)], TestRun.QuietSeed), Cancellation);
+            return (result.Verdict, result.Rows);
+        }
     }
+
+    private static TestRunResult? FirstFailure(TestAssembly assembly, TestMethod test) => Enumerable.Range(0, Seeds + 1)
+        .Select(seed => assembly.Run(new TestRun([test], (ulong)seed), Cancellation)).FirstOrDefault(static result => result.IsFailure);
 
     // A project reference cannot restore other packages for each framework, so the tests build the project.
     private async Task<TestAssembly> BuildAsync(string framework)
