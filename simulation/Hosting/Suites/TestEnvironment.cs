@@ -66,8 +66,8 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
     /// <summary>Says how one choice differs from that of a quiet run.</summary>
     public string Describe(TestChoice choice) => choice switch
     {
-        TestChoice.Date => string.Create(CultureInfo.InvariantCulture, $"the test began at {Calendar.Start() + UntilBeginning:HH:mm:ss.fff}")
-            + Calendar.Boundary switch
+        TestChoice.Date => string.Create(
+            CultureInfo.InvariantCulture, $"the test began at {Calendar.Start() + UntilBeginning:HH:mm:ss.fff}") + Calendar.Boundary switch
             {
                 DateBoundary.EndOfMonth => " on the last day of a month",
                 DateBoundary.EndOfYear => " on the last day of a year",

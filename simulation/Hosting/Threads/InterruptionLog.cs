@@ -90,10 +90,11 @@ internal sealed class InterruptionLog
         else if (conflict is null)
         {
             string place = line is not null ? $"was switched out before {line}"
-                : origin is not null ? $"was started at {origin}, and had to wait"
+                : origin is not null ? $"was started at {origin}, but had to wait"
                 : "was switched out in a library";
             yield return $"{NameOf(episode.Strand)} {place}"
-                + (episode.Meanwhile is [.., var last] ? $", until {NameOf(last.Strand)} had passed {last.Line}" : string.Empty);
+                + (episode.Meanwhile is [.., var last] ? $", until {NameOf(last.Strand)} had passed {last.Line}"
+                    : ", while timers or code of libraries ran");
         }
 
         if (conflict is not null)
@@ -106,21 +107,25 @@ internal sealed class InterruptionLog
     {
         SourceAccess? next = episode.Next;
 
-        // What the thread has just seen is more likely to matter if it is about to use the same again.
-        foreach (SourceAccess before in episode.Before.OrderBy(one => one.Target != next?.Target))
+        // A change by another thread matters most, and then one of what the thread is about to use again.
+        (SourceAccess? own, SourceAccess? other) = episode.Before.Append(next).OfType<SourceAccess>()
+            .SelectMany(one => episode.Meanwhile.Where(one.ConflictsWith).Select(rival => (Own: one, Other: rival)))
+            .OrderBy(pair => (pair.Other.Verb is "read" or "called", pair.Own.Target != next?.Target))
+            .FirstOrDefault();
+        if (own is null || other is null)
         {
-            if (episode.Meanwhile.Find(before.ConflictsWith) is { } other)
-            {
-                string name = NameOf(episode.Strand);
-                return $"{name} {before}, then {NameOf(other.Strand)} {other.Verb} it at {other.Line}"
-                    + (next is null ? string.Empty
-                        : $", before {name} {next.Verb} {(next.Target == before.Target ? "it" : next.Target)} at {next.Line}");
-            }
+            return null;
         }
 
-        return next is not null && episode.Meanwhile.Find(next.ConflictsWith) is { } first
-            ? $"{NameOf(first.Strand)} {first}, before {NameOf(next.Strand)} {next.Verb} it at {next.Line}"
-            : null;
+        if (ReferenceEquals(own, next))
+        {
+            return $"{NameOf(other.Strand)} {other}, before {NameOf(own.Strand)} {own.Verb} it at {own.Line}";
+        }
+
+        string name = NameOf(own.Strand);
+        return $"{name} {own}, then {NameOf(other.Strand)} {other.Verb} it at {other.Line}"
+            + (next is null ? string.Empty
+                : $", before {name} {next.Verb} {(next.Target == own.Target ? "it" : next.Target)} at {next.Line}");
     }
 
     private string NameOf(Strand strand)

@@ -20,14 +20,13 @@ internal sealed class TestSchedule
     private readonly Dictionary<long, TimeSpan>? _given;
     private readonly InterruptionLog? _log;
     private readonly List<Interruption> _occurred = [];
+    private readonly List<(string Test, long Step)> _beginnings = [];
     private readonly SimulatedTask[] _lanes;
     private readonly Strand _root = new(0);
     private Strand? _lastAccessor;
     private int _lane;
-    private bool _hasBegun;
     private bool _usesThreads;
     private ulong _behavior;
-    private long _step;
 
     public TestSchedule(HostedProcess process, ThreadControl threads, TestSession session)
     {
@@ -39,7 +38,7 @@ internal sealed class TestSchedule
         _log = run.IsDescribed ? new InterruptionLog() : null;
         _lanes = [.. Enumerable.Range(0, Lanes).Select(_ => CreateTask("work"))];
         _choices.SwitchedOut = CreateTask("switched out");
-        session.Began += _ => BeginTest();
+        session.Began += BeginTest;
         session.Contribute(AddTo);
     }
 
@@ -101,7 +100,6 @@ internal sealed class TestSchedule
     {
         Strand strand = self.Strand!;
         _occurred.Add(new Interruption(strand.Point, stall));
-        _step = World.Scheduler.Steps;
         _behavior = stall > TimeSpan.Zero ? StableHash.Combine(_behavior, ~(ulong)strand.Point) : _behavior;
         _log?.OnInterrupt(strand, stall, call, subject);
 
@@ -121,22 +119,25 @@ internal sealed class TestSchedule
     {
         Interruptions = _occurred,
         Behavior = _behavior,
-        Step = _hasBegun ? _step - 1 : result.Step,
+
+        // Any interruption or order in the failing test may be the deciding one, so a debugger stops before that test.
+        Step = _beginnings.Find(one => _run.IsParallel || one.Test == (result.Test ?? one.Test)).Step is > 0 and var step
+            ? step - 1 : result.Step,
         Usage = result.Usage | (_usesThreads ? TestUsage.Threads : TestUsage.None),
-        Explanation = result.IsFailure && _log is not null ? _log.Explain() : [],
+        Explanation = _log?.Explain() ?? [],
     };
 
     private SimulatedTask CreateTask(string name) => _process.Incarnation.CreateTask(name, CancellationToken.None);
 
-    private void BeginTest()
+    private void BeginTest(TestMethod test)
     {
         _draw?.BeginTest();
-        if (_hasBegun)
+        _beginnings.Add((test.Name, World.Scheduler.Steps));
+        if (_beginnings.Count > 1)
         {
             return;
         }
 
-        (_hasBegun, _step) = (true, World.Scheduler.Steps);
         _choices.Explore();
 
         // The run has started a second before the boundary. Fixtures have seen the wall clock, so it never moves back.
