@@ -15,6 +15,7 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
     public static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(100);
 
     private const int BlockedFactor = 5;
+    private const int ShortFactor = 2;
     private const int TotalFactor = 10;
     private static readonly TimeSpan TotalMin = TimeSpan.FromMinutes(10);
 
@@ -27,8 +28,8 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
     private TimeSpan _cpuAtProgress = start;
     private TimeSpan _blocked;
 
-    /// <summary>Whether the limit also applies to the entire run, which otherwise may take much longer than one step.</summary>
-    public bool LimitsTotal { get; init; }
+    /// <summary>Whether the run is a single test. Its total must still cover the first rewriting and compiling of its code.</summary>
+    public bool IsShort { get; init; }
 
     /// <summary>Says why the current step must be ended; null while it may continue.</summary>
     public string? StuckReason =>
@@ -37,9 +38,11 @@ internal sealed class RunLimits(TimeSpan limit, TimeSpan start)
         : null;
 
     /// <summary>Says why the whole run must be ended; null while it may continue.</summary>
-    public string? Overrun => (LimitsTotal ? _cpu - _start > limit : _cpu - _start > TotalMin && (_cpu - _start) / TotalFactor > limit)
-        ? $"the run still makes progress, but has not ended after {Seconds(_cpu - _start)} of CPU time (`--run-limit` raises the limit)"
+    public string? Overrun => (IsShort ? Total / ShortFactor > limit : Total > TotalMin && Total / TotalFactor > limit)
+        ? $"the run still makes progress, but has not ended after {Seconds(Total)} of CPU time (`--run-limit` raises the limit)"
         : null;
+
+    private TimeSpan Total => _cpu - _start;
 
     /// <summary>Called once per <see cref="SampleInterval"/>. Does not allocate.</summary>
     /// <param name="steps">The steps of the run so far.</param>

@@ -22,9 +22,9 @@ internal static partial class RunWatchdog
 
     /// <summary>Watches this run until the next one starts.</summary>
     public static Run Watch(
-        World world, ThreadControl threads, NativeActivity natives, ParentChannel parent, TimeSpan limit, bool limitsTotal)
+        World world, ThreadControl threads, NativeActivity natives, ParentChannel parent, TimeSpan limit, bool isShort)
     {
-        var run = new Run(world, threads, natives, parent, new RunLimits(limit, CpuTime()) { LimitsTotal = limitsTotal });
+        var run = new Run(world, threads, natives, parent, new RunLimits(limit, CpuTime()) { IsShort = isShort });
         if (Interlocked.Exchange(ref s_run, run) is null)
         {
             new Thread(Serve) { IsBackground = true }.UnsafeStart();

@@ -10,6 +10,12 @@ internal static partial class ViolationText
     {
         string text = Machine().Replace(Hint().Replace(TestFailureText.Of(violation), string.Empty), "The test ")
             .Replace("\nOn test, ", "\n- ", StringComparison.Ordinal);
+        if (violation.Name == Running.RunLimits.EndlessRun)
+        {
+            // The waits of a stress test's many threads explain nothing.
+            return text.Split('\n')[0];
+        }
+
         return violation.Class == ViolationClass.Harness
             && violation.Message.Contains(" System.Diagnostics.Process.Start", StringComparison.Ordinal)
             ? string.Join('\n', text.Split('\n').Skip(1).Prepend("The test starts a child process, which is not simulated:"))

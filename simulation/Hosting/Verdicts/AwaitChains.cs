@@ -43,8 +43,8 @@ internal sealed class AwaitChains
 
     private static object? MachineOf(object? holder) => holder as IAsyncStateMachine ?? Members.Read(holder, "StateMachine");
 
-    // Only the awaiter of the current await is set.
-    private static object? AwaitedBy(object? machine)
+    /// <summary>Returns what a state machine waits for. Only the awaiter of the current await is set.</summary>
+    public static object? AwaitedBy(object? machine)
     {
         object? awaited = machine?.GetType().GetFields(Members.OfInstance)
             .Where(static field => field.Name.StartsWith("<>u__", StringComparison.Ordinal))

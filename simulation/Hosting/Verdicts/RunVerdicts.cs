@@ -45,7 +45,7 @@ internal sealed class RunVerdicts
         _limits = RunWatchdog.Watch(
             world, threads, natives.Activity, parent,
             request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : _plan.RunTimeout,
-            limitsTotal: _plan.Test is { Tests.Count: 1 });
+            isShort: _plan.Test is { Tests.Count: 1 });
         threads.Stepped = OnStep;
         natives.Activity.Stepped = CheckProgress;
     }

@@ -30,10 +30,28 @@ public sealed class SoundLeftovers
         Expect.True(failure is SocketException);
     }
 
+    [Test]
+    public void Ends_its_synchronization_context()
+    {
+        SynchronizationContext? before = SynchronizationContext.Current;
+        SynchronizationContext.SetSynchronizationContext(new EndedContext());
+        _ = DelayAsync();
+        SynchronizationContext.SetSynchronizationContext(before);
+
+        static async Task DelayAsync() => await Task.Delay(5);
+    }
+
     private static async Task FailAsync()
     {
         await Task.CompletedTask;
         throw new InvalidOperationException();
+    }
+
+    private sealed class EndedContext : SynchronizationContext
+    {
+        public override void Post(SendOrPostCallback d, object? state)
+        {
+        }
     }
 
     private static class Singleton

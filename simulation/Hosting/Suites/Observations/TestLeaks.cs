@@ -22,6 +22,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
     private readonly List<(object Resource, StackTrace? Stack)> _created = [];
     private readonly List<(Task Task, StackTrace? Stack)> _methods = [];
     private (nint Number, string What, string? Origin)[] _open = [];
+    private Task[] _ready = [];
     private int _compactAt = StacksMax;
 
     public void OnCreated(object resource)
@@ -54,6 +55,11 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         _methods.Add((method, session.Run.IsDescribed && _compactAt == StacksMax && _methods.Count < StacksMax ? Capture() : null));
     }
 
+    /// <summary>Called shortly before <see cref="Collect"/>. A method that is ready now and has not resumed by then never will.</summary>
+    public void NoteReadyMethods() => _ready = SystemCalls.Unsimulated(() => _methods
+        .Where(method => !method.Task.IsCompleted && own.Contains(MachineOf(method.Task)))
+        .Select(static method => AwaitedBy(method.Task)).OfType<Task>().Where(static awaited => awaited.IsCompleted).ToArray());
+
     /// <summary>Called before the process exits, which closes its descriptors.</summary>
     public void Collect() => _open = [.. session.Process.Descriptors.Describe()];
 
@@ -83,6 +89,8 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
     private static string[] FramesOf(StackTrace? stack) => TestFailureText.UserFrames(stack?.ToString());
 
     private static Type MachineOf(Task method) => method.GetType().GenericTypeArguments[^1];
+
+    private static Task? AwaitedBy(Task method) => AwaitChains.AwaitedBy(Members.Read(method, "StateMachine")) as Task;
 
     private StackTrace Capture() => SystemCalls.Unsimulated(() => new StackTrace(session.Run.IsDescribed));
 
@@ -119,6 +127,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         [
             .. from method in suspended
                where !AsyncStack.ContinuationsOf(method.Task).Any(all.Contains)
+                   && !(AwaitedBy(method.Task) is { } awaited && _ready.Contains(awaited))
                let name = AsyncStack.NameOf(MachineOf(method.Task))
                let line = session.Run.IsDescribed ? source.Of(Members.Read(method.Task, "StateMachine")!) : string.Empty
                select new Leak($"task {name}", $"The task of {name} still waits{line}.", FramesOf(method.Stack)),

@@ -7,7 +7,8 @@ namespace SimGraph.Hosting.Suites.Observations;
 /// <summary>Watches what the tests of a run use and leave behind, and adds that to the result.</summary>
 internal sealed class TestObserver
 {
-    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(1);
+    private const int GraceMilliseconds = 1000;
+    private const int ResumeMilliseconds = 100;
 
     private readonly TestSession _session;
     private readonly StaticFields _fields = new();
@@ -36,7 +37,9 @@ internal sealed class TestObserver
             if (_hasBegun)
             {
                 hangs.Restart();
-                threads.Wait(static () => false, (int)GracePeriod.TotalMilliseconds, "the work of the tests to end");
+                threads.Wait(static () => false, GraceMilliseconds - ResumeMilliseconds, "the work of the tests to end");
+                _leaks.NoteReadyMethods();
+                threads.Wait(static () => false, ResumeMilliseconds, "the work of the tests to end");
                 _leaks.Collect();
             }
         };
