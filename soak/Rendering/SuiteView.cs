@@ -13,12 +13,18 @@ internal static class SuiteView
 
     public static void Write(SuiteReport report, Terminal terminal)
     {
-        ILookup<FindingRank, TestFinding> ranks = report.Findings.Where(static one => !one.IsAccepted).ToLookup(static one => one.Rank);
+        ILookup<FindingRank, TestFinding> ranks = WithLeaksMerged(report.Findings.Where(static one => !one.IsAccepted))
+            .ToLookup(static one => one.Rank);
         foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
         {
             string frequency = finding.Prerequisites.Count > 0 ? "when it runs alone"
                 : $"in {Quantity.Count(finding.Failures)} of {Counted(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run")}";
             WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
+            if (finding.OtherTests.Count > 0)
+            {
+                terminal.Out.WriteLine($"  Also: {TestText.Line(List(finding.OtherTests))}");
+            }
+
             terminal.Out.WriteLine($"  Repeat: {TestText.Line(finding.Command)}");
         }
 
@@ -64,6 +70,13 @@ internal static class SuiteView
         }
     }
 
+    /// <summary>One object that is never disposed can outlive every test of a class.</summary>
+    private static IEnumerable<TestFinding> WithLeaksMerged(IEnumerable<TestFinding> findings) => findings.Index()
+        .GroupBy(
+            static one => (one.Item.Assembly, one.Item.Result.Signature, one.Item.Result.Verdict == TestVerdict.Leak ? -1 : one.Index),
+            static one => one.Item)
+        .Select(static same => same.First() with { OtherTests = [.. same.First().OtherTests, .. same.Skip(1).Select(NameOf)] });
+
     /// <summary>Keeps the first frames of each stack, so that a message with several stacks shows all of them.</summary>
     private static TestRunResult Shortened(TestRunResult result)
     {
@@ -84,11 +97,6 @@ internal static class SuiteView
         if (finding.Field is not null)
         {
             yield return $"the tests share static state, probably {finding.Field}";
-        }
-
-        if (finding.OtherTests.Count > 0)
-        {
-            yield return $"this also affects {List(finding.OtherTests)}";
         }
 
         if (finding.Prerequisites.Count > 0)

@@ -37,7 +37,9 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
 
         // Findings with a stall come first, because shrinking decides their rank.
         int[] flaky =
-            [.. Flaky(findings).OrderBy(index => findings[index] is not { Rank: FindingRank.Warning, Result.Verdict: not TestVerdict.Leak })];
+        [
+            .. Flaky(findings).OrderBy(index => findings[index] is not { Rank: FindingRank.Warning, Result.Verdict: not TestVerdict.Leak }),
+        ];
         void Explain(int index)
         {
             if (!(clock.GetElapsedTime(start) >= time))
@@ -58,8 +60,10 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
         Workers.For(first.Length, options.Jobs, next => Confirm(first[next]), cancellation);
     }
 
-    private static IEnumerable<int> Flaky(TestFinding[] findings) =>
-        Enumerable.Range(0, findings.Length).Where(index => findings[index].Rank is FindingRank.Error or FindingRank.Warning);
+    /// <summary>Leaves out further tests with the same leak, which the report lists under the first.</summary>
+    private static IEnumerable<int> Flaky(TestFinding[] findings) => Enumerable.Range(0, findings.Length)
+        .Where(index => findings[index].Rank is FindingRank.Error or FindingRank.Warning)
+        .DistinctBy(index => findings[index].Result is { Verdict: TestVerdict.Leak } leak ? (-1, leak.Signature) : (index, string.Empty));
 
     private static bool IsSame(TestRunResult expected, TestRunResult actual) =>
         (expected.Verdict, expected.Signature) == (actual.Verdict, actual.Signature) && (actual.Test ?? expected.Test) == expected.Test;

@@ -58,6 +58,17 @@ public sealed class TestCommandTests
     }
 
     [Fact]
+    public void Tests_with_the_same_leak_are_one_warning()
+    {
+        var suite = new ScriptedSuite([Adds, AddsTwice], static run => Failed(run.Tests[0]) with { Verdict = TestVerdict.Leak });
+        using var output = new StringWriter();
+
+        SuiteView.Write(suite.Explore(new SuiteOptions { Seeds = 1 }), Terminal.Of(output, output, false, CancellationToken.None));
+
+        Assert.Matches(@"(?s)^\nwarning: Cart\.Adds leaves .*Also: Cart\.Adds_twice\n.*0 errors, 1 warning\.", output.ToString());
+    }
+
+    [Fact]
     public void The_command_of_a_run_has_its_tests_in_their_order()
     {
         var run = new TestRun([Test("Cart`1.It's here"), Adds], 7) { IsParallel = true };

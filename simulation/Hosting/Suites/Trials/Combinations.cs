@@ -31,11 +31,14 @@ internal sealed class Combinations
     public IEnumerable<CombinedTrial> Orders()
     {
         // The tests of a class can also share a fixture, a file or an environment variable.
-        foreach (TestMethod[] tests in _passing.Select(static test => test.Test).Where(static test => !test.IsOrdered)
-            .GroupBy(static test => test.Class).Select(static tests => tests.ToArray()).Where(static tests => tests.Length > 1))
+        foreach (IGrouping<string, SoloTrial> members in _passing.Where(static test => !test.Test.IsOrdered)
+            .GroupBy(static test => test.Test.Class))
         {
+            // Cheap classes come first, because one order of an expensive class can take the time of all others.
+            double seconds = members.Sum(static test => test.Elapsed.TotalSeconds);
+            TestMethod[] tests = [.. members.Select(static test => test.Test)];
             long orders = Math.Min(_runsMax, Math.Min(ShufflesMax, tests.Length * (tests.Length - 1L)));
-            yield return new CombinedTrial(orders, 1, number => Shuffled(tests, number));
+            yield return new CombinedTrial(orders, 1 / (1 + seconds), number => Shuffled(tests, number));
         }
 
         foreach (SharedField field in Fields)

@@ -15,6 +15,8 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
     /// <summary>A moving average of the share of runs with a new behavior.</summary>
     private double _novelty = 1;
 
+    private bool _hasFailed;
+
     public TestMethod Test => test;
 
     /// <summary>Null until the quiet run has completed.</summary>
@@ -28,9 +30,8 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
                 : Failures.Any(static failure => failure is { IsError: true, Count: >= FailuresEnough })));
 
     // A test that has failed comes first until its rank and its rate are roughly known, and last afterwards. Random values do not
-    // show in the behavior, so no test drops to zero.
-    protected override double Promise => Failures.Count > 0 && Runs < RunsForEstimate ? 16
-        : (0.2 + _novelty) / (Failures.Sum(static failure => failure.Count) > 2 ? 4 : 1);
+    // show in the behavior, so no test drops to zero. A leak does not count, because it hides no other failure.
+    protected override double Promise => !_hasFailed ? (0.2 + _novelty) * WeightOf(Quiet!.Usage) : Runs < RunsForEstimate ? 16 : 0.2;
 
     protected override TestRun RunAt(long number) =>
         new([test], number == 0 ? TestRun.QuietSeed : unchecked(Math.Max(1, options.FromSeed) + (ulong)number - 1));
@@ -39,8 +40,12 @@ internal sealed class SoloTrial(TestMethod test, SuiteOptions options)
     {
         base.Count(run, result);
         Quiet ??= result;
+        _hasFailed |= result is { IsFailure: true, Verdict: not TestVerdict.Leak };
         AlwaysFails &= FailureTally.IsVisible(result.Verdict) || (Runs > 1 && result.Verdict == TestVerdict.NotSimulated);
         bool isNew = _behaviors.Count < BehaviorsMax ? _behaviors.Add(result.Behavior) : !_behaviors.Contains(result.Behavior);
         _novelty += ((isNew ? 1 : 0) - _novelty) / Math.Min(Runs, 16);
     }
+
+    // Threads have the most ways to differ. Most tests that hash a string do not depend on the order.
+    private static double WeightOf(TestUsage usage) => usage.HasFlag(TestUsage.Threads) ? 1 : usage == TestUsage.HashOrder ? 0.1 : 0.4;
 }

@@ -7,9 +7,6 @@ namespace SimGraph.Hosting.Suites.Trials;
 /// <param name="runsMax">The length of the series.</param>
 internal abstract class Trial(long runsMax)
 {
-    /// <summary>The slowest run is charged at most this much, because it may have paid for starting a process or compiling code.</summary>
-    private static readonly TimeSpan SlowestCharge = TimeSpan.FromMilliseconds(100);
-
     private readonly Dictionary<long, (TestRun Run, TestRunResult Result, TimeSpan Elapsed)> _early = [];
     private readonly List<FailureTally> _failures = [];
     private long _started;
@@ -29,8 +26,9 @@ internal abstract class Trial(long runsMax)
     {
         get
         {
-            TimeSpan charged = Elapsed - _slowest + (_slowest < SlowestCharge ? _slowest : SlowestCharge);
-            return Promise / ((charged.TotalMilliseconds + 1) / Math.Max(1, Runs) * (_started + 1));
+            // The slowest run is charged much less than it took, because it may have paid for starting a process or compiling code.
+            double milliseconds = (Elapsed - _slowest).TotalMilliseconds + (2 * Math.Sqrt(_slowest.TotalMilliseconds));
+            return Promise / ((milliseconds + 1) / Math.Max(1, Runs) * (_started + 1));
         }
     }
 
