@@ -18,6 +18,9 @@ internal sealed class TUnitEngine(Session session) : ITestEngine
     [
         "TESTINGPLATFORM_TELEMETRY_OPTOUT", "TESTINGPLATFORM_NOBANNER", "TUNIT_DISABLE_LOGO", "TUNIT_DISABLE_JIT_WARMUP",
         "TUNIT_DISABLE_HTML_REPORTER", "TUNIT_DISABLE_JSON_REPORT", "TUNIT_DISABLE_GITHUB_REPORTER", "TUNIT_DISABLE_JUNIT_REPORTER",
+
+        // TUnit enlarges a starved pool only while the processors are idle, so a test cannot rely on that.
+        "TUNIT_DISABLE_THREADPOOL_TUNING",
     ];
 
     public IEnumerable<TestMethod> List()
