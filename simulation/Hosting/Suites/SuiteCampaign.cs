@@ -10,9 +10,9 @@ namespace SimGraph.Hosting.Suites;
 internal sealed class SuiteCampaign(
     ITestAssembly assembly, SuiteOptions options, TimeProvider clock, Action<SuiteProgress>? progress = null)
 {
-    private const double SoloShare = 0.5;
-    private const double OrderShare = 0.15;
-    private const double PairShare = 0.35;
+    private const double SoloShare = 0.6;
+    private const double OrderShare = 0.08;
+    private const double PairShare = 0.32;
     private const double VictimShare = 0.1;
 
     private readonly SuiteOptions _options = options.Validated();
