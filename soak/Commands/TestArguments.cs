@@ -36,7 +36,7 @@ internal sealed class TestArguments
 
     private readonly Option<bool> _break = new("--break")
     {
-        Description = "With --seed: wait for a debugger, and stop shortly before the failure.",
+        Description = "With --seed: wait for a debugger, and stop before the failing test begins.",
     };
 
     public void AddTo(Command command)

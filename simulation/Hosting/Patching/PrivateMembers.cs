@@ -21,12 +21,14 @@ internal static class PrivateMembers
         ("System.Threading.PortableThreadPool", ["ThreadPoolInstance", "_waitThreadsHead"]),
         ("System.Threading.Tasks.AwaitTaskContinuation", ["m_action"]),
         ("System.Threading.Tasks.ContinueWithTaskContinuation", ["m_task"]),
-        ("System.Threading.Tasks.Task", ["m_continuationObject"]),
+        ("System.Threading.Tasks.Task", ["m_action", "m_contingentProperties", "m_continuationObject"]),
+        ("System.Threading.Tasks.Task/ContingentProperties", ["m_exceptionsHolder"]),
+        ("System.Threading.Tasks.TaskExceptionHolder", ["m_faultExceptions", "m_isHandled"]),
         ("System.Threading.Thread", ["ResetThreadPoolThread", "set_IsThreadPoolThread"]),
         ("System.Threading.Thread/StartHelper", ["_start"]),
         ("System.Threading.ThreadPoolWorkQueue", ["DispatchWorkItem"]),
         ("System.Threading.TimerQueue", ["Instances", "_currentAbsoluteThreshold", "_shortTimers", "_longTimers"]),
-        ("System.Threading.TimerQueueTimer", ["_timerCallback", "_state", "_next"]),
+        ("System.Threading.TimerQueueTimer", ["_timerCallback", "_state", "_next", "_dueTime"]),
     ];
 
     public static IEnumerable<string> MissingIn(ModuleDefinition core) =>

@@ -90,7 +90,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
 
     private static Type MachineOf(Task method) => method.GetType().GenericTypeArguments[^1];
 
-    private static Task? AwaitedBy(Task method) => AwaitChains.AwaitedBy(Members.Read(method, "StateMachine")) as Task;
+    private static object? AwaitedBy(Task method) => AwaitChains.AwaitedBy(Members.Read(method, "StateMachine"));
 
     private StackTrace Capture() => SystemCalls.Unsimulated(() => new StackTrace(session.Run.IsDescribed));
 
@@ -127,7 +127,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
         [
             .. from method in suspended
                where !AsyncStack.ContinuationsOf(method.Task).Any(all.Contains)
-                   && !(AwaitedBy(method.Task) is { } awaited && _ready.Contains(awaited))
+                   && !(AwaitedBy(method.Task) is Task awaited && _ready.Contains(awaited))
                let name = AsyncStack.NameOf(MachineOf(method.Task))
                let line = session.Run.IsDescribed ? source.Of(Members.Read(method.Task, "StateMachine")!) : string.Empty
                select new Leak($"task {name}", $"The task of {name} still waits{line}.", FramesOf(method.Stack)),
