@@ -46,7 +46,7 @@ internal sealed class TestOutcome(TestTotals totals, IReadOnlyList<TestFinding> 
         return [.. report.Tests.Select(test => new TestOutcome(test, [.. findings[(test.Assembly, test.Test.Name)]])), .. unlisted];
     }
 
-    /// <summary>The failure, its explanation and the command that repeats it.</summary>
+    /// <summary>The failure and its explanation.</summary>
     public static string Describe(TestFinding finding) => SoakReport.Printable(string.Join('\n', (string[])
     [
         finding.Result.Message,
@@ -54,9 +54,9 @@ internal sealed class TestOutcome(TestTotals totals, IReadOnlyList<TestFinding> 
         .. finding.Field is { } shared ? new[] { $"The tests share the static field {shared}." } : [],
         .. finding.Prerequisites.Count > 0 ? new[] { $"It passes only after {string.Join(", ", finding.Prerequisites)}." } : [],
         .. finding.Margin is { } margin ? new[] { $"It fails if a thread is {margin.TotalMilliseconds:0.###} ms late." } : [],
-        $"Repeat it: {finding.Command}",
     ]));
 
     private static string Describe(IEnumerable<TestFinding> some) => string.Join("\n\n", some.Select(static finding =>
-        $"{finding.Rank}{(finding.IsAccepted ? " (accepted)" : null)} in {finding.Failures} of {finding.Runs} runs: {Describe(finding)}"));
+        $"{finding.Rank}{(finding.IsAccepted ? " (accepted)" : null)} in {finding.Failures} of {finding.Runs} runs: {Describe(finding)}"
+        + $"\nRepeat it: {SoakReport.Printable(finding.Command)}"));
 }

@@ -8,7 +8,7 @@ using SimGraph.Soak.TestSuites;
 
 namespace SimGraph.Soak.Nightly.ExistingTests;
 
-/// <summary>The run in which a test has failed. The state keeps it as JSON, where other failures have the path of their recording.</summary>
+/// <summary>The run in which a test has failed. The state keeps it as JSON in the place of the path of a recording.</summary>
 /// <param name="Tests">The names of its tests, in their order.</param>
 /// <param name="IsParallel">Whether they run at the same time.</param>
 /// <param name="Command">The command that repeats it.</param>
