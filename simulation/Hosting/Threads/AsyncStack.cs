@@ -39,8 +39,9 @@ internal static class AsyncStack
     }
 
     /// <summary>Returns the name of the async method that a state machine implements.</summary>
+    /// <remarks>In the name of a type, the compiler writes <c>.ctor</c> as <c>-ctor</c>.</remarks>
     public static string NameOf(Type stateMachine) =>
-        stateMachine.GetMethod("MoveNext", Private) is { } method ? CallSites.NameOf(method) : stateMachine.Name;
+        stateMachine.GetMethod("MoveNext", Private) is { } method ? CallSites.NameOf(method).Replace('-', '.') : stateMachine.Name;
 
     private static object? FieldOf(object owner, string name) => owner.GetType().GetField(name, Private)?.GetValue(owner);
 
