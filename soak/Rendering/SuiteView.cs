@@ -141,7 +141,7 @@ internal static class SuiteView
         TestVerdict.Hung => "hangs",
         TestVerdict.CollectionRace => "uses a collection without synchronization",
         TestVerdict.UnobservedException => "ignores a failed task",
-        TestVerdict.Leak => "leaves something behind",
+        TestVerdict.Leak => "leaks a resource",
         TestVerdict.NotSimulated => "cannot be simulated",
         _ => "fails",
     };

@@ -34,7 +34,7 @@ internal sealed class SystemFaults(HostedSystem system, World world, TimeProvide
 
         void Kill()
         {
-            // Redis gives up a stop during which it cannot save its data.
+            // Redis cancels its shutdown if it cannot save its data.
             if (process is { IsAlive: true } && (machines.Phase < RunPhase.Healing || machines.ReplicaOf(machine).Server is not null))
             {
                 machine.World.CountFault("kill-after-stop");

@@ -20,7 +20,7 @@ internal sealed record TestRunResult
 
     public ulong Hash { get; init; }
 
-    /// <summary>The step before the deciding moment, at which a debugger should stop.</summary>
+    /// <summary>The step before the failing test begins, at which a debugger should stop.</summary>
     public long Step { get; init; }
 
     /// <summary>The tests that a listing run has found.</summary>
@@ -28,7 +28,7 @@ internal sealed record TestRunResult
 
     public TestUsage Usage { get; init; }
 
-    /// <summary>Identifies the order in which the threads have run, so that a campaign sees whether seeds still show anything new.</summary>
+    /// <summary>A hash of the order in which the threads ran. A campaign uses it to see whether seeds still differ.</summary>
     public ulong Behavior { get; init; }
 
     /// <summary>The static fields that the tests have read, outside class constructors.</summary>

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites;
 
-/// <summary>Words a violation for the author of a test, who knows neither machines nor the options of <c>simgraph host</c>.</summary>
+/// <summary>Rewrites a violation for a test report, without machine names or the options of <c>simgraph host</c>.</summary>
 internal static partial class ViolationText
 {
     public static string Of(Violation violation)

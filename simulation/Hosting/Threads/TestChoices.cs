@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Threads;
 
 /// <summary>
 /// Answers the choices of a run of tests. Ready work runs oldest first until the tests begin, and then by a strategy that the seed draws.
-/// A thread that was switched out stays behind all other work, as after a priority change point of PCT.
+/// A thread that was switched out runs after all other work, as after a priority change point of PCT.
 /// </summary>
 internal sealed class TestChoices : IChoiceSource
 {
@@ -80,10 +80,10 @@ internal sealed class TestChoices : IChoiceSource
         }
 
         int position = _strategy is null ? 0 : (_strategy.Steps < UnfairStepsMax ? _strategy : _fair).PickNext(ready);
-        return (uint)(SwitchedOut is { } task ? KeepBehind(task.Number, ready, position) : position);
+        return (uint)(SwitchedOut is { } task ? RunLast(task.Number, ready, position) : position);
     }
 
-    private int KeepBehind(int task, ReadyList ready, int picked)
+    private int RunLast(int task, ReadyList ready, int picked)
     {
         int oldest = -1;
         int other = -1;

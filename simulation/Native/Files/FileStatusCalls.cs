@@ -83,7 +83,8 @@ internal static class FileStatusCalls
 
         DiskImage image = call.Program.Machine.Disk.Image;
         long total = image.CapacityBytes / BlockBytes, free = image.BytesFree / BlockBytes;
-        ReadOnlySpan<long> fields = [Ext4, BlockBytes, total, free, free, Inodes, Inodes, 0, NameBytesMax, BlockBytes, HasFlags, 0, 0, 0, 0];
+        ReadOnlySpan<long> fields =
+            [Ext4, BlockBytes, total, free, free, Inodes, Inodes, 0, NameBytesMax, BlockBytes, HasFlags, 0, 0, 0, 0];
         call.Thread.Write(call.B, MemoryMarshal.AsBytes(fields));
         return 0;
     }

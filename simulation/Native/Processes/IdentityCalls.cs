@@ -3,7 +3,7 @@ using SimGraph.Hosting.Linux;
 
 namespace SimGraph.Hosting.Native.Processes;
 
-/// <summary>The calls about the ids, groups and attributes of a process. It belongs to one user, who has no privileges.</summary>
+/// <summary>Handles the calls for the ids, groups and attributes of a process. All processes run as one unprivileged user.</summary>
 internal static class IdentityCalls
 {
     private const int User = NativeProcess.User;

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace SimGraph.FlakyTests;
 
-/// <summary>Tests that pass, and leave something behind under every seed.</summary>
+/// <summary>Tests that pass, but leak a resource under every seed.</summary>
 [TestClass]
 public sealed class Leaky
 {

@@ -1,4 +1,4 @@
-// Threads, timers and descriptors are rare, and their stacks decide who owns them, so every run captures those, without source lines.
+// The creation stack identifies the owner of a thread, timer or descriptor. These are rare, so every run captures it, without lines.
 // An async method is attributed by its type, and gets a stack only in a described run.
 
 using System.Diagnostics;

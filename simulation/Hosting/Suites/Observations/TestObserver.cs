@@ -4,7 +4,7 @@ using SimGraph.Hosting.Threads;
 
 namespace SimGraph.Hosting.Suites.Observations;
 
-/// <summary>Watches what the tests of a run use and leave behind, and adds that to the result.</summary>
+/// <summary>Watches what the tests of a run use and leak, and adds that to the result.</summary>
 internal sealed class TestObserver
 {
     private const int GraceMilliseconds = 1000;

@@ -12,6 +12,8 @@ internal static class LedgerWorkload
 
     // Scripts wait for this probe. A constant name would be required of every program in this assembly.
     private static readonly string Acknowledged = nameof(Acknowledged).ToLowerInvariant();
+
+    // This program runs only in the simulator, so these are virtual times.
     private static readonly TimeSpan AttemptTimeout = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
