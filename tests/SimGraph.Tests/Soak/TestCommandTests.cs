@@ -65,7 +65,7 @@ public sealed class TestCommandTests
 
         SuiteView.Write(suite.Explore(new SuiteOptions { Seeds = 1 }), Terminal.Of(output, output, false, CancellationToken.None));
 
-        Assert.Matches(@"(?s)^\nwarning: Cart\.Adds leaves .*Also: Cart\.Adds_twice\n.*0 errors, 1 warning\.", output.ToString());
+        Assert.Matches(@"(?s)^\nwarning: Cart\.Adds leaks .*Also: Cart\.Adds_twice\n.*0 errors, 1 warning\.", output.ToString());
     }
 
     [Fact]
