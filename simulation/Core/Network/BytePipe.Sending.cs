@@ -1,5 +1,4 @@
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Network;
 
@@ -103,7 +102,7 @@ internal sealed partial class BytePipe
     private void SendChunk(ReadOnlySpan<byte> chunk, long delayTicks)
     {
         _bytes.Write(chunk);
-        _network.World.Trace.Emit(TraceKind.Send, _sender.Host.Machine, _sender.Id, chunk.Length);
+        _network.World.Trace.EmitSend(_sender.Host.Machine, _sender.Id, chunk);
         Launch(FlightKind.Data, chunk.Length, delayTicks);
     }
 

@@ -54,6 +54,12 @@ public enum TraceKind
     /// <summary>A program wrote to its standard output or standard error (first: hash of the text).</summary>
     Output = 16,
 
+    /// <summary>A span of a program's own tracing ended (first: the ticks at which it began). Not part of the hash.</summary>
+    Span = 17,
+
+    /// <summary>A machine has another role, such as <c>leader, term 3</c> (first: 1 if it leads). Not part of the hash.</summary>
+    Role = 18,
+
     /// <summary>A connection was requested.</summary>
     Connect = 20,
 
@@ -80,6 +86,9 @@ public enum TraceKind
 
     /// <summary>Links were cut or healed.</summary>
     Partition = 28,
+
+    /// <summary>Bytes were encrypted for a connection; its next sends carry them (first: connection). Not part of the hash.</summary>
+    Encrypt = 29,
 
     /// <summary>A file was opened, closed, renamed or deleted.</summary>
     File = 40,

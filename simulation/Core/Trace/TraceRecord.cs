@@ -12,4 +12,11 @@ namespace SimGraph.Simulation.Trace;
 /// <param name="Second">The second numeric argument.</param>
 /// <param name="Text">Optional details for display.</param>
 public sealed record TraceRecord(
-    long Number, long Cause, TimeSpan At, long Step, string Machine, string? Task, TraceKind Kind, long First, long Second, string? Text);
+    long Number, long Cause, TimeSpan At, long Step, string Machine, string? Task, TraceKind Kind, long First, long Second, string? Text)
+{
+    /// <summary>The bytes of a send, or those that were encrypted. They are Latin-1 characters, so that records compare by value.</summary>
+    internal string? Payload { get; init; }
+
+    /// <summary>The stack frames of the tested code, one on each line, if they were captured.</summary>
+    internal string? Stack { get; init; }
+}

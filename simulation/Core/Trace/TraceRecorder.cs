@@ -1,6 +1,7 @@
 // The trace consists of typed events with virtual time, machine, task and cause. The rolling hash is always on, and covers kinds, machines
 // and numbers. Text is produced only if there is a listener, because formatting costs more than the run itself.
 
+using System.Text;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Trace;
@@ -36,22 +37,19 @@ public sealed class TraceRecorder
     internal ITraceObserver? Observer { get; set; }
 
     /// <summary>Records an event. Format <paramref name="text"/> only if <see cref="IsRecording"/>.</summary>
-    public void Emit(TraceKind kind, Machine? machine, long first = 0, long second = 0, string? text = null)
-    {
-        Scheduler scheduler = _world.Scheduler;
-        scheduler.Fold(((ulong)kind << 48) ^ ((ulong)(uint)(machine?.Index ?? 0) << 40) ^ (ulong)scheduler.NowTicks);
-        scheduler.Fold((ulong)first ^ ((ulong)second << 32));
-        _coverage?.Visit(machine?.Index ?? 0, CoveragePlace.Event, (int)kind);
-        Publish(kind, machine, first, second, text);
-        Observer?.OnEvent(kind, machine);
-        if (Triggers.IsArmed && machine is not null)
-        {
-            Triggers.Observe(machine, kind);
-        }
-    }
+    public void Emit(TraceKind kind, Machine? machine, long first = 0, long second = 0, string? text = null) =>
+        Emit(kind, machine, first, second, text, payload: null);
 
     /// <summary>Adds free text, which is not part of the hash. Call it only if <see cref="IsRecording"/>.</summary>
     public void Note(Machine? machine, string topic, string text) => Publish(TraceKind.Note, machine, 0, 0, $"{topic}: {text}");
+
+    /// <summary>Records a send, with its bytes if there is a listener.</summary>
+    internal void EmitSend(Machine machine, long connection, ReadOnlySpan<byte> bytes) =>
+        Emit(TraceKind.Send, machine, connection, bytes.Length, null, IsRecording ? Encoding.Latin1.GetString(bytes) : null);
+
+    /// <summary>Adds an event that is not part of the hash. Call it only if <see cref="IsRecording"/>.</summary>
+    internal void Annotate(TraceKind kind, Machine? machine, long first, string? text, ReadOnlySpan<byte> bytes = default) =>
+        Publish(kind, machine, first, bytes.Length, text, bytes.IsEmpty ? null : Encoding.Latin1.GetString(bytes));
 
     internal void AddCheckpoint(long step, ulong hash)
     {
@@ -68,13 +66,27 @@ public sealed class TraceRecorder
         }
     }
 
-    private void Publish(TraceKind kind, Machine? machine, long first, long second, string? text)
+    private void Emit(TraceKind kind, Machine? machine, long first, long second, string? text, string? payload)
+    {
+        Scheduler scheduler = _world.Scheduler;
+        scheduler.Fold(((ulong)kind << 48) ^ ((ulong)(uint)(machine?.Index ?? 0) << 40) ^ (ulong)scheduler.NowTicks);
+        scheduler.Fold((ulong)first ^ ((ulong)second << 32));
+        _coverage?.Visit(machine?.Index ?? 0, CoveragePlace.Event, (int)kind);
+        Publish(kind, machine, first, second, text, payload);
+        Observer?.OnEvent(kind, machine);
+        if (Triggers.IsArmed && machine is not null)
+        {
+            Triggers.Observe(machine, kind);
+        }
+    }
+
+    private void Publish(TraceKind kind, Machine? machine, long first, long second, string? text, string? payload = null)
     {
         Scheduler scheduler = _world.Scheduler;
         long number = ++_number;
         _listener?.Invoke(new TraceRecord(
             number, scheduler.CurrentCause, _world.Now, scheduler.Steps, machine?.Name ?? "world", scheduler.Current?.Path, kind, first,
-            second, text));
+            second, text) { Payload = payload });
         scheduler.CurrentCause = number;
     }
 }

@@ -1,0 +1,33 @@
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Simulation.Reports;
+
+/// <summary>The events of one run, from which its report and its page are computed.</summary>
+/// <param name="title">The name of the run, such as <c>cluster, profile swarm, seed 7</c>.</param>
+/// <param name="events">The complete trace: event number n is at position n - 1.</param>
+/// <param name="violation">Null if the run has passed.</param>
+internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> events, Violation? violation)
+{
+    public string Title => title;
+
+    public IReadOnlyList<TraceRecord> Events => events;
+
+    public Violation? Violation => violation;
+
+    /// <summary>The command that repeats the run; empty if there is none.</summary>
+    public string Repeat { get; init; } = string.Empty;
+
+    /// <summary>The command that repeats the run and breaks before the step for which <c>{step}</c> stands; empty if there is none.</summary>
+    public string Break { get; init; } = string.Empty;
+
+    /// <summary>The protocols of the scenario, which are tried before the well-known ones.</summary>
+    public IReadOnlyList<IProtocol> Protocols { get; init; } = [];
+
+    /// <summary>The messages of all connections, in the order of <see cref="TraceMessage.Sent"/>.</summary>
+    public IReadOnlyList<TraceMessage> Messages { get; } = [];
+
+    /// <summary>The few lines that explain the violation.</summary>
+    public Story Story { get; } = new([], 0);
+}

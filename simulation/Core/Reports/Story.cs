@@ -1,0 +1,6 @@
+namespace SimGraph.Simulation.Reports;
+
+/// <summary>What led to a violation, in the user's terms.</summary>
+/// <param name="Lines">At most 15 lines, in the order of their events.</param>
+/// <param name="DecidingEvent">The number of the event at which a reader should begin, such as the fault that mattered; 0 for none.</param>
+internal sealed record Story(IReadOnlyList<StoryLine> Lines, long DecidingEvent);

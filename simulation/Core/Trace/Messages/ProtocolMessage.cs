@@ -1,0 +1,19 @@
+namespace SimGraph.Simulation.Trace.Messages;
+
+/// <summary>A message within the bytes of one direction of a connection. See <see cref="TraceMessage"/> for its other properties.</summary>
+/// <param name="IsFromClient">Whether the end that connected has sent it.</param>
+/// <param name="End">The offset after its last byte.</param>
+/// <param name="Text">One short line without secrets.</param>
+internal sealed record ProtocolMessage(bool IsFromClient, int End, string Text)
+{
+    public bool IsAnswer { get; init; }
+
+    /// <summary>For an answer, the position of its request in the same list; otherwise, or if that is unknown, -1.</summary>
+    public int Request { get; init; } = -1;
+
+    public bool IsError { get; init; }
+
+    public bool IsRoutine { get; init; }
+
+    public string Detail { get; init; } = string.Empty;
+}
