@@ -1,0 +1,11 @@
+namespace SimGraph.Simulation.Trace.Messages;
+
+/// <summary>A scenario whose machines speak protocols of their own.</summary>
+internal interface IProtocolSource
+{
+    /// <summary>The protocols that reports and pages try before the well-known ones.</summary>
+    IReadOnlyList<IProtocol> Protocols { get; }
+
+    /// <summary>Returns the protocols of any scenario; none if it is not a source.</summary>
+    static IReadOnlyList<IProtocol> Of(object scenario) => (scenario as IProtocolSource)?.Protocols ?? [];
+}
