@@ -28,6 +28,12 @@ internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> event
     /// <summary>The messages of all connections, in the order of <see cref="TraceMessage.Sent"/>.</summary>
     public IReadOnlyList<TraceMessage> Messages { get; } = [];
 
+    /// <summary>The most similar run that passes; null if none was searched for or found.</summary>
+    public SimilarRun? Similar { get; set; }
+
+    /// <summary>The conflicting operations, if the violation is a history that is not linearizable; otherwise null.</summary>
+    public HistoryConflict? Conflict { get; init; }
+
     /// <summary>The few lines that explain the violation.</summary>
     public Story Story { get; } = new([], 0);
 }
