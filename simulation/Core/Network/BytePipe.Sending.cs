@@ -14,6 +14,7 @@ internal sealed partial class BytePipe
         if (_isBroken)
         {
             // The reset has not reached the sender yet, so the write appears to succeed.
+            Discard(bytes);
             return bytes.Length;
         }
 
@@ -102,7 +103,7 @@ internal sealed partial class BytePipe
     private void SendChunk(ReadOnlySpan<byte> chunk, long delayTicks)
     {
         _bytes.Write(chunk);
-        _network.World.Trace.EmitSend(_sender.Host.Machine, _sender.Id, chunk);
+        _network.World.Trace.EmitSend(_sender.Host.Machine, _sender.Id, _sender.IsServer, chunk);
         Launch(FlightKind.Data, chunk.Length, delayTicks);
     }
 
@@ -158,7 +159,12 @@ internal sealed partial class BytePipe
         {
             SendChunk(chunk[..length], 0);
         }
+
+        Discard(chunk[length..]);
     }
+
+    private void Discard(ReadOnlySpan<byte> bytes) =>
+        _network.World.Trace.AnnotateLostSend(_sender.Host.Machine, _sender.Id, _sender.IsServer, bytes);
 
     /// <summary>Simulates a middlebox that drops the connection and sends a reset to one or both ends.</summary>
     private void Break(bool resetReceiver, bool resetSender)

@@ -36,6 +36,7 @@ internal sealed partial class SimulatedConnection : IConnection
         _network = network;
         _process = process;
         _listener = listener;
+        IsServer = listener is not null;
         if (listener is not null)
         {
             _handshakeTimer = new HandshakeTimer(this);
@@ -66,6 +67,9 @@ internal sealed partial class SimulatedConnection : IConnection
 
     /// <summary>The connection's number within the run; the same for both ends.</summary>
     public int Id { get; }
+
+    /// <summary>Whether this is the end that accepted the connection.</summary>
+    public bool IsServer { get; }
 
     /// <summary>Index in the host's list of connection ends.</summary>
     public int HostIndex { get; set; }

@@ -26,7 +26,7 @@ internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> event
     public IReadOnlyList<IProtocol> Protocols { get; init; } = [];
 
     /// <summary>The messages of all connections, in the order of <see cref="TraceMessage.Sent"/>.</summary>
-    public IReadOnlyList<TraceMessage> Messages { get; } = [];
+    public IReadOnlyList<TraceMessage> Messages => field ??= MessageReader.Read(events, Protocols);
 
     /// <summary>The most similar run that passes; null if none was searched for or found.</summary>
     public SimilarRun? Similar { get; set; }

@@ -17,6 +17,9 @@ public sealed record TraceRecord(
     /// <summary>The bytes of a send, or those that were encrypted. They are Latin-1 characters, so that records compare by value.</summary>
     internal string? Payload { get; init; }
 
+    /// <summary>For a send, whether it comes from the end that accepted the connection. Both ends may be on one machine.</summary>
+    internal bool IsFromServer { get; init; }
+
     /// <summary>The stack frames of the tested code, one on each line, if they were captured.</summary>
     internal string? Stack { get; init; }
 }

@@ -44,8 +44,17 @@ public sealed class TraceRecorder
     public void Note(Machine? machine, string topic, string text) => Publish(TraceKind.Note, machine, 0, 0, $"{topic}: {text}");
 
     /// <summary>Records a send, with its bytes if there is a listener.</summary>
-    internal void EmitSend(Machine machine, long connection, ReadOnlySpan<byte> bytes) =>
-        Emit(TraceKind.Send, machine, connection, bytes.Length, null, IsRecording ? Encoding.Latin1.GetString(bytes) : null);
+    internal void EmitSend(Machine machine, long connection, bool isFromServer, ReadOnlySpan<byte> bytes) =>
+        Emit(TraceKind.Send, machine, connection, bytes.Length, null, IsRecording ? Encoding.Latin1.GetString(bytes) : null, isFromServer);
+
+    /// <summary>Records bytes that a program has written, but that a broken connection discards. It is not part of the hash.</summary>
+    internal void AnnotateLostSend(Machine machine, long connection, bool isFromServer, ReadOnlySpan<byte> bytes)
+    {
+        if (IsRecording && !bytes.IsEmpty)
+        {
+            Publish(TraceKind.Send, machine, connection, bytes.Length, "lost", Encoding.Latin1.GetString(bytes), isFromServer);
+        }
+    }
 
     /// <summary>Adds an event that is not part of the hash. Call it only if <see cref="IsRecording"/>.</summary>
     internal void Annotate(TraceKind kind, Machine? machine, long first, string? text, ReadOnlySpan<byte> bytes = default) =>
@@ -66,13 +75,13 @@ public sealed class TraceRecorder
         }
     }
 
-    private void Emit(TraceKind kind, Machine? machine, long first, long second, string? text, string? payload)
+    private void Emit(TraceKind kind, Machine? machine, long first, long second, string? text, string? payload, bool isFromServer = false)
     {
         Scheduler scheduler = _world.Scheduler;
         scheduler.Fold(((ulong)kind << 48) ^ ((ulong)(uint)(machine?.Index ?? 0) << 40) ^ (ulong)scheduler.NowTicks);
         scheduler.Fold((ulong)first ^ ((ulong)second << 32));
         _coverage?.Visit(machine?.Index ?? 0, CoveragePlace.Event, (int)kind);
-        Publish(kind, machine, first, second, text, payload);
+        Publish(kind, machine, first, second, text, payload, isFromServer);
         Observer?.OnEvent(kind, machine);
         if (Triggers.IsArmed && machine is not null)
         {
@@ -80,13 +89,14 @@ public sealed class TraceRecorder
         }
     }
 
-    private void Publish(TraceKind kind, Machine? machine, long first, long second, string? text, string? payload = null)
+    private void Publish(
+        TraceKind kind, Machine? machine, long first, long second, string? text, string? payload = null, bool isFromServer = false)
     {
         Scheduler scheduler = _world.Scheduler;
         long number = ++_number;
         _listener?.Invoke(new TraceRecord(
             number, scheduler.CurrentCause, _world.Now, scheduler.Steps, machine?.Name ?? "world", scheduler.Current?.Path, kind, first,
-            second, text) { Payload = payload });
+            second, text) { Payload = payload, IsFromServer = isFromServer });
         scheduler.CurrentCause = number;
     }
 }

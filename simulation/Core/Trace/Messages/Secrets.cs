@@ -1,0 +1,67 @@
+using System.Buffers;
+using System.Text.RegularExpressions;
+
+namespace SimGraph.Simulation.Trace.Messages;
+
+/// <summary>Hides credentials in text that comes from programs. It recognizes them by their names and forms, in linear time.</summary>
+internal static partial class Secrets
+{
+    /// <summary>What is shown in place of a secret.</summary>
+    public const string Mask = "***";
+
+    // Some tokens are no credentials, and their values explain failures.
+    private const string Token = @"(?<!(?:fenc(?:e|ing)|cancellation|idempotency|continuation|concurrency|lock|lease)[ _-]?)tokens?";
+    private const string Name = @"(?:(?:pass(?:word|wd|phrase|code)|secret|credential)[\w-]{0,16}|pwd|" + Token
+        + @"|(?:api|access|private|account|subscription|functions|signing|master)[_-]?key|signature|session[_-]?id|requirepass|masterauth)";
+
+    private const string ShortName = @"(?<![a-z])(?:pass|auth|sig|jwt)";
+    private const string Assignment = @"(?:\\?[""'])?[ \t]{0,8}[:=][ \t]{0,8}";
+    private const string Quoted = @"""(?:[^""\\]|\\.)*""?|\\""(?:(?!\\"").)*(?:\\"")?|'(?:[^']|'')*'?";
+    private const string Word = @"(?:(?!&[\w.%-]{1,40}=|[""'](?:[\s,})\]]|$))[^\s;])+";
+    private const string Value = "(?<secret>" + Quoted + @"|\{[^}]*\}?|\[[^\]]*\]?|[^;&\r\n""'=]{1,100}(?=;)|" + Word + ")";
+
+    private const string Header = "(?:authorization|cookie)" + Assignment + "(?<secret>" + Quoted + @"|(?:=""[^""\r\n]*""|[^\r\n""'])+)";
+    private const string Setting = "(?:" + Name + Assignment + "|" + ShortName + @"(?:=|\\?""[ ]?:[ ]?))" + Value;
+    private const string Flag = @"(?:(?<!\S)--?[\w-]{0,30}?" + Name + @"|requirepass|masterauth)[ \t]{1,8}(?!--)(?<secret>" + Quoted + "|"
+        + Word + ")";
+
+    private const string Url = @"://[^\s/:@]{0,100}:(?<secret>[^\s/]{1,300})@";
+    private const string Sql = @"(?:password|identified\s{1,8}by)\s{1,8}E?(?<secret>'(?:[^'\\]|''|\\.)*'?|\$\w{0,20}\$.*)";
+    private const string Redis = @"(?-i:\bAUTH)[ \t]{1,8}(?<secret>[^\r\n]+)";
+    private const string Xml = "<" + Name + ">(?<secret>[^<]+)";
+    private const string Bearer = @"\bbearer[ ](?<secret>[\w.~+/=-]{8,})|(?<![\w-])(?<secret>(?-i:eyJ)[\w-]{8,}\.[\w.-]*)";
+    private const string Pem = @"BEGIN[ A-Z]{1,20}PRIVATE KEY-----(?<secret>[^-]+)";
+
+    private static readonly SearchValues<string> Hints = SearchValues.Create(
+        ["pass", "pwd", "secret", "credential", "token", "key", "sig", "session", "auth", "cookie", "jwt", "://", "ident", "bearer", "eyJ"],
+        StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Returns the text with <see cref="Mask"/> in place of each secret. Call it before the text is shortened.</summary>
+    public static string Hide(string text) => text.AsSpan().ContainsAny(Hints) ? Secret().Replace(text, Masked) : text;
+
+    /// <summary>Whether a name, path or statement suggests that the values which belong to it are secret.</summary>
+    public static bool AreMentionedIn(ReadOnlySpan<char> text) => Mention().IsMatch(text);
+
+    private static string Masked(Match match)
+    {
+        Group secret = match.Groups["secret"];
+        string quote = secret.ValueSpan switch
+        {
+            ['\\', '"', ..] => "\\\"",
+            ['"' or '\'', ..] => secret.Value[..1],
+            _ => string.Empty,
+        };
+        int start = secret.Index - match.Index;
+        return $"{match.ValueSpan[..start]}{quote}{Mask}{quote}{match.ValueSpan[(start + secret.Length)..]}";
+    }
+
+    [GeneratedRegex(
+        Header + "|" + Setting + "|" + Flag + "|" + Url + "|" + Sql + "|" + Redis + "|" + Xml + "|" + Bearer + "|" + Pem,
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
+    private static partial Regex Secret();
+
+    [GeneratedRegex(
+        Name + "|" + ShortName + "(?![a-z])|authoriz|authentic|oauth|cookie|bearer|log[_-]?in(?!g)|sign[_-]?(?:in|up)|crypt",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Mention();
+}
