@@ -1,11 +1,68 @@
+// The page consists of a fixed template, a fixed script, and the run as compressed data in Base64, which cannot close its element. The
+// Content-Security-Policy admits only that script and that style sheet, and no request.
+
+using System.Globalization;
+using System.Net;
+using System.Security.Cryptography;
+using System.Text;
 using SimGraph.Simulation.Reports;
-using SimGraph.Simulation.Trace.Picture;
 
 namespace SimGraph.Simulation.Viewer;
 
 /// <summary>Writes a run as one HTML page that works offline.</summary>
 internal static class RunPage
 {
-    internal static string Write(RecordedRun run) =>
-        RunPicture.Draw(run.Events, run.Title, run.Violation is { } violation ? $"{violation.Name}: {violation.Message}" : "Passed");
+    private const string Prefix = "Viewer/";
+    private static readonly string Style = Read("page.css");
+    private static readonly string Body = Read("page.html");
+    private static readonly string Script = JoinModules();
+
+    /// <summary>The source that admits the page's script, and no other, in a Content-Security-Policy.</summary>
+    internal static string ScriptSource => SourceOf(Script);
+
+    internal static string Write(RecordedRun run) => Write(run, run.Violation?.Message ?? string.Empty);
+
+    /// <param name="run">The run to show.</param>
+    /// <param name="verdict">The text below the heading.</param>
+    internal static string Write(RecordedRun run, string verdict)
+    {
+        string heading = run.Violation is { } found ? $"{found.Class.ToString().ToUpperInvariant()} {found.Name}" : "No violation";
+        string policy = $"default-src 'none'; script-src {ScriptSource}; style-src {SourceOf(Style)}; base-uri 'none'; "
+            + "form-action 'none'; require-trusted-types-for 'script'";
+        IEnumerable<string> story = run.Story.Lines.Select(
+            static line => string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,9:0.000}  {line.Text}"));
+        string[] plain = [run.Title, heading, verdict, .. story, run.Repeat];
+        return $"""
+            <!DOCTYPE html>
+            <html lang="en"><head><meta charset="utf-8">
+            <meta http-equiv="Content-Security-Policy" content="{policy}">
+            <meta name="viewport" content="width=device-width">
+            <title>{Escape(run.Title)}</title>
+            <style>{Style}</style></head><body>
+            <pre id="plain">{string.Join('\n', plain.Select(Escape))}</pre>
+            {Body}<script id="data" type="application/octet-stream">{PageData.Encode(run, heading, verdict)}</script>
+            <script type="module">{Script}</script>
+            </body></html>
+
+            """;
+    }
+
+    private static string Escape(string text) => WebUtility.HtmlEncode(PageStrings.Clean(text));
+
+    private static string SourceOf(string text) => $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)))}'";
+
+    // A page is one file, so the modules become one: each import has a line of its own, and only main.js runs code when it is loaded.
+    private static string JoinModules() => string.Join('\n', typeof(RunPage).Assembly.GetManifestResourceNames()
+        .Where(static name => name.StartsWith(Prefix, StringComparison.Ordinal) && name.EndsWith(".js", StringComparison.Ordinal))
+        .Select(static name => name[Prefix.Length..])
+        .OrderBy(static name => name == "main.js").ThenBy(static name => name, StringComparer.Ordinal)
+        .SelectMany(static name => Read(name).Split('\n'))
+        .Where(static line => !line.StartsWith("import ", StringComparison.Ordinal)));
+
+    // A browser normalizes line ends before it computes a hash.
+    private static string Read(string name)
+    {
+        using var reader = new StreamReader(typeof(RunPage).Assembly.GetManifestResourceStream(Prefix + name)!);
+        return reader.ReadToEnd().ReplaceLineEndings("\n");
+    }
 }

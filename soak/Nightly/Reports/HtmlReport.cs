@@ -2,6 +2,7 @@
 
 using System.Globalization;
 using System.Xml.Linq;
+using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 
@@ -13,7 +14,7 @@ internal static class HtmlReport
     private const string Style =
         "body{font:15px/1.45 system-ui;margin:2em auto;padding:0 1em;max-width:72em}table{border-collapse:collapse}"
         + "td,th{padding:.3em .8em;text-align:left;border-bottom:1px solid #ddd;vertical-align:top}progress{width:5em;margin-right:.5em}"
-        + "pre{white-space:pre-wrap;overflow-wrap:anywhere;background:#f5f5f5;padding:.8em}iframe{width:100%;height:36em;border:0}"
+        + "pre{white-space:pre-wrap;overflow-wrap:anywhere;background:#f5f5f5;padding:.8em}iframe{width:100%;height:90vh;border:0}"
         + "section{border-left:4px solid #999;padding-left:1em}.New{border-color:#c00}.Known{border-color:#e90}.Fixed{border-color:#080}";
 
     private const string Introduction =
@@ -28,7 +29,7 @@ internal static class HtmlReport
             report.Failures.Count > 0 ? Text("h2", "Failures") : null, report.Failures.Select(failure => Failure(failure, report)),
             Trend(report.History.Sessions()), Scenarios(report.Totals), Probes(report.History.ProbesMissed()));
         var head = new XElement(
-            "head", new XElement("meta", new XAttribute("charset", "utf-8")), Text("title", title), Text("style", Style));
+            "head", new XElement("meta", new XAttribute("charset", "utf-8")), Policy(), Text("title", title), Text("style", Style));
         return $"<!DOCTYPE html>\n{new XElement("html", new XAttribute("lang", "en"), head, body)}\n";
     }
 
@@ -46,10 +47,14 @@ internal static class HtmlReport
         return section;
     }
 
-    // The sandbox runs no script: the picture may come from the file of another machine.
+    // The picture may come from the file of another machine. It inherits the report's policy, which admits only the viewer's script.
     private static XElement Picture(string page) => new(
         "details", Text("summary", "Picture of the run"),
-        new XElement("iframe", new XAttribute("sandbox", ""), new XAttribute("srcdoc", SoakReport.Printable(page)), ""));
+        new XElement("iframe", new XAttribute("sandbox", "allow-scripts"), new XAttribute("srcdoc", SoakReport.Printable(page)), ""));
+
+    private static XElement Policy() => new(
+        "meta", new XAttribute("http-equiv", "Content-Security-Policy"),
+        new XAttribute("content", $"default-src 'none'; style-src 'unsafe-inline'; script-src {RunPage.ScriptSource}"));
 
     private static XElement[] Trend(List<SessionTotals> sessions) =>
     [

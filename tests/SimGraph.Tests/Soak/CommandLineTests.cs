@@ -153,7 +153,7 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public void A_picture_of_a_failed_run_highlights_the_path_to_its_violation()
+    public void Repro_writes_the_page_of_a_run_instead_of_its_events()
     {
         using var folder = new TemporaryFolder();
         string page = Path.Combine(folder.Path, "run.html");
@@ -163,10 +163,7 @@ public sealed class CommandLineTests
         Assert.DoesNotContain(EventLine.Head, run.Out, StringComparison.Ordinal);
         string drawn = File.ReadAllText(page);
         Assert.Contains("interleavings-initialisation-order, profile swarm, seed 3", drawn, StringComparison.Ordinal);
-        Assert.Contains("Events in red led to the violation", drawn, StringComparison.Ordinal);
-        Assert.Contains("fill=\"#b3261e\" font-weight=\"700\">VIOLATION", drawn, StringComparison.Ordinal);
-        System.Xml.Linq.XDocument.Parse(
-            drawn[drawn.IndexOf("<svg", StringComparison.Ordinal)..(drawn.IndexOf("</svg>", StringComparison.Ordinal) + "</svg>".Length)]);
+        Assert.Contains("<canvas ", drawn, StringComparison.Ordinal);
     }
 
     [Fact]

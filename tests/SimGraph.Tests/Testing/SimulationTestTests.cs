@@ -95,7 +95,7 @@ public sealed class SimulationTestTests
         string path = Regex.Match(failure.Message, "\nAll events of the run: (.*)\n").Groups[1].Value;
         string violation = Assert.Single(File.ReadLines(path), static line => line.Contains(" VIOLATION ", StringComparison.Ordinal));
         Assert.Contains("lock.lost-increment", violation, StringComparison.Ordinal);
-        Assert.Contains("<svg ", File.ReadAllText(Path.ChangeExtension(path, ".html")), StringComparison.Ordinal);
+        Assert.Contains("<canvas ", File.ReadAllText(Path.ChangeExtension(path, ".html")), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class SoakCommandTests : IDisposable
         Assert.Contains(
             "Failures: 1 new, 0 known", await _project.SoakAsync(2, [.. announce, "--html", "h", "--markdown", "m", "--junit", "j"]));
         Assert.DoesNotContain("<script", _project.Read("h"));
-        Assert.All(["&lt;script&gt;", "&lt;svg", "test.never"], part => Assert.Contains(part, _project.Read("h")));
+        Assert.All(["&lt;script&gt;", "&lt;canvas", "test.never"], part => Assert.Contains(part, _project.Read("h")));
         Assert.All(_project.Read("m").Split('\n').Where(line => line.Contains("<script")), line => Assert.StartsWith("    ", line));
         Assert.Equal("test.lost", XElement.Parse(_project.Read("j")).Descendants("failure").Single().Attribute("type")!.Value);
 

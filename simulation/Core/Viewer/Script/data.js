@@ -1,0 +1,37 @@
+// The format that PageData.cs writes. A text is a position in `strings`, a time is in ticks of 100 ns, and events are numbered from 1.
+
+/**
+ * @typedef {object} RunData
+ * @property {number} title
+ * @property {number} repeat
+ * @property {number} break
+ * @property {number} deciding
+ * @property {Record<'event' | 'text', number[]>} story
+ * @property {Record<'at' | 'step' | 'cause' | 'machine' | 'kind' | 'text' | 'task' | 'stack' | 'lasted', number[]>} events
+ *     `at` and `step` are differences to the previous row, and `cause` counts backwards.
+ * @property {Record<'sent' | 'delivered' | 'from' | 'to' | 'text' | 'detail' | 'protocol' | 'request' | 'flags', number[]>} messages
+ *     `sent` is a difference to the previous row. From there, `delivered` counts events forwards, and `request` backwards.
+ * @property {Record<'machine' | 'kind' | 'text' | 'from' | 'to', number[]>} bands
+ */
+
+/** @typedef {Record<'client' | 'text' | 'begin' | 'end' | 'beginEvent' | 'endEvent' | 'impossible', number[]>} ConflictData */
+
+/**
+ * @typedef {object} PageData
+ * @property {number} heading
+ * @property {number} verdict
+ * @property {boolean} failed
+ * @property {RunData} run
+ * @property {{difference: number, failingEvent: number, passingEvent: number, run: RunData}} [similar]
+ * @property {number} [explanation]
+ * @property {ConflictData} [conflict]
+ * @property {string[]} strings
+ */
+
+/** @param {string} base64 @returns {Promise<PageData>} */
+export function decode(base64) {
+    const characters = atob(base64);
+    const bytes = new Uint8Array(characters.length);
+    for (let i = 0; i < bytes.length; i++) bytes[i] = characters.charCodeAt(i);
+    return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json();
+}

@@ -1,0 +1,58 @@
+// All text reaches the document through these functions, as text nodes.
+
+/** @param {string} id */
+export function byId(id) {
+    const found = document.getElementById(id);
+    if (!found) throw new Error(`The page has no element ${id}.`);
+    return found;
+}
+
+/**
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag @param {string} className @param {...(string | Node)} children
+ */
+export function element(tag, className, ...children) {
+    const created = document.createElement(tag);
+    if (className) created.className = className;
+    created.append(...children);
+    return created;
+}
+
+/** A line that leads to an event. @param {() => void} go @param {...(string | Node)} children */
+export function jumpButton(go, ...children) {
+    const button = element('button', 'jump', ...children);
+    button.addEventListener('click', go);
+    return button;
+}
+
+/** A command with a heading, and a button that copies it. @param {string} heading @param {string} command */
+export function commandBlock(heading, command) {
+    if (!command) return [];
+    const text = element('pre', '', command);
+    const button = element('button', '', 'Copy');
+    button.addEventListener('click', async () => {
+        try {
+            await navigator.clipboard.writeText(command);
+            button.textContent = 'Copied';
+        } catch {
+            // A sandboxed frame has no clipboard, but the user can copy a selection.
+            getSelection()?.selectAllChildren(text);
+        }
+    });
+    return [element('h2', '', heading), element('div', 'command', text, button)];
+}
+
+/** @param {number} ticks @param {number} [digits] */
+export function seconds(ticks, digits = 3) {
+    return (ticks / 1e7).toFixed(digits);
+}
+
+/** @param {number} count */
+export function grouped(count) {
+    return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+}
+
+/** @param {number} value @param {number} low @param {number} high */
+export function clamp(value, low, high) {
+    return Math.max(low, Math.min(high, value));
+}

@@ -1,0 +1,35 @@
+import { eventButton } from './details.js';
+import { byId, commandBlock, element, jumpButton, seconds } from './dom.js';
+import { categoryOf } from './lanes.js';
+
+const MILESTONES_MAX = 200;
+
+/**
+ * Shows the verdict and the story. Returns a function that highlights the line of an event.
+ * @param {import('./data.js').PageData} page @param {import('./run.js').Run} run @param {(event: number) => void} select
+ */
+export function showReport(page, run, select) {
+    byId('title').textContent = run.title;
+    byId('heading').textContent = page.strings[page.heading];
+    byId('heading').classList.toggle('failed', page.failed);
+    byId('verdict').textContent = page.strings[page.verdict];
+    byId('repeat').append(...commandBlock('Repeat this run', run.repeat));
+    const lines = run.story.map(({ event, text }, i) => {
+        const button = jumpButton(
+            () => select(event), element('span', 'number', `${i + 1}.`), element('span', 'time', seconds(run.at(event))),
+            element('span', '', text));
+        button.classList.toggle('deciding', event === run.deciding);
+        return { event, button };
+    });
+    if (run.story.length === 0) {
+        for (let event = 1; event <= run.count && lines.length < MILESTONES_MAX; event++) {
+            if (run.kind(event) !== 'phase' && !['fault', 'red'].includes(categoryOf(run, event))) continue;
+            lines.push({ event, button: eventButton(run, event, select) });
+        }
+        byId('story-heading').textContent = lines.length < MILESTONES_MAX ? 'Phases and faults' : 'The first phases and faults';
+        byId('story-heading').hidden = lines.length === 0;
+    }
+
+    byId('story').append(...lines.map(({ button }) => element('li', '', button)));
+    return (/** @type {number} */ selected) => lines.forEach(({ event, button }) => button.ariaCurrent = String(event === selected));
+}
