@@ -345,7 +345,7 @@ public sealed partial class SimulatedDisk : MachineDevice
 
     // High values trigger the fault, so shrinking a choice towards zero removes it.
     private bool Chance(ChoiceSite site, int partsPerMillion) =>
-        partsPerMillion > 0 && _world.Choose(site, _machine, Million) >= Million - (uint)partsPerMillion;
+        partsPerMillion > 0 && _world.Choose(site, _machine, Million) >= Million - (uint)partsPerMillion && !_world.OmitsFaults;
 
     private DiskChooser ChooserOfLoss() => PowerLossChoosers.Of(Faults.PowerLoss, Choose);
 

@@ -19,7 +19,9 @@ public static class Replay
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(artifact);
         ArgumentNullException.ThrowIfNull(view);
-        var choices = new ReplayChoices(artifact.Choices, new FixedSites(new SeededChoices(artifact.Seed), artifact.Fixed));
+        var seeded = new FixedSites(new SeededChoices(artifact.Seed), artifact.Fixed);
+        var recorded = new ReplayChoices(artifact.Choices, seeded);
+        IChoiceSource choices = view.Variation is null ? recorded : new LenientChoices(recorded, seeded);
         ScenarioRequest request = view with { Seed = artifact.Seed, Profile = artifact.Profile, Choices = choices };
         ScenarioOutcome outcome = artifact.Plan is null ? scenario.Run(request) : RunPlan(scenario, request, artifact.Plan);
         return new ReplayReport(artifact, outcome, scenario.Build.DifferencesFrom(artifact.Build));

@@ -41,6 +41,9 @@ public sealed record ScenarioRequest
     /// <summary>Aborts the run when cancelled.</summary>
     public CancellationToken Abort { get; init; }
 
+    /// <summary>How the run differs from the one that the seed, the profile and the choices determine; null for not at all.</summary>
+    internal RunVariation? Variation { get; init; }
+
     /// <summary>Creates the world options for this request. A scenario adds its own limits with a <c>with</c> expression.</summary>
     public WorldOptions ToWorldOptions() => new()
     {
@@ -53,5 +56,6 @@ public sealed record ScenarioRequest
         StopAtStep = StopAtStep,
         BreakAtStep = BreakAtStep,
         Abort = Abort,
+        Variation = Variation,
     };
 }

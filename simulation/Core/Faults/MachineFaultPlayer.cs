@@ -34,6 +34,8 @@ internal class MachineFaultPlayer(
         SimulatedNames names = world.Network.Names;
         switch (kind)
         {
+            case var _ when world.OmitsFaults:
+                return Task.CompletedTask;
             case Crash or PowerLoss or Stop or Wipe:
                 return RestartAsync(kind, [machine], duration, cancellationToken);
             case PowerLossOfAll:

@@ -37,6 +37,11 @@ public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> m
             {
                 await clock.DelayAsync(fault.From, token);
                 Machine machine = await world.Trace.Triggers.WhenAsync(fault.Event, fault.Skip, watched, token);
+                if (world.OmitsFaults)
+                {
+                    return;
+                }
+
                 world.CountFault("triggered");
                 world.Trace.Emit(TraceKind.Fault, machine, fault.Skip, 0, world.Trace.IsRecording ? fault.ToString() : null);
                 await inject(fault, machine, token);

@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Reports;
+
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>A failed check.</summary>
@@ -10,4 +12,7 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
 {
     /// <summary>What distinguishes this defect from others that fail the same check, if the scenario knows. It is not recorded.</summary>
     internal string? Detail { get; init; }
+
+    /// <summary>The conflicting operations of a history that is not linearizable, if the run had a trace listener.</summary>
+    internal HistoryConflict? Conflict { get; init; }
 }

@@ -10,6 +10,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Kernel;
@@ -39,7 +40,7 @@ public sealed class World
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         Options = options;
-        _choices = options.Choices ?? new SeededChoices(options.Seed);
+        _choices = RunVariation.ChoicesOf(this);
         _mark = new AsyncLocal<World?>(OnContextChanged);
         Scheduler = new Scheduler(this, Site("schedule"), Site("schedule.due"), _choices.Picks);
         _pickSite = _choices.Picks ? Site("schedule.pick") : null;
@@ -80,6 +81,9 @@ public sealed class World
     public bool ChancePointsHealed { get; set; }
 
     internal EventContext EventContext { get; }
+
+    /// <summary>Whether a fault that would begin now must be left out (see <see cref="RunVariation"/>).</summary>
+    internal bool OmitsFaults => Options.Variation is { Seed: null } variation && variation.Step == Scheduler.Steps;
 
     /// <summary>Adds a machine, initially off.</summary>
     public Machine AddMachine(string name, MachineOptions options)
@@ -135,7 +139,7 @@ public sealed class World
 
     /// <summary>Returns true with the given probability, in parts per million. A probability of zero makes no choice.</summary>
     public bool Chance(ChoiceSite site, Machine machine, int partsPerMillion) =>
-        partsPerMillion > 0 && Choose(site, machine, 1_000_000) < (uint)partsPerMillion;
+        partsPerMillion > 0 && Choose(site, machine, 1_000_000) < (uint)partsPerMillion && !OmitsFaults;
 
     /// <summary>Counts an injected fault.</summary>
     public void CountFault(string kind)
@@ -148,11 +152,13 @@ public sealed class World
     public void Count(string counter, long by = 1) => Count(_counters, counter, by);
 
     /// <summary>Reports a violation and ends the run. Only the first violation is kept.</summary>
-    public void Fail(ViolationClass violationClass, string name, string message)
+    public void Fail(ViolationClass violationClass, string name, string message) => Fail(violationClass, name, message, conflict: null);
+
+    internal void Fail(ViolationClass violationClass, string name, string message, HistoryConflict? conflict)
     {
         if (Violation is null && !_ended)
         {
-            Violation = new Violation(violationClass, name, message, Scheduler.Steps, Now);
+            Violation = new Violation(violationClass, name, message, Scheduler.Steps, Now) { Conflict = conflict };
             Trace.Emit(TraceKind.Violation, null, (long)violationClass, 0, Trace.IsRecording ? $"{name}: {message}" : null);
         }
 
@@ -280,10 +286,8 @@ public sealed class World
             $"{task.Path} on {task.Incarnation.Machine.Name} threw: {exception}");
     }
 
-    internal void ReportHarnessFailure(Exception exception)
-    {
+    internal void ReportHarnessFailure(Exception exception) =>
         Fail(ViolationClass.Harness, $"harness.{exception.GetType().Name}", $"an event failed: {exception}");
-    }
 
     internal void ReportTaskFailure(Incarnation process, ScopedTask task, Exception exception)
     {
@@ -309,11 +313,7 @@ public sealed class World
 
     internal IDisk OpenDisk(Incarnation process) => process.Machine.Disk.OpenFor(process);
 
-    private static void Count(Dictionary<string, long> counts, string name, long by)
-    {
-        counts.TryGetValue(name, out long count);
-        counts[name] = count + by;
-    }
+    private static void Count(Dictionary<string, long> counts, string name, long by) => counts[name] = counts.GetValueOrDefault(name) + by;
 
     private SchedulerEnd RunScheduler()
     {

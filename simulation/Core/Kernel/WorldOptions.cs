@@ -56,6 +56,9 @@ public sealed record WorldOptions
     /// <summary>The wall time at which the run starts.</summary>
     internal DateTimeOffset Start { get; init; } = World.Epoch;
 
+    /// <summary>How the run differs from the one that the other options determine; null for not at all.</summary>
+    internal RunVariation? Variation { get; init; }
+
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>
     public void Validate()

@@ -11,11 +11,12 @@ internal static class HistoryJudge
     /// <param name="model">The sequential specification.</param>
     /// <param name="limits">Limits in steps and bytes, not real time, so that the verdict is deterministic.</param>
     /// <param name="history">All operations.</param>
+    /// <param name="times">Relates the operations' times to the events of the run.</param>
     /// <param name="unit">The unit of the operations' times.</param>
     /// <param name="hint">Added to the explanation.</param>
     public static void Judge<TState, TAction>(
-        World world, ISequentialModel<TState, TAction> model, CheckLimits limits, IReadOnlyList<Operation<TAction>> history, string unit,
-        string hint = "")
+        World world, ISequentialModel<TState, TAction> model, CheckLimits limits, IReadOnlyList<Operation<TAction>> history,
+        HistoryTimes times, string unit, string hint = "")
         where TState : IEquatable<TState>
         where TAction : IEquatable<TAction>
     {
@@ -26,7 +27,9 @@ internal static class HistoryJudge
         world.Count("history.unknown", verdict.Verdict == Verdict.Unknown ? 1 : 0);
         if (verdict.Broken?.Explanation is { } explanation)
         {
-            world.Fail(ViolationClass.Safety, "history.not-linearizable", $"{ExplanationText.Write(explanation, model, unit)}{hint}");
+            world.Fail(
+                ViolationClass.Safety, "history.not-linearizable", $"{ExplanationText.Write(explanation, model, unit)}{hint}",
+                times.Place(ExplanationText.CoreOf(explanation, model)));
         }
     }
 }

@@ -11,4 +11,7 @@ internal sealed record HistoryReport(Verdict Verdict, int Operations, int Partit
 {
     /// <summary>The number of successful operations that reveal something about the state. Counted only for histories in JSON.</summary>
     public int Observations { get; init; }
+
+    /// <summary>The operations of the <see cref="Explanation"/>; null if there is none.</summary>
+    public ConflictCore? Core { get; init; }
 }

@@ -8,7 +8,8 @@ namespace SimGraph.Simulation.Linearizability;
 /// <param name="explain">
 /// Explains why the history is not linearizable, as text and optionally as a picture; null if there is nothing to explain.
 /// </param>
-internal sealed class JudgedHistory(HistoryReport verdict, Func<CheckLimits, bool, (string Text, string? Picture)>? explain = null)
+internal sealed class JudgedHistory(
+    HistoryReport verdict, Func<CheckLimits, bool, (string Text, ConflictCore Core, string? Picture)>? explain = null)
 {
     private const string Unit = "line";
 
@@ -32,7 +33,7 @@ internal sealed class JudgedHistory(HistoryReport verdict, Func<CheckLimits, boo
         {
             Explanation<TState, TAction> why = new HistoryChecker<TState, TAction>(model, newLimits).Explain(found).Broken!.Explanation!;
             string text = ExplanationText.Write(why, model, Unit) + legend?.Invoke(why.Core.Select(static one => one.Client));
-            return (text, isDrawn ? HistoryPicture.Draw(why, model, title, text, Unit) : null);
+            return (text, ExplanationText.CoreOf(why, model), isDrawn ? HistoryPicture.Draw(why, model, title, text, Unit) : null);
         });
     }
 
@@ -49,7 +50,7 @@ internal sealed class JudgedHistory(HistoryReport verdict, Func<CheckLimits, boo
             return Verdict;
         }
 
-        (string text, string? picture) = explain(limits, isDrawn);
-        return Verdict with { Explanation = text, Picture = picture };
+        (string text, ConflictCore core, string? picture) = explain(limits, isDrawn);
+        return Verdict with { Explanation = text, Picture = picture, Core = core };
     }
 }

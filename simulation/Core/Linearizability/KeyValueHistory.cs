@@ -14,6 +14,7 @@ public sealed class KeyValueHistory(World world)
     private static readonly CheckLimits Limits = new() { StepsMax = 1_000_000, MemoryBytesMax = 256L << 20 };
     private readonly List<Operation<KeyValueAction>> _operations = [];
     private readonly Dictionary<string, int> _clients = new(StringComparer.Ordinal);
+    private readonly HistoryTimes _times = new();
     private long _time;
 
     /// <summary>Performs and records a read. A failed read is not recorded.</summary>
@@ -23,11 +24,11 @@ public sealed class KeyValueHistory(World world)
     public async Task<string> GetAsync(string client, string key, Func<Task<string>> read)
     {
         ArgumentNullException.ThrowIfNull(read);
-        long calledAt = _time++;
+        long calledAt = Tick();
         string text = await read();
         _operations.Add(
             new Operation<KeyValueAction>(
-                NumberOf(client), new KeyValueAction(KeyValueActionKind.Get, key, text, Outcome.Done), calledAt, _time++));
+                NumberOf(client), new KeyValueAction(KeyValueActionKind.Get, key, text, Outcome.Done), calledAt, Tick()));
         return text;
     }
 
@@ -43,13 +44,13 @@ public sealed class KeyValueHistory(World world)
         ArgumentNullException.ThrowIfNull(write);
         int place = _operations.Count;
         _operations.Add(new Operation<KeyValueAction>(
-            NumberOf(client), new KeyValueAction(KeyValueActionKind.Put, key, text, Outcome.Unknown), _time++,
+            NumberOf(client), new KeyValueAction(KeyValueActionKind.Put, key, text, Outcome.Unknown), Tick(),
             Operation<KeyValueAction>.Never));
         await write();
         _operations[place] = _operations[place] with
         {
             Action = _operations[place].Action with { Outcome = Outcome.Done },
-            ReturnedAt = _time++,
+            ReturnedAt = Tick(),
         };
     }
 
@@ -57,7 +58,9 @@ public sealed class KeyValueHistory(World world)
     /// Fails the run with an explanation if the history is not linearizable. A history that exceeds the search limits is counted as
     /// <c>history.unknown</c>.
     /// </summary>
-    public void Check() => HistoryJudge.Judge(world, new KeyValueModel(), Limits, _operations, "call");
+    public void Check() => HistoryJudge.Judge(world, new KeyValueModel(), Limits, _operations, _times, "call");
+
+    private long Tick() => _times.Mark(_time++, world);
 
     private int NumberOf(string client)
     {

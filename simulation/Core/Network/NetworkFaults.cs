@@ -132,6 +132,6 @@ internal sealed class NetworkFaults
     private int? Draw(ChoiceSite site, Machine machine, int rates)
     {
         int draw = (int)(_world.Choose(site, machine, Million) - (Million - (uint)rates));
-        return draw >= 0 ? draw : null;
+        return draw >= 0 && !_world.OmitsFaults ? draw : null;
     }
 }

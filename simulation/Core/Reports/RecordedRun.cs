@@ -32,7 +32,7 @@ internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> event
     public SimilarRun? Similar { get; set; }
 
     /// <summary>The conflicting operations, if the violation is a history that is not linearizable; otherwise null.</summary>
-    public HistoryConflict? Conflict { get; init; }
+    public HistoryConflict? Conflict { get; init; } = violation?.Conflict;
 
     /// <summary>The few lines that explain the violation.</summary>
     public Story Story { get; } = new([], 0);

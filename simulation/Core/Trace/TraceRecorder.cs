@@ -34,6 +34,9 @@ public sealed class TraceRecorder
     /// <summary>Hashes at regular steps; the interval doubles when there are too many.</summary>
     public IReadOnlyList<HashCheckpoint> Checkpoints => _checkpoints;
 
+    /// <summary>The number of the latest event.</summary>
+    internal long LastNumber => _number;
+
     internal ITraceObserver? Observer { get; set; }
 
     /// <summary>Records an event. Format <paramref name="text"/> only if <see cref="IsRecording"/>.</summary>

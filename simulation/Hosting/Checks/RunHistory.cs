@@ -5,6 +5,8 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Linearizability.Formats;
 using SimGraph.Simulation.Linearizability.Json;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Checks;
 
@@ -18,6 +20,8 @@ internal sealed class RunHistory(string? model, Action<string> print)
 
     private readonly List<string> _lines = [];
     private readonly Dictionary<string, string> _boots = new(StringComparer.Ordinal);
+    private readonly HistoryTimes _times = new();
+    private TraceRecord? _latest;
     private long _characters;
 
     /// <summary>In steps and bytes, not in real time, so that the verdict depends only on the seed.</summary>
@@ -36,6 +40,9 @@ internal sealed class RunHistory(string? model, Action<string> print)
             _ = WorkloadModels.Find(name);
         }
     }
+
+    /// <summary>Takes the events of a recorded run. Each printed line follows its event.</summary>
+    public void Observe(TraceRecord happened) => _latest = happened.Kind == TraceKind.Output ? happened : _latest;
 
     /// <summary>Takes a line as <see cref="ParentChannel"/> sends it.</summary>
     public void Add(string line)
@@ -57,6 +64,10 @@ internal sealed class RunHistory(string? model, Action<string> print)
         {
             boot = _boots[machine] = boot.Length > 0 ? boot : _boots.GetValueOrDefault(machine, "1");
             _lines.Add($$"""{"machine":"{{JsonEncodedText.Encode(machine)}}","boot":{{boot}},"seconds":{{seconds}},{{text[1..]}}""");
+            if (_latest is not null)
+            {
+                _times.Add(_lines.Count, _latest.At, _latest.Number);
+            }
         }
     }
 
@@ -95,8 +106,8 @@ internal sealed class RunHistory(string? model, Action<string> print)
         }
     }
 
-    private static RunResult Failed(RunResult result, ViolationClass kind, string name, string message) =>
-        result with { Violation = new Violation(kind, name, message, result.Steps, result.VirtualTime) };
+    private static RunResult Failed(RunResult result, ViolationClass kind, string name, string message, HistoryConflict? conflict = null) =>
+        result with { Violation = new Violation(kind, name, message, result.Steps, result.VirtualTime) { Conflict = conflict } };
 
     private RunResult Conclude(RunResult result, JudgedHistory judged)
     {
@@ -112,9 +123,10 @@ internal sealed class RunHistory(string? model, Action<string> print)
         };
         if (report.Verdict == Verdict.NotLinearizable)
         {
+            HistoryReport explained = judged.Explain(Limits, isDrawn: false);
             return Failed(
                 counted, ViolationClass.Safety, "history.not-linearizable",
-                $"{judged.Explain(Limits, isDrawn: false).Explanation}\n`simgraph repro RECORDING --history FILE` writes these lines.");
+                $"{explained.Explanation}\n`simgraph repro RECORDING --history FILE` writes these lines.", _times.Place(explained.Core));
         }
 
         string? caveat = report.Verdict == Verdict.Unknown ? "was not decided within the limits"

@@ -55,6 +55,11 @@ internal sealed class HostedFaultPlayer(World world, TimeProvider clock, IReadOn
             if (fault.Event is { } name)
             {
                 await World.Trace.Triggers.WhenAsync(name, fault.Skip, [machine], cancellationToken);
+                if (World.OmitsFaults)
+                {
+                    continue;
+                }
+
                 World.CountFault("triggered");
                 World.Trace.Emit(TraceKind.Fault, machine, text: World.Trace.IsRecording ? fault.ToString() : null);
             }

@@ -134,7 +134,7 @@ internal sealed class SystemFaultPlayer : IDisposable
         }
 
         Machine? source = step.After is { } after ? await WhenAsync(after, onMessage: null, abandon) : null;
-        if (step.Action == StepAction.Fault && _healed.IsCancellationRequested)
+        if (step.Action == StepAction.Fault && (_healed.IsCancellationRequested || _world.OmitsFaults))
         {
             return;
         }
@@ -161,13 +161,14 @@ internal sealed class SystemFaultPlayer : IDisposable
         bool losesRequest = turns.AwaitsAnswer && targets.Contains(turns.Client) && !targets.Contains(turns.Server);
         turns.Lose(losesRequest, () =>
         {
-            if (!_healed.IsCancellationRequested)
+            bool isLost = !_healed.IsCancellationRequested && !_world.OmitsFaults;
+            if (isLost)
             {
                 executed();
                 SystemFaults.Report(step, MachineFaultKind.LoseInFlight, losesRequest ? turns.Client : turns.Server);
             }
 
-            return !_healed.IsCancellationRequested;
+            return isLost;
         });
     }
 

@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Kernel;
+
 namespace SimGraph.Hosting.Running;
 
 /// <summary>Asks a child process to execute one run.</summary>
@@ -9,6 +11,8 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
 
     /// <summary>If set, the run waits for a debugger before it starts.</summary>
     public long BreakAtStep { get; init; } = long.MaxValue;
+
+    public RunVariation? Variation { get; init; }
 
     public bool SendsEvents { get; init; }
 

@@ -115,6 +115,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
         {
             StopAtStep = request.StopAtStep,
             BreakAtStep = request.BreakAtStep,
+            Variation = request.Variation,
             SendsEvents = request.TraceListener is not null,
             AsksForChoices = ForwardsChoices && request.Choices is not null,
         };
@@ -149,12 +150,13 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
             ScenarioRequest caller =
                 isVariant && run.AsksForChoices ? request with { Choices = new RememberedChoices(request.Choices!, answers) } : request;
             events = new RunHistory(RunHistory.ModelOf(plan), Keep);
+            caller = caller.TraceListener is null ? caller : caller with { TraceListener = caller.TraceListener + events.Observe };
             return events.Judge(process.Run(run, caller, events.Add));
         }
 
         void Keep(string line)
         {
-            Print?.Invoke(line);
+            (request.Variation is null ? Print : null)?.Invoke(line);
             printed.Add(line);
         }
     }

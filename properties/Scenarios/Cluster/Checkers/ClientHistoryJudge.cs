@@ -13,5 +13,5 @@ internal static class ClientHistoryJudge
     private static readonly CheckLimits Limits = new() { StepsMax = 300_000, MemoryBytesMax = 64L << 20, ExplanationStepsMax = 2_000_000 };
 
     public static void Judge(World world, ClientHistory history) =>
-        HistoryJudge.Judge(world, new GraphModel(), Limits, history.Operations(), "line", Hint);
+        HistoryJudge.Judge(world, new GraphModel(), Limits, history.Operations(), history.Times, "line", Hint);
 }

@@ -67,6 +67,11 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
 
     private Task InjectAsync(PlannedFault fault, Machine machine, CancellationToken cancellationToken)
     {
+        if (machine.World.OmitsFaults)
+        {
+            return Task.CompletedTask;
+        }
+
         ClusterFaults.All.Report(machine, fault.Kind, fault.Duration, fault);
         return _faults.PlayAsync(new(fault.Kind, machine, MachineAt(fault.Ordinal), fault.Duration, fault.Amount), cancellationToken);
     }

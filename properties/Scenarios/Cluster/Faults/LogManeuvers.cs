@@ -35,7 +35,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         foreach (PlannedManeuver maneuver in plan.Maneuvers)
         {
             await harness.Clock.DelayAsync(start + maneuver.At - world.Now, cancellationToken);
-            if (cluster.Leader is not { } leader || cluster.Nodes.Count < VotersMin)
+            if (cluster.Leader is not { } leader || cluster.Nodes.Count < VotersMin || world.OmitsFaults)
             {
                 continue;
             }

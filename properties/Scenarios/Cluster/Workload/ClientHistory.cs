@@ -7,6 +7,7 @@
 using SimGraph.Properties.Linearizability.Formats;
 using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Replication.StateMachine;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Linearizability.Formats;
 using SimGraph.Simulation.Linearizability.Models;
@@ -15,7 +16,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Cluster.Workload;
 
-internal sealed class ClientHistory(AcceptedWrites? accepted = null)
+internal sealed class ClientHistory(AcceptedWrites? accepted = null, World? world = null)
 {
     private readonly List<Recorded> _operations = [];
     private readonly List<(int Operation, bool IsCall)> _events = [];
@@ -30,6 +31,9 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null)
         Unknown,
     }
 
+    /// <summary>The virtual time of each line, if the run is being recorded.</summary>
+    public HistoryTimes Times { get; } = new();
+
     /// <summary>Names a graph node, unless it has a name.</summary>
     public void Name(ElementId node, string name) => _names.TryAdd(node.Value, name);
 
@@ -37,7 +41,7 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null)
     public int Call(int client, GraphAction action)
     {
         _events.Add((_operations.Count, true));
-        _operations.Add(new Recorded(client, action) { CalledAt = Line });
+        _operations.Add(new Recorded(client, action) { CalledAt = MarkLine() });
         return _operations.Count - 1;
     }
 
@@ -112,10 +116,12 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null)
     /// <summary>The line of the newest event; the first line is the header.</summary>
     private int Line => _events.Count + 1;
 
+    private long MarkLine() => world is null ? Line : Times.Mark(Line, world);
+
     private void End(int operation, Ending ending)
     {
         _events.Add((operation, false));
-        _operations[operation].EndedAt = Line;
+        _operations[operation].EndedAt = MarkLine();
         _operations[operation].Ending = ending;
     }
 

@@ -27,7 +27,7 @@ internal sealed class WorkloadHistory
         Items = [.. Enumerable.Range(0, clients).Select(number => new ItemHistory(world, $"items of client {number + 1}"))];
         Roots = new ElementId?[clients];
         Accepted = new AcceptedWrites(world);
-        Clients = new ClientHistory(Accepted);
+        Clients = new ClientHistory(Accepted, world);
     }
 
     /// <summary>The calls and results of all clients, for the linearizability checker.</summary>

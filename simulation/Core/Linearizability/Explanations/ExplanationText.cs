@@ -31,15 +31,24 @@ internal static class ExplanationText
             text.Append("It may not be the smallest: the search for a smaller one was cut off by its limits.\n");
         }
 
-        if (explanation.Anytime.Count > 0)
-        {
-            IReadOnlyList<string> others = Asked(explanation, model);
-            text.Append(CultureInfo.InvariantCulture, $"This holds regardless of whether or when these took effect: "
-                + $"{string.Join(", ", others.Take(OthersShown))}{More(others.Count, OthersShown)}\n");
-        }
-
+        WriteAnytime(text, explanation, model);
         WriteOrder(text, explanation, model);
         return text.ToString().TrimEnd('\n');
+    }
+
+    /// <summary>Returns the core for a report or a page, which shows the operations beside the sentences.</summary>
+    public static ConflictCore CoreOf<TState, TAction>(Explanation<TState, TAction> explanation, ISequentialModel<TState, TAction> model)
+        where TState : IEquatable<TState>
+        where TAction : IEquatable<TAction>
+    {
+        Operation<TAction> broken = explanation.Break;
+        var text = new StringBuilder();
+        text.Append(CultureInfo.InvariantCulture, $"No order of the operations on {explanation.Partition.Name} explains the answer to ")
+            .Append(CultureInfo.InvariantCulture, $"client {broken.Client}: {model.Describe(broken.Action)}\n");
+        WriteAnytime(text, explanation, model);
+        WriteOrder(text, explanation, model);
+        return new ConflictCore(
+            [.. explanation.Core.Select(one => one.With(model.Describe(one.Action)))], broken.CalledAt, text.ToString().TrimEnd('\n'));
     }
 
     /// <summary>Describes the requests of the operations that cannot resolve the contradiction, grouping duplicates.</summary>
@@ -76,6 +85,18 @@ internal static class ExplanationText
             string end = operation.IsPending ? "..." : operation.ReturnedAt.ToString(CultureInfo.InvariantCulture);
             text.Append(CultureInfo.InvariantCulture, $"{mark}{operation.CalledAt,6} - {end,-6} client {operation.Client,-3} "
                 + $"{model.Describe(operation.Action)}{(operation.IsPending ? ": unknown" : string.Empty)}\n");
+        }
+    }
+
+    private static void WriteAnytime<TState, TAction>(
+        StringBuilder text, Explanation<TState, TAction> explanation, ISequentialModel<TState, TAction> model)
+        where TState : IEquatable<TState>
+        where TAction : IEquatable<TAction>
+    {
+        if (Asked(explanation, model) is { Count: > 0 } others)
+        {
+            text.Append(CultureInfo.InvariantCulture, $"This holds regardless of whether or when these took effect: "
+                + $"{string.Join(", ", others.Take(OthersShown))}{More(others.Count, OthersShown)}\n");
         }
     }
 

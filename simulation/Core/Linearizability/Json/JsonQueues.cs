@@ -22,8 +22,9 @@ internal static class JsonQueues
         {
             if (check.FindConflict() is { } conflict)
             {
-                string text = Describe(key, conflict) + history.Legend(conflict.Operations.Select(static one => one.Client));
-                return new JudgedHistory(report with { Verdict = Verdict.NotLinearizable }, (_, _) => (text, null));
+                ConflictCore core = CoreOf(key, conflict);
+                string text = Describe(core) + history.Legend(conflict.Operations.Select(static one => one.Client));
+                return new JudgedHistory(report with { Verdict = Verdict.NotLinearizable }, (_, _) => (text, core, null));
             }
         }
 
@@ -34,26 +35,33 @@ internal static class JsonQueues
         one.Action.Function == "enqueue" ? new QueueAction(IsEnqueue: true, one.Action.Argument.Text)
             : new QueueAction(IsEnqueue: false, one.Action.Result.IsNull ? null : one.Action.Result.Text)))]);
 
-    private static string Describe(string? key, QueueConflict conflict)
+    // The last answer completes the contradiction.
+    private static ConflictCore CoreOf(string? key, QueueConflict conflict) => new(
+        [.. conflict.Operations.Distinct().OrderBy(static one => one.CalledAt).Select(static one => one.With(ActionOf(one)))],
+        conflict.Operations.MaxBy(static one => one.IsPending ? 0 : one.ReturnedAt)!.CalledAt,
+        $"{(key is null ? "the queue" : $"queue {key}")}: {conflict.Problem}");
+
+    private static string ActionOf(Operation<QueueAction> operation) => operation.Action.IsEnqueue
+        ? $"enqueue {operation.Action.Value}{(operation.IsPending ? ": unknown" : string.Empty)}"
+        : $"dequeue: {(operation.IsPending ? "unknown" : operation.Action.Value ?? "empty")}";
+
+    private static string Describe(ConflictCore core)
     {
-        Operation<QueueAction>[] operations = [.. conflict.Operations.Distinct().OrderBy(static one => one.CalledAt)];
-        int skipped = operations.Length - OperationsShown;
+        int skipped = core.Operations.Count - OperationsShown;
         return string.Join(
             '\n',
             [
-                $"{(key is null ? "the queue" : $"queue {key}")}: {conflict.Problem}",
+                core.Explanation,
                 "The conflicting operations (lines from call to answer):",
-                .. operations.Take(OperationsShown).Select(Describe),
+                .. core.Operations.Take(OperationsShown).Select(Describe),
                 .. skipped > 0 ? [string.Create(CultureInfo.InvariantCulture, $"    and {skipped} more")] : Array.Empty<string>(),
             ]);
     }
 
-    private static string Describe(Operation<QueueAction> operation)
+    private static string Describe(Operation<string> operation)
     {
         string end = operation.IsPending ? "..." : operation.ReturnedAt.ToString(CultureInfo.InvariantCulture);
-        string action = operation.Action.IsEnqueue
-            ? $"enqueue {operation.Action.Value}{(operation.IsPending ? ": unknown" : string.Empty)}"
-            : $"dequeue: {(operation.IsPending ? "unknown" : operation.Action.Value ?? "empty")}";
-        return string.Create(CultureInfo.InvariantCulture, $"    {operation.CalledAt,6} - {end,-6} client {operation.Client,-3} {action}");
+        return string.Create(
+            CultureInfo.InvariantCulture, $"    {operation.CalledAt,6} - {end,-6} client {operation.Client,-3} {operation.Action}");
     }
 }
