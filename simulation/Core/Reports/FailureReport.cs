@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Simulation.Reports.Stories;
 
 namespace SimGraph.Simulation.Reports;
 
@@ -11,10 +12,12 @@ internal sealed class FailureReport(RecordedRun run)
     /// <summary>The first line is the heading.</summary>
     public IReadOnlyList<string> Lines() =>
     [
-        $"{run.Violation!.Class.ToString().ToUpperInvariant()} {run.Violation.Name}",
-        .. run.Violation.Message.Split('\n').Select(static line => $"  {line}"),
-        .. run.Story.Lines.Select(static line => string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,9:0.000}  {line.Text}")),
-        .. More.Prepend(new("reproduce", run.Repeat)).Select(static line => $"  {line.Key,-10} {line.Value}"),
+        StoryText.Printable($"{run.Violation!.Class.ToString().ToUpperInvariant()} {run.Violation.Name}", int.MaxValue),
+        .. ViolationLines.Of(run).Select(static line => $"  {line}"),
+        .. run.Story.Lines.Count > 0 ? ["  What happened:"] : Array.Empty<string>(),
+        .. run.Story.Lines.Select(static line => string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,9:0.000} s  {line.Text}")),
+        .. More.Prepend(new("reproduce", run.Repeat)).Where(static line => line.Value.Length > 0)
+            .Select(static line => $"  {line.Key,-10} {line.Value}"),
     ];
 
     public override string ToString() => string.Join('\n', Lines());

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -34,6 +35,9 @@ internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> event
     /// <summary>The conflicting operations, if the violation is a history that is not linearizable; otherwise null.</summary>
     public HistoryConflict? Conflict { get; init; } = violation?.Conflict;
 
+    /// <summary>Lines that the story must contain, such as thread switches. Selected lines fill the remaining room.</summary>
+    public IReadOnlyList<StoryLine> OwnLines { get; init; } = [];
+
     /// <summary>The few lines that explain the violation.</summary>
-    public Story Story { get; } = new([], 0);
+    public Story Story => field ??= StorySelection.Of(this);
 }

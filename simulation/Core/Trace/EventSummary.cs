@@ -1,40 +1,26 @@
-// A run has thousands of events, most of them messages. A reader first needs the faults, the operations of the clients, and the violation.
+using System.Globalization;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Reports.Stories;
 
 namespace SimGraph.Simulation.Trace;
 
-/// <summary>The faults, operations and restarts that led to a violation, in a few lines.</summary>
+/// <summary>The faults, messages and operations that led to a violation, in a few lines.</summary>
 public sealed class EventSummary
 {
-    private const int TextMax = 160;
-    private readonly List<SummaryLine> _lines = [];
-    private readonly List<(long Cause, string Machine)> _events = [];
-    private long _violation;
+    private const int ViolationLengthMax = 170;
+    private readonly List<TraceRecord> _events = [];
 
     /// <summary>Adds the next event of a run. Use it as the <c>TraceListener</c> of the run's request.</summary>
     public void Add(TraceRecord happened)
     {
         ArgumentNullException.ThrowIfNull(happened);
-        if (_violation > 0)
+        if (_events is not [.., { Kind: TraceKind.Violation }])
         {
-            // Events after the violation belong to the shutdown and cannot be its cause.
-            return;
+            // A caller may pass only some events of a run, but a story finds an event by its number.
+            long number = _events.Count + 1;
+            _events.Add(happened.Number == number && happened.Cause < number ? happened : happened with { Number = number, Cause = 0 });
         }
-
-        _events.Add((happened.Cause, happened.Machine));
-        _violation = happened.Kind == TraceKind.Violation ? happened.Number : _violation;
-        (string text, SummaryWeight weight) = SummaryWords.Of(happened);
-        if (weight == SummaryWeight.None)
-        {
-            return;
-        }
-
-        if (weight == SummaryWeight.Loss && Extends(text, happened.Machine, _lines.LastOrDefault()))
-        {
-            // The power loss event comes just before the disk's loss event, and one line covers both.
-            _lines.RemoveAt(_lines.Count - 1);
-        }
-
-        _lines.Add(new SummaryLine(happened.Number, happened.At, happened.Machine, OneLine(text), weight));
     }
 
     /// <summary>Returns the most informative lines, in order of virtual time.</summary>
@@ -42,30 +28,18 @@ public sealed class EventSummary
     public IReadOnlyList<string> Lines(int linesMax = 15)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(linesMax, 1);
-        SummaryLine[] chosen = [.. SummarySelection.Choose(_lines, Involved(), linesMax).OrderBy(static line => line.Number)];
-        int width = chosen.Select(static line => line.Machine.Length).DefaultIfEmpty().Max();
-        return [.. chosen.Select(line => line.Format(width))];
-    }
-
-    /// <summary>The machines in the causal chain of the violation.</summary>
-    private HashSet<string> Involved()
-    {
-        var machines = new HashSet<string>(StringComparer.Ordinal);
-        for (long next = _violation; next > 0 && next <= _events.Count; next = _events[(int)next - 1].Cause)
+        Violation? violation = null;
+        StoryLine[] end = [];
+        if (_events is [.., { Kind: TraceKind.Violation } last])
         {
-            machines.Add(_events[(int)next - 1].Machine);
+            violation = new Violation((ViolationClass)last.First, string.Empty, last.Text ?? string.Empty, last.Step, last.At);
+            end = [new(last.Number, last.At, StoryText.Printable($"VIOLATION {StoryText.FirstLine(violation.Message)}", ViolationLengthMax))];
         }
 
-        return machines;
-    }
-
-    private static bool Extends(string text, string machine, SummaryLine? before) =>
-        before is not null && before.Machine == machine && text.StartsWith(before.Text, StringComparison.Ordinal);
-
-    private static string OneLine(string text)
-    {
-        int end = text.AsSpan().IndexOfAny('\r', '\n');
-        string first = end < 0 ? text : text[..end];
-        return first.Length <= TextMax ? first : $"{first[..TextMax]}…";
+        return
+        [
+            .. StorySelection.Of(new RecordedRun(string.Empty, _events, violation), linesMax - end.Length).Lines.Concat(end)
+                .Select(static line => string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,10:0.000000} s  {line.Text}")),
+        ];
     }
 }

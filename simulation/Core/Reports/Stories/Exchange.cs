@@ -1,0 +1,50 @@
+using System.Text.RegularExpressions;
+using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Simulation.Reports.Stories;
+
+/// <summary>A request with its answer, or a message that needs none.</summary>
+/// <param name="source">The event that delivered the request, or that sent it if it never arrived.</param>
+/// <param name="request">The request.</param>
+internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
+    : StoryItem(source, $"{request.From} → {request.To} {request.Text}", StoryWeights.Background)
+{
+    public TraceMessage Request => request;
+
+    public TraceMessage? Answer { get; set; }
+
+    public bool ExpectsAnswer { get; set; }
+
+    /// <summary>The event at which the sender stopped waiting; <see cref="long.MaxValue"/> if it still waits at the end.</summary>
+    public long End { get; set; }
+
+    /// <summary>The requests and file writes of the receiver while it handled this request.</summary>
+    public List<StoryItem> Steps { get; } = [];
+
+    public bool HasArrived => request.Delivered > 0;
+
+    public bool IsAnswered => Answer is { Delivered: > 0 };
+
+    /// <summary>Whether the request or its answer was lost, or reports an error.</summary>
+    public bool HasFailed => !HasArrived || (ExpectsAnswer && !IsAnswered) || request.IsError || Answer is { IsError: true };
+
+    public bool IsRead => Read().IsMatch(request.Text);
+
+    public bool IsWrite => ExpectsAnswer && !IsRead && !Control().IsMatch(request.Text);
+
+    /// <summary>The steps, and their steps.</summary>
+    public IEnumerable<StoryItem> Descendants =>
+        Steps.SelectMany(static step => step is Exchange inner ? inner.Descendants.Prepend(inner) : [step]);
+
+    /// <summary>Whether the receiver has the request at an event, and has not yet answered.</summary>
+    public bool IsHandledAt(long number) => ExpectsAnswer && HasArrived && request.Delivered < number && number < (Answer?.Sent ?? End);
+
+    public bool Overlaps(Exchange other) => request.Sent < other.End && other.Request.Sent < End;
+
+    [GeneratedRegex(@"^(BEGIN[^;]*; *)?(SELECT|SHOW|HEAD|[HM]?GET\w*|EXISTS|READ)\b|/(Get|List|Read)[A-Z]", RegexOptions.IgnoreCase)]
+    private static partial Regex Read();
+
+    [GeneratedRegex(@"^(BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|DISCARD|MULTI|WATCH)\b[^;]*;?$", RegexOptions.IgnoreCase)]
+    private static partial Regex Control();
+}

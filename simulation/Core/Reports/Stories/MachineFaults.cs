@@ -1,0 +1,149 @@
+using System.Text.RegularExpressions;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Simulation.Reports.Stories;
+
+/// <summary>Describes the faults of processes, clocks and disks. A fault and its end share one item.</summary>
+internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, Traffic traffic)
+{
+    private const int EffectDistanceMax = 8;
+    private readonly Dictionary<string, UnflushedFiles> _files = [];
+    private readonly Dictionary<string, StoryItem> _outages = [];
+    private readonly Dictionary<string, StoryItem> _pauses = [];
+    private readonly List<StoryItem> _items = [];
+    private TraceRecord? _announcement;
+
+    public List<StoryItem> Read()
+    {
+        // Writes matter only on a machine whose process or disk fails.
+        foreach (TraceRecord happened in events.Where(static happened => IsOfDisk(happened)
+            || happened.Kind is TraceKind.Crash or TraceKind.PowerLoss or TraceKind.StopRequested))
+        {
+            _files.TryAdd(happened.Machine, new UnflushedFiles(traffic));
+        }
+
+        foreach (TraceRecord happened in events)
+        {
+            _files.GetValueOrDefault(happened.Machine)?.Add(happened);
+            if (Describe(happened) is { } item)
+            {
+                _items.Add(item);
+            }
+        }
+
+        return [.. _items, .. _files.Values.SelectMany(static files => files.Items)];
+    }
+
+    private static bool IsOfDisk(TraceRecord happened) =>
+        happened is { Kind: TraceKind.Fault, Text: { } text } && text.StartsWith("disk.", StringComparison.Ordinal);
+
+    private static bool IsEffect(TraceRecord happened) => IsOfDisk(happened) || NetworkFaultItems.Includes(happened)
+        || happened.Kind is TraceKind.Crash or TraceKind.PowerLoss or TraceKind.StopRequested or TraceKind.Pause or TraceKind.Wipe
+            or TraceKind.ClockJump or TraceKind.ClockDrift;
+
+    private static string OfDisk(string[] words) => (words[0], UnflushedFiles.NameOf(words[^1])) switch
+    {
+        ("disk.read-error", var file) => $"fails to read {file}",
+        ("disk.write-error", var file) => $"fails to write {file}",
+        ("disk.failed-flush" or "disk.failed-directory-flush", var file) => $"fails to flush {file}, so its changes may not be durable",
+        ("disk.metadata-error", var file) => $"fails to open, rename or delete {file}",
+        ("disk.full", var file) => $"has a full disk when it writes {file}",
+        ("disk.bit-rot", var file) => $"has corrupted bytes in {file}",
+        ("disk.misdirected-write", var file) => $"writes to {file}, but the disk stores the bytes elsewhere",
+        ("disk.stall", var file) => $"waits for a stalled disk at {file}",
+        ("disk.ignored-flush", var file) => $"flushes {file}, but the disk ignores it",
+        _ => string.Join(' ', words),
+    };
+
+    // These faults have their own events if they occur, so the plan's description alone means that nothing happened.
+    [GeneratedRegex(
+        @"^(any fault|crash|power-?loss|stop|pause|suspend|lose-?in-?flight|disk-?(full|stall)|(read|write)-?error|failed-?flush"
+            + @"|failing-?device|(failed|slow)-?disk-?call)\b",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex PlannedFault();
+
+    [GeneratedRegex(@" at '\w+[.-][^']*'")]
+    private static partial Regex Probe();
+
+    private StoryItem? Describe(TraceRecord happened) => happened.Kind switch
+    {
+        TraceKind.Crash => EndProcess(happened, "is killed", StoryWeights.Fault, []),
+        TraceKind.PowerLoss => EndProcess(happened, "loses power", StoryWeights.Fault, []),
+        TraceKind.DiskLoss => LoseWrites(happened),
+        TraceKind.StopRequested => _outages[happened.Machine] = Plain(happened, "is asked to stop", StoryWeights.Notable),
+        TraceKind.Abort => Plain(happened, $"fails: {StoryText.FirstLine(happened.Text ?? string.Empty)}", StoryWeights.Fault),
+        TraceKind.Boot when happened.First > 1 =>
+            End(_outages, happened, "; it restarts at") ? null : Plain(happened, "restarts", StoryWeights.Detail),
+        TraceKind.Pause => _pauses[happened.Machine] = Fault(happened, happened.First == 1 ? "is suspended" : "is paused"),
+        TraceKind.Resume => End(_pauses, happened, " until") ? null : Plain(happened, "resumes", StoryWeights.Background),
+        TraceKind.Wipe => Fault(happened, "gets an empty disk", StoryWeights.Severe),
+        TraceKind.ClockJump => Fault(happened, $"has its wall clock set {EventLine.DetailOf(happened)}", StoryWeights.Notable),
+        TraceKind.ClockDrift when happened.First != 0 =>
+            Fault(happened, $"has its clock rate changed {EventLine.DetailOf(happened)}", StoryWeights.Detail),
+        TraceKind.Fault when IsOfDisk(happened) => Fault(
+            happened, OfDisk(happened.Text!.Split(' ', 2)),
+            happened.Text.StartsWith("disk.stall", StringComparison.Ordinal) ? StoryWeights.Detail : StoryWeights.Fault),
+        TraceKind.Fault when !NetworkFaultItems.Includes(happened) => Announce(happened),
+        _ => null,
+    };
+
+    private static StoryItem Plain(TraceRecord happened, string text, double weight) => new(happened, $"{happened.Machine} {text}", weight);
+
+    private static bool End(Dictionary<string, StoryItem> begun, TraceRecord happened, string words)
+    {
+        if (!begun.Remove(happened.Machine, out StoryItem? fault))
+        {
+            return false;
+        }
+
+        fault.Remark = $"{words} {StoryText.Seconds(happened.At)}";
+        return true;
+    }
+
+    private StoryItem Fault(TraceRecord happened, string text, double weight = StoryWeights.Fault) =>
+        new(happened, $"FAULT {happened.Machine} {text}{PlaceOf(happened)}", weight) { IsFault = true, Affected = [.. OpenAt(happened)] };
+
+    private string PlaceOf(TraceRecord effect) =>
+        _announcement is { Text: { } text } && _announcement.Step == effect.Step ? Probe().Match(text).Value : string.Empty;
+
+    private IEnumerable<Exchange> OpenAt(TraceRecord happened) =>
+        traffic.ReceivedBefore(happened).Where(request => request.IsHandledAt(happened.Number));
+
+    private StoryItem? Announce(TraceRecord happened)
+    {
+        _announcement = happened;
+        string text = happened.Text ?? EventLine.DetailOf(happened);
+        bool hasEffect = events.Skip((int)happened.Number).Take(EffectDistanceMax).Any(next => next.Step == happened.Step && IsEffect(next));
+        return hasEffect || PlannedFault().IsMatch(text) ? null
+            : new StoryItem(happened, $"FAULT {happened.Machine}: {text}", StoryWeights.Notable) { IsFault = true };
+    }
+
+    private StoryItem? LoseWrites(TraceRecord loss)
+    {
+        _files.TryAdd(loss.Machine, new UnflushedFiles(traffic));
+        Exchange[] requests = [.. _files[loss.Machine].Requests];
+        string lost = _files[loss.Machine].Lose(loss);
+        if (loss.First + loss.Second == 0)
+        {
+            return null;
+        }
+
+        TraceRecord source = loss;
+        if (_items is [.., { Source.Kind: TraceKind.PowerLoss } last] && last.Source.Machine == loss.Machine)
+        {
+            source = last.Source;
+            _items.RemoveAt(_items.Count - 1);
+        }
+
+        return EndProcess(source, $"loses power, and with it {lost}", StoryWeights.Severe, requests);
+    }
+
+    private StoryItem EndProcess(TraceRecord happened, string text, double weight, Exchange[] unflushed) =>
+        _outages[happened.Machine] = new StoryItem(happened, $"FAULT {happened.Machine} {text}{PlaceOf(happened)}", weight)
+        {
+            IsFault = true,
+            Affected = [.. OpenAt(happened).Union(unflushed)],
+            Consequence = request => !request.IsHandledAt(happened.Number) ? string.Empty
+                : $" while it handles {StoryText.Clip(request.Request.Text, 40)}{RequestPatterns.MissingStepOf(request, traffic)}",
+        };
+}

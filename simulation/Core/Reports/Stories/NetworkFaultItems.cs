@@ -1,0 +1,124 @@
+using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Simulation.Reports.Stories;
+
+/// <summary>Describes the faults of connections and links, with the messages that they lost or delayed.</summary>
+internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traffic traffic)
+{
+    private const int MessageLengthMax = 40;
+    private static readonly TimeSpan DelayMin = TimeSpan.FromMilliseconds(20);
+
+    public static bool Includes(TraceRecord happened) =>
+        happened is { Kind: TraceKind.Fault, First: > 0, Text: { } text } && text.StartsWith("network.", StringComparison.Ordinal);
+
+    public IEnumerable<StoryItem> Read()
+    {
+        TraceRecord[] heals = [.. events.Where(static happened => happened.Kind == TraceKind.Partition)];
+        var refused = new HashSet<long>();
+        foreach (TraceRecord happened in events)
+        {
+            if (Includes(happened))
+            {
+                var kind = (NetworkFault)happened.First;
+                string? other = happened.Text!.Split(" to ") is [_, var name] ? name : null;
+                bool isOfLink = kind != NetworkFault.LostInFlight && (other is not null || happened.Second == 0);
+                refused.Add(kind is NetworkFault.ConnectRefused or NetworkFault.ConnectHang ? happened.Second : 0);
+                yield return isOfLink ? OfLink(happened, kind, other, heals) : OfConnection(happened, kind);
+            }
+            else if (happened.Kind == TraceKind.ConnectFailed && !refused.Contains(happened.First))
+            {
+                string text = happened.Text is { } reason && reason.StartsWith("connect to ", StringComparison.Ordinal) ? $"cannot {reason}"
+                    : $"gives up connecting to {traffic.PeerOf(happened.First, happened.Machine)}";
+                yield return new StoryItem(happened, $"{happened.Machine} {text}", StoryWeights.Detail) { Connection = happened.First };
+            }
+        }
+    }
+
+    private static double WeightOf(NetworkFault kind) => kind switch
+    {
+        NetworkFault.PartialRead or NetworkFault.Segmentation => StoryWeights.Background,
+        NetworkFault.Stall or NetworkFault.Clog or NetworkFault.SlowLink or NetworkFault.GiveUp => StoryWeights.Detail,
+        NetworkFault.PartitionOneWay or NetworkFault.PartitionTwoWay or NetworkFault.Isolation => StoryWeights.Fault,
+        _ => StoryWeights.Notable,
+    };
+
+    private static bool Heals(TraceRecord heal, string machine, string? other) => heal is { First: 0, Second: 0 }
+        || (other is null ? heal.Second == 1 && heal.Machine == machine
+            : (heal.Machine == machine && heal.Text == other) || (heal.Machine == other && heal.Text == machine));
+
+    private StoryItem OfConnection(TraceRecord fault, NetworkFault kind)
+    {
+        string peer = traffic.PeerOf(fault.Second, fault.Machine);
+        string route = $"{fault.Machine} → {peer}";
+        string text = kind switch
+        {
+            NetworkFault.ConnectRefused => $"the network refuses a connection {route}, although nothing is wrong with {peer}",
+            NetworkFault.ConnectHang => $"an attempt to connect {route} gets no answer",
+            NetworkFault.Reset or NetworkFault.LostInFlight => $"connection reset {route}",
+            NetworkFault.HalfOpen => $"connection {route} breaks, and only one end notices",
+            NetworkFault.Silence or NetworkFault.Mute => $"connection {route} goes silent without being closed",
+            NetworkFault.GiveUp => $"connection {route} times out",
+            NetworkFault.Segmentation => $"a message {route} arrives in several pieces",
+            _ => $"slow network {route}",
+        };
+
+        // The fault precedes the send that it strikes, and follows the request whose answer it strikes.
+        Exchange[] affected = [.. traffic.On(fault.Second).Where(exchange => exchange.End > fault.Number
+            && (kind == NetworkFault.Mute || traffic.EventAt(exchange.Request.Sent).At <= fault.At))];
+        bool isLoss = kind is NetworkFault.Reset or NetworkFault.LostInFlight or NetworkFault.HalfOpen;
+        return new StoryItem(fault, $"FAULT {text}", WeightOf(kind))
+        {
+            IsFault = true,
+            Connection = fault.Second,
+            Affected = kind == NetworkFault.Segmentation ? [] : affected,
+            Consequence = ConsequenceFor,
+            Remark = isLoss && affected is [] ? $": what {fault.Machine} is sending is lost" : string.Empty,
+        };
+    }
+
+    private StoryItem OfLink(TraceRecord fault, NetworkFault kind, string? other, TraceRecord[] heals)
+    {
+        string machine = fault.Machine;
+        bool isCut = kind is NetworkFault.PartitionOneWay or NetworkFault.PartitionTwoWay or NetworkFault.Isolation;
+        TraceRecord? heal = isCut ? Array.Find(heals, one => one.Number > fault.Number && Heals(one, machine, other)) : null;
+        string text = kind switch
+        {
+            NetworkFault.PartitionTwoWay => $"partition between {machine} and {other}",
+            NetworkFault.PartitionOneWay => $"one-way partition between {machine} and {other}",
+            NetworkFault.Isolation => $"{machine} is cut off from all machines",
+            NetworkFault.Reset => $"all connections of {machine} are reset",
+            NetworkFault.PartialRead => $"a read on {machine} returns only a part of the available bytes",
+            _ => $"slow network between {machine} and {other}",
+        };
+        long end = isCut ? heal?.Number ?? long.MaxValue : fault.Number;
+        Exchange[] affected = kind == NetworkFault.PartialRead ? [] : [.. traffic.Exchanges.Where(exchange =>
+            exchange.Request.Sent < end && exchange.End > fault.Number && Joins(exchange.Request) && ConsequenceFor(exchange).Length > 0)];
+        string until = heal is null ? string.Empty : $" until {StoryText.Seconds(heal.At)}";
+        return new StoryItem(fault, $"FAULT {text}{until}", WeightOf(kind))
+        {
+            IsFault = true,
+            Affected = affected,
+            Consequence = ConsequenceFor,
+        };
+
+        bool Joins(TraceMessage message) =>
+            (message.From == machine && message.To == (other ?? message.To)) || (message.To == machine && message.From == (other ?? message.From));
+    }
+
+    private string ConsequenceFor(Exchange exchange)
+    {
+        TraceMessage request = exchange.Request;
+        string text = StoryText.Clip(request.Text, MessageLengthMax);
+        return !exchange.HasArrived ? $": {text} is lost"
+            : exchange is { ExpectsAnswer: true, IsAnswered: false } ? $": the answer is lost, but {request.To} has received {text}"
+            : DelayOf(request) is { } late ? $": {text} is delayed by {late}"
+            : exchange.IsAnswered && DelayOf(exchange.Answer!) is { } delay ? $": the answer to {text} is delayed by {delay}"
+            : string.Empty;
+    }
+
+    private string? DelayOf(TraceMessage message) =>
+        traffic.EventAt(message.Delivered).At - traffic.EventAt(message.Sent).At is var delay && delay >= DelayMin
+            ? StoryText.Seconds(delay) : null;
+}

@@ -1,0 +1,79 @@
+using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
+using static System.FormattableString;
+
+namespace SimGraph.Simulation.Reports.Stories;
+
+/// <summary>Writes the lines of the chosen items. A request and its answer share a line unless something happens between them.</summary>
+/// <param name="chosen">The items.</param>
+/// <param name="traffic">The traffic of the run.</param>
+/// <param name="isCompact">Whether only a fault separates a request that has steps from its answer.</param>
+internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traffic, bool isCompact)
+{
+    private const int RequestLengthMax = 130;
+    private const int AnswerLengthMax = 70;
+    private const int LineLengthMax = 230;
+
+    public List<StoryLine> Lines() => [.. chosen.SelectMany(LinesOf).OrderBy(static line => line.Event)];
+
+    private static StoryLine Line(TraceRecord source, string text) => new(source.Number, source.At, StoryText.Printable(text, LineLengthMax));
+
+    private static string Times(StoryItem item) => item.Count > 1 ? Invariant($" ({item.Count} times)") : string.Empty;
+
+    private static string IndentOf(StoryItem item) => item.Parent is null ? string.Empty : "  ";
+
+    private IEnumerable<StoryLine> LinesOf(StoryItem item)
+    {
+        if (item is Exchange exchange)
+        {
+            return LinesOf(exchange);
+        }
+
+        Exchange? affected = item.Affected.OrderByDescending(chosen.Contains).ThenByDescending(static one => one.Score).FirstOrDefault();
+        string consequence = affected is null ? string.Empty : item.Consequence?.Invoke(affected) ?? string.Empty;
+        return [Line(item.Source, $"{IndentOf(item)}{item.Text}{consequence}{item.Remark}{Times(item)}")];
+    }
+
+    private IEnumerable<StoryLine> LinesOf(Exchange exchange)
+    {
+        TraceMessage request = exchange.Request;
+        string label = IsConcurrent(exchange) ? Invariant($" [connection {exchange.Connection}]") : string.Empty;
+        string asked = $"{IndentOf(exchange)}{request.From} → {request.To}{label} {StoryText.Clip(request.Text, RequestLengthMax)}";
+        string remark = exchange.Remark + Times(exchange) + (exchange switch
+        {
+            { ExpectsAnswer: true, End: long.MaxValue } => $" ({request.From} still waits for the answer at the end)",
+            { HasArrived: false } => " (never arrives)",
+            { ExpectsAnswer: true, Answer: null } => " (no answer)",
+            _ => string.Empty,
+        });
+        if (exchange.Answer is not { } answer)
+        {
+            return [Line(exchange.Source, asked + remark)];
+        }
+
+        string answered = StoryText.Clip(answer.Text, AnswerLengthMax) + (exchange.IsAnswered ? string.Empty : " (never arrives)");
+        bool isOvertaken = IsOvertaken(answer);
+        if (!isOvertaken && !chosen.Any(other => exchange.Event < other.Event && other.Event < answer.Sent
+            && (!isCompact || other.IsFault || (exchange.Steps.Count == 0 && other.Source.Machine == request.To))))
+        {
+            return [Line(exchange.Source, $"{asked} ⇒ {answered}{remark}")];
+        }
+
+        string late = isOvertaken ? ", which arrives after a newer answer" : string.Empty;
+        return
+        [
+            Line(exchange.Source, asked + remark),
+            Line(
+                traffic.EventAt(isOvertaken ? answer.Delivered : answer.Sent),
+                $"{IndentOf(exchange)}{answer.From} → {answer.To}{label} {answered} (answer to {StoryText.Clip(request.Text, 30)}{late})"),
+        ];
+    }
+
+    private bool IsOvertaken(TraceMessage answer) => chosen.Any(other => other is Exchange { IsAnswered: true, IsWrite: true, Answer: { } newer }
+        && newer.To == answer.To && newer.From == answer.From && other.Event > answer.Sent && newer.Delivered < answer.Delivered);
+
+    /// <summary>Whether the sender works on several things at once, over different connections to the same machine.</summary>
+    private bool IsConcurrent(Exchange exchange) => exchange.ExpectsAnswer && chosen.OfType<Exchange>().Any(other =>
+        other.Connection != exchange.Connection && other.Request.From == exchange.Request.From && other.Request.To == exchange.Request.To
+        && (other.Parent ?? other).Overlaps(exchange.Parent ?? exchange));
+}

@@ -1,0 +1,81 @@
+using System.Text.RegularExpressions;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Simulation.Reports.Stories;
+
+/// <summary>Reduces the message of a violation to a few lines, with only the user's own stack frames.</summary>
+internal static partial class ViolationLines
+{
+    private const int LinesMax = 16;
+    private const int LineLengthMax = 400;
+    private const int FramesMax = 3;
+    private const int PrintedMax = 3;
+    private const string OutputHeading = "The programs printed, at the end:";
+
+    public static IReadOnlyList<string> Of(RecordedRun run)
+    {
+        string[] all = run.Violation?.Message.ReplaceLineEndings("\n").Split('\n') ?? [];
+        List<string> lines = [];
+        List<string> frames = [];
+        foreach (string line in all.TakeWhile(static line => line != OutputHeading).Where(static line => !Separator().IsMatch(line)))
+        {
+            if (IsFrame(line))
+            {
+                frames.Add(line);
+                continue;
+            }
+
+            lines.AddRange([.. OwnFrames(frames).Except(lines), line]);
+            frames.Clear();
+        }
+
+        lines.AddRange([.. OwnFrames(frames).Except(lines)]);
+        if (lines.Count > LinesMax)
+        {
+            lines = [.. lines.Take(LinesMax - 1), $"… and {lines.Count - LinesMax + 1} more lines"];
+        }
+
+        return [.. lines.Concat(LastWords(run, all)).Select(static line => StoryText.Printable(line, LineLengthMax))];
+    }
+
+    public static bool IsFrame(string line) => Frame().IsMatch(line);
+
+    // A program without symbols has no line numbers, and neither have most libraries.
+    private static IEnumerable<string> OwnFrames(List<string> frames)
+    {
+        List<string> own = frames.FindAll(static frame => !ForeignFrame().IsMatch(frame));
+        List<string> withSource = own.FindAll(static frame => frame.Contains(":line ", StringComparison.Ordinal));
+        return (withSource is [] ? own : withSource).Distinct().Take(FramesMax);
+    }
+
+    /// <summary>An exit code explains nothing, but the last lines of that program usually do.</summary>
+    private static IEnumerable<string> LastWords(RecordedRun run, string[] message)
+    {
+        if (message is [] || Exit().Match(message[0]) is not { Success: true } exit)
+        {
+            return [];
+        }
+
+        string machine = exit.Groups[1].Value;
+        IEnumerable<string> printed = run.Events.Count > 0
+            ? run.Events.TakeWhile(static happened => happened.Kind != TraceKind.Violation)
+                .Where(happened => happened.Kind == TraceKind.Output && happened.Machine == machine)
+                .Select(static happened => happened.Text ?? string.Empty)
+            : message.SkipWhile(static line => line != OutputHeading).Select(line => line.Split($" {machine} | ", 2))
+                .Where(static parts => parts.Length == 2).Select(static parts => parts[1]);
+        return printed.Where(static line => !IsFrame(line) && !Separator().IsMatch(line)).TakeLast(PrintedMax)
+            .Select(line => $"{machine} printed: {line.Trim()}");
+    }
+
+    [GeneratedRegex(@"^\s+at [^\s(]+(\(| in |$)")]
+    private static partial Regex Frame();
+
+    [GeneratedRegex(@"^\s+at (SimGraph\.(Simulation|Runtime|Hosting)|System|Microsoft|Interop|Xunit|NUnit)\.|^\s+at (lambda_method|InvokeStub_)")]
+    private static partial Regex ForeignFrame();
+
+    [GeneratedRegex(@"^\s*(--- End of .*)?$")]
+    private static partial Regex Separator();
+
+    [GeneratedRegex(@"(\S+) ended with exit code")]
+    private static partial Regex Exit();
+}

@@ -1,0 +1,68 @@
+using System.Text.RegularExpressions;
+
+namespace SimGraph.Simulation.Reports.Stories;
+
+/// <summary>Rates items by the numbers, keys, machines and words that they share with the violation. Rare ones count most.</summary>
+internal static partial class ViolationTerms
+{
+    /// <summary>A term that occurs in at most this many requests or other items is distinctive.</summary>
+    private const double RareMax = 4;
+
+    public static void Rate(IReadOnlyList<StoryItem> items, IEnumerable<string> violation)
+    {
+        Dictionary<string, double> terms = TermsOf(violation);
+        List<(StoryItem Item, string Term, double Share)> hits = [];
+        foreach (StoryItem item in items)
+        {
+            // An answer often lists many values, whereas a request is about the ones that it names.
+            string[] asked = [.. Find(item is Exchange exchange ? exchange.Request.Text : item.Text)];
+            hits.AddRange(asked.Select(term => (item, term, 1.0)));
+            hits.AddRange(Find((item as Exchange)?.Answer?.Text ?? string.Empty).Except(asked).Select(term => (item, term, 0.5)));
+        }
+
+        foreach (IGrouping<string, (StoryItem Item, string Term, double Share)> term in hits.GroupBy(static hit => hit.Term))
+        {
+            double rarity = Math.Min(1, Math.Sqrt(RareMax / term.DistinctBy(static hit => hit.Item.Root).Count()));
+            foreach ((StoryItem item, _, double share) in term)
+            {
+                item.Mention += terms[term.Key] * rarity * share;
+            }
+        }
+
+        foreach (StoryItem item in items)
+        {
+            item.Mention = 2 * item.Mention / (1 + item.Mention);
+        }
+
+        IEnumerable<string> Find(string text) => TokensOf(text).Where(terms.ContainsKey).Distinct();
+    }
+
+    // The first value usually names the subject, as in "order 16 was charged 2 times".
+    private static Dictionary<string, double> TermsOf(IEnumerable<string> violation)
+    {
+        var terms = new Dictionary<string, double>(StringComparer.Ordinal);
+        double next = 1;
+        foreach (string token in violation.Where(static line => !ViolationLines.IsFrame(line))
+            .SelectMany(static line => TokensOf(Boilerplate().Replace(line, " "))))
+        {
+            if (token.Any(char.IsDigit))
+            {
+                next = terms.TryAdd(token, next) ? 0.5 : next;
+            }
+            else if (token.Length > 3)
+            {
+                terms.TryAdd(token, 0.12);
+            }
+        }
+
+        return terms;
+    }
+
+    private static IEnumerable<string> TokensOf(string text) => Token().Matches(text).Select(static match => match.Value.ToUpperInvariant());
+
+    [GeneratedRegex(@"(?<![\w$.])-?[0-9]+(\.[0-9]+)*(?!\w)|(?<!\$)\w+")]
+    private static partial Regex Token();
+
+    [GeneratedRegex(@"exit code [0-9]+|[0-9.]+ (virtual )?(s|ms|minutes|times)\b|\(`--ignore.*?\)|the program of \S+ failed")]
+    private static partial Regex Boilerplate();
+}
