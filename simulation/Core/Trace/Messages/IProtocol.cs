@@ -6,7 +6,7 @@ internal interface IProtocol
     /// <summary>The name for <see cref="TraceMessage.Protocol"/>.</summary>
     string Name { get; }
 
-    /// <summary>Returns the complete messages of both directions, each direction in order, or null if this is another protocol.</summary>
+    /// <summary>Returns the messages of both directions, or null if this is another protocol.</summary>
     /// <param name="client">All bytes that the end which connected has sent. They may end anywhere.</param>
     /// <param name="server">All bytes that the other end has sent.</param>
     IReadOnlyList<ProtocolMessage>? Read(ReadOnlySpan<byte> client, ReadOnlySpan<byte> server);

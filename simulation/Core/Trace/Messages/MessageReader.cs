@@ -4,7 +4,8 @@ namespace SimGraph.Simulation.Trace.Messages;
 internal sealed class MessageReader
 {
     private static readonly TlsProtocol Tls = new();
-    private static readonly IProtocol[] WellKnown = [new Http1Protocol(), Tls];
+    private static readonly IProtocol[] WellKnown =
+        [new Http2Protocol(), new Http1Protocol(), new PostgresProtocol(), new RedisProtocol(), Tls];
 
     private readonly SortedDictionary<long, RecordedConnection> _connections = [];
     private readonly Dictionary<long, TraceRecord> _sends = [];
