@@ -1,5 +1,6 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Faults;
+using SimGraph.Properties.Tracing;
 using SimGraph.Replication;
 using SimGraph.Replication.Folder;
 using SimGraph.Replication.Node;
@@ -107,7 +108,7 @@ internal sealed class ClusterNode
         {
             _world.Fail(
                 ViolationClass.Safety, "log.too-large",
-                $"node {Id.Value} holds {status.LogBytes} bytes of its log in memory, and may hold {_options.LogBytesMax}: {status}");
+                $"n{Id} holds {status.LogBytes} bytes of its log in memory, and may hold {_options.LogBytesMax}: {status}");
         }
     }
 
@@ -174,7 +175,7 @@ internal sealed class ClusterNode
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         var observer = new Observer(this);
-        var replica = new ReplicaNode(platform, _options, observer);
+        var replica = new ReplicaNode(platform, _options, ReplicaTrace.Around(Machine, observer));
         Replica = replica;
         var inspector = new TaskScope(platform.Tasks, "inspector");
         _inspectionWanted = new AsyncSignal();
@@ -230,7 +231,7 @@ internal sealed class ClusterNode
         {
             await replica.StartAsync(CancellationToken.None);
             _world.Fail(
-                ViolationClass.Safety, "lifecycle.started-after-stop", $"node {Id.Value} was stopped, and a start afterwards succeeded");
+                ViolationClass.Safety, "lifecycle.started-after-stop", $"n{Id} was stopped, and a start afterwards succeeded");
         }
         catch (OperationCanceledException)
         {
@@ -331,7 +332,7 @@ internal sealed class ClusterNode
             {
                 node._world.Fail(
                     ViolationClass.Safety, "state.flushed-too-soon",
-                    $"node {node.Id.Value} flushed its state at entry {before.Index} and at {position.Index}, where "
+                    $"n{node.Id} flushed its state at entry {before.Index} and at {position.Index}, where "
                         + $"{node._options.FlushEntries} entries must lie in between");
             }
 
@@ -344,7 +345,7 @@ internal sealed class ClusterNode
             {
                 node._world.Fail(
                     ViolationClass.Leak, "leak.callback-after-stop",
-                    $"node {node.Id.Value} called its observer after StopAsync had returned");
+                    $"n{node.Id} called its observer after StopAsync had returned");
             }
         }
     }

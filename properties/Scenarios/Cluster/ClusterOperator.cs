@@ -261,6 +261,6 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     private void Done(string what, Member member)
     {
         world.Count($"operator.{what.Replace(' ', '-')}");
-        world.Trace.Emit(TraceKind.Client, machine, member.Id.Value, 0, world.Trace.IsRecording ? $"{what}: node {member.Id}" : null);
+        world.Trace.Emit(TraceKind.Client, machine, member.Id.Value, 0, world.Trace.IsRecording ? $"{what}: n{member.Id}" : null);
     }
 }

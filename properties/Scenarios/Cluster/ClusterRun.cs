@@ -92,7 +92,7 @@ internal sealed class ClusterRun : ClusterPhases
                 if (!verification.IsSound)
                 {
                     World.Fail(
-                        ViolationClass.Safety, "graph.unsound", $"node {node.Id.Value}: {string.Join("; ", verification.Problems)}");
+                        ViolationClass.Safety, "graph.unsound", $"n{node.Id}: {string.Join("; ", verification.Problems)}");
                 }
 
                 if (node == members[0])

@@ -1,13 +1,15 @@
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Properties.Tracing;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Properties.Cluster;
 
 /// <summary>1 to 7 database nodes and several clients under faults. Safety is checked throughout, and liveness after healing.</summary>
-public sealed class ClusterScenario : WorldScenario<ClusterPlan>
+public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSource
 {
     public override string Name => "cluster";
 
@@ -18,6 +20,8 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>
 
     /// <summary>The rarest probes, such as a torn end of the log, are hit once in about a hundred runs.</summary>
     public override long RunsForProbes => 2000;
+
+    IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
 
     public override ScenarioOutcome Run(ScenarioRequest request, ClusterPlan plan)
     {

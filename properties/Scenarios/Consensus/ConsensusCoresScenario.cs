@@ -1,15 +1,17 @@
+using SimGraph.Properties.Tracing;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Properties.Consensus;
 
 /// <summary>
 /// Runs consensus cores without disks, sockets or tasks, which allows many more elections and membership changes per second.
 /// </summary>
-public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>
+public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProtocolSource
 {
     internal const int HealingRoundsMax = 300;
 
@@ -28,6 +30,22 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>
         "raft.transfer-timed-out", "raft.vote-request-ignored", "raft.yielded-to-priority", "raft.lease-expired",
     ];
 
+    IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
+
+    public override ScenarioOutcome Run(ScenarioRequest request, ConsensusPlan plan)
+    {
+        ArgumentNullException.ThrowIfNull(request);
+        if (request.TraceListener is not { } listener)
+        {
+            return base.Run(request, plan);
+        }
+
+        var trace = new CoreTrace(listener);
+        return Run(
+            request.ToWorldOptions() with { TraceListener = trace.Forward }, plan,
+            (world, harness) => PlayAsync(world, harness, plan, trace));
+    }
+
     protected override ConsensusPlan Draw(PlanChoices choices, string profile) => new(
         choices.Draw("schedule", int.MaxValue),
         1 + choices.Draw("founders", 7),
@@ -37,11 +55,12 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>
 
     protected override WorldOptions Configure(WorldOptions options, ConsensusPlan plan) => options with { ChancePoints = true };
 
-    protected override Task PlayAsync(World world, IPlatform harness, ConsensusPlan plan)
+    protected override Task PlayAsync(World world, IPlatform harness, ConsensusPlan plan) => PlayAsync(world, harness, plan, trace: null);
+
+    private static Task PlayAsync(World world, IPlatform harness, ConsensusPlan plan, CoreTrace? trace)
     {
         CoreClocks? clocks = plan.HasLeases ? new CoreClocks(plan.DriftPercent / 100.0, Spread: plan.DriftPercent / 100.0) : null;
-        Action<string>? log = world.Trace.IsRecording ? line => world.Trace.Note(machine: null, "core", line) : null;
-        var cluster = new CoreCluster(plan.Schedule, Math.Max(1, plan.Founders), harness.Probes, clocks, log);
+        var cluster = new CoreCluster(plan.Schedule, Math.Max(1, plan.Founders), harness.Probes, clocks, trace);
         try
         {
             cluster.RunWithFaults(plan.Steps);

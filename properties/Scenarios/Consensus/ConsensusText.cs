@@ -4,7 +4,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Consensus;
 
-/// <summary>Formats messages and entries for event logs and scripted tests.</summary>
+/// <summary>Formats messages and entries for the scripts of tests.</summary>
 internal static class ConsensusText
 {
     public static string Show(LogPosition position) => $"{position.Index}/{position.Term}";

@@ -15,7 +15,7 @@ internal sealed partial class CoreCluster
             _network.Send(node, _random.Next(4));
         }
 
-        _log?.Invoke($"crash {node.Id}");
+        _trace?.Crash(node);
         node.Crash();
     }
 

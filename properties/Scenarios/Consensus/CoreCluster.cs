@@ -7,6 +7,7 @@ using System.Globalization;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Consensus;
@@ -15,7 +16,7 @@ internal sealed partial class CoreCluster
 {
     private readonly SeededRandom _random;
     private readonly IProbes _probes;
-    private readonly Action<string>? _log;
+    private readonly CoreTrace? _trace;
     private readonly CoreNode[] _nodes;
     private readonly ConsensusOptions[] _options;
     private readonly ProtocolChecker _checker;
@@ -31,15 +32,13 @@ internal sealed partial class CoreCluster
     private ulong _payloads;
     private ulong _contexts;
 
-    /// <summary>
-    /// Without clocks there are no leases, and nodes tick at arbitrary rates. The log gets a line for each fault and message.
-    /// </summary>
-    public CoreCluster(int seed, int founders, IProbes probes, CoreClocks? clocks, Action<string>? log = null)
+    /// <summary>Without clocks there are no leases, and nodes tick at arbitrary rates.</summary>
+    public CoreCluster(int seed, int founders, IProbes probes, CoreClocks? clocks, CoreTrace? trace = null)
     {
         _random = new SeededRandom(seed);
         _clocks = clocks;
         _probes = probes;
-        _log = log;
+        _trace = trace;
 
         // Two nodes start outside the cluster and wait to be added.
         int size = founders + 2;
@@ -63,7 +62,7 @@ internal sealed partial class CoreCluster
             UncommittedBytesMax = 300 + _random.Next(3000),
             PendingReadsMax = 1 + _random.Next(8),
         };
-        _checker = new ProtocolChecker(_nodes);
+        _checker = new ProtocolChecker(_nodes, trace);
         for (int i = 0; i < size; i++)
         {
             _nodes[i] = new CoreNode(ids[i]);
@@ -73,7 +72,7 @@ internal sealed partial class CoreCluster
         }
 
         var faults = new CoreNetworkFaults(Pick(0, 0.02, 0.1, 0.3), Pick(0, 0.05, 0.2), Pick(0, 0.1, 0.5, 1), CutLinksHold: seed % 2 == 1);
-        _network = new CoreNetwork(_random, _nodes, _checker, faults, log);
+        _network = new CoreNetwork(_random, _nodes, _checker, faults, trace);
         _sendAll = node => _network.Send(node, int.MaxValue);
         int crash = (int)Pick(0, 1, 3, 10);
         _weights =
@@ -210,6 +209,7 @@ internal sealed partial class CoreCluster
                 ChangeMembership(leader, target);
                 break;
             case 11 when PreferLeader(node) is { Core: not null } leader:
+                _trace?.Add(TraceKind.Client, leader.Id, $"is asked to transfer leadership to n{node.Id}");
                 leader.Core.TryTransferLeadership(node.Id);
                 _checker.OnStep(leader);
                 break;
@@ -238,8 +238,8 @@ internal sealed partial class CoreCluster
 
     private void Start(int target)
     {
-        _log?.Invoke($"start {_nodes[target].Id}");
         _nodes[target].Start(_options[target], _random, _probes);
+        _trace?.Start(_nodes[target]);
         _checker.OnStep(_nodes[target]);
     }
 
@@ -247,7 +247,6 @@ internal sealed partial class CoreCluster
     {
         if (_nodes[target].Core is { } core)
         {
-            _log?.Invoke($"tick {_nodes[target].Id}");
             core.Tick();
             _checker.OnStep(_nodes[target]);
         }
@@ -272,7 +271,7 @@ internal sealed partial class CoreCluster
         MembershipChange change = !now.Contains(id) ? MembershipChange.Add(new Member(id, $"n{id}", (byte)_random.Next(2)))
             : now.IsVoter(id) ? MembershipChange.Remove(id)
             : _random.Next(8) == 0 ? MembershipChange.Remove(id) : MembershipChange.Promote(id);
-        _log?.Invoke($"change at {leader.Id}: {change}");
+        _trace?.Add(TraceKind.Client, leader.Id, $"is asked to change the membership: {change}");
         leader.Core.TryChangeMembership(change, out _);
         _checker.OnStep(leader);
     }

@@ -1,11 +1,13 @@
 using SimGraph.Cluster.Consensus;
+using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Properties.Consensus;
 
 /// <summary>
 /// Messages in flight between consensus cores. They can be delayed, lost, duplicated, reordered, or blocked by a cut link.
 /// </summary>
-internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolChecker checker, CoreNetworkFaults faults, Action<string>? log)
+internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolChecker checker, CoreNetworkFaults faults, CoreTrace? trace)
 {
     private const int InTransitMax = 400;
 
@@ -25,6 +27,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
                 message = node.WithSnapshot(message);
             }
 
+            trace?.Send(message);
             checker.OnSend(node, message);
             _transit.Add(message);
         }
@@ -96,6 +99,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
     /// <summary>Restores every link and delivers the messages that cut links have held.</summary>
     public void Heal()
     {
+        trace?.Add(TraceKind.Partition, node: null, text: null);
         Array.Clear(_cut);
         _held.ForEach(Deliver);
         _held.Clear();
@@ -105,6 +109,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
     public void Isolate(CoreNode node)
     {
         Heal();
+        trace?.Add(TraceKind.Fault, node.Id, "network.partition.isolation", (long)NetworkFault.Isolation);
         for (int i = 0; i < nodes.Length; i++)
         {
             _cut[node.Id.Value - 1, i] = true;
@@ -139,6 +144,12 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
             for (int j = 0; j < camp.Length; j++)
             {
                 _cut[i, j] = kind == 1 ? random.Next(4) == 0 : camp[i] != camp[j];
+                if (_cut[i, j] && (kind == 1 ? i != j : camp[i]))
+                {
+                    trace?.Add(
+                        TraceKind.Fault, nodes[i].Id, $"network.partition.{(kind == 1 ? "one" : "two")}-way to n{nodes[j].Id}",
+                        (long)(kind == 1 ? NetworkFault.PartitionOneWay : NetworkFault.PartitionTwoWay));
+                }
             }
         }
     }
@@ -146,7 +157,7 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
     private void Deliver(ConsensusMessage message)
     {
         CoreNode receiver = nodes[message.To.Value - 1];
-        log?.Invoke($"deliver {ConsensusText.Show(message)}");
+        trace?.Deliver(message);
         receiver.Receive(message);
         if (message.Kind == MessageKind.InstallSnapshot)
         {
@@ -163,7 +174,6 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
     {
         ConsensusMessage message = _transit[index];
         _transit.RemoveAt(index);
-        log?.Invoke($"lose {ConsensusText.Show(message)}");
         ConsensusCore? sender = nodes[message.From.Value - 1].Core;
         if (message.Kind == MessageKind.InstallSnapshot)
         {

@@ -2,12 +2,13 @@
 
 using System.Buffers.Binary;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Tracing;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Consensus;
 
-internal sealed class ProtocolChecker(CoreNode[] nodes)
+internal sealed class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace = null)
 {
     private readonly Dictionary<ulong, NodeId> _leaders = [];
     private readonly Dictionary<(NodeId Voter, ulong Term), NodeId> _votes = [];
@@ -31,20 +32,26 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
     /// <summary>Called after every operation on a node's core.</summary>
     public void OnStep(CoreNode node)
     {
+        trace?.Observe(node);
         ConsensusCore core = node.Core!;
         Require(core.Term >= node.SeenTerm, node, "a term went back");
         node.SeenTerm = core.Term;
         if (core.Role == ConsensusRole.Leader && !_leaders.TryAdd(core.Term, node.Id))
         {
-            Require(_leaders[core.Term] == node.Id, node, "two leaders in one term");
+            if (_leaders[core.Term] != node.Id)
+            {
+                Fail(node, "two leaders in one term", $"n{_leaders[core.Term]} is already the leader of term {core.Term}");
+            }
         }
         else if (core.Role == ConsensusRole.Leader)
         {
             // Late votes can elect a leader whose term has ended. It need not hold the entries that later terms committed (figure 3.2).
             for (ulong i = node.CompactedTo + 1; i <= CommittedIndex && _commitTerms[(int)i - 1] <= core.Term; i++)
             {
-                Require(
-                    i <= node.Snapshot.Index || node.HandedAt(i)?.Term == Committed(i).Term, node, "a new leader lacks a committed entry");
+                if (i > node.Snapshot.Index && node.HandedAt(i)?.Term != Committed(i).Term)
+                {
+                    Fail(node, "a new leader lacks a committed entry", $"n{node.Id} is elected without {DescribeCommitted(i)}");
+                }
             }
         }
 
@@ -66,10 +73,13 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         if (core.Role == ConsensusRole.Leader || node.SeenLeadingTerm == core.Term)
         {
             ObserveCommit(node, core.CommitIndex);
-            Require(
-                core.CommitIndex == node.SeenCommit || node.SeenLeadingTerm != core.Term || Committed(core.CommitIndex).Term == core.Term,
-                node,
-                "a leader commits an entry of an earlier term by counting");
+            if (core.CommitIndex != node.SeenCommit && node.SeenLeadingTerm == core.Term && Committed(core.CommitIndex).Term != core.Term)
+            {
+                Fail(
+                    node, "a leader commits an entry of an earlier term by counting",
+                    $"n{node.Id} commits {RaftText.Of([Committed(core.CommitIndex)])}, but no entry of its own term {core.Term}");
+            }
+
             node.SeenLeadingTerm = core.Term;
         }
 
@@ -152,7 +162,12 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
         {
             Require(
                 node.PendingReads.Remove(ready.Reads[i].Context, out ulong required), node, "a read is confirmed that nobody waits for");
-            Require(ready.Reads[i].Index >= required, node, "a stale read");
+            if (ready.Reads[i].Index < required)
+            {
+                Fail(node, "a stale read", $"n{node.Id} confirms a read at entry {ready.Reads[i].Index}, which began after "
+                    + DescribeCommitted(required));
+            }
+
             ReadsConfirmed++;
         }
 
@@ -167,8 +182,17 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
     public void OnLeaseRead(CoreNode node, ulong index)
     {
         LeaseReads++;
-        Require(index >= CommittedIndex, node, "a stale lease read");
-        Require(node.Core!.Term >= _newestLeaderTerm, node, "a lease outlives the election of another leader");
+        if (index < CommittedIndex)
+        {
+            Fail(node, "a stale lease read", $"n{node.Id} reads by lease at entry {index}, before {DescribeCommitted(CommittedIndex)}");
+        }
+
+        if (node.Core!.Term < _newestLeaderTerm)
+        {
+            Fail(
+                node, "a lease outlives the election of another leader",
+                $"n{node.Id} reads by lease, although n{_leaders[_newestLeaderTerm]} is the leader of term {_newestLeaderTerm}");
+        }
     }
 
     /// <summary>The committed membership at an index, or null if there is none.</summary>
@@ -207,7 +231,13 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
                 }
             }
 
-            Require(holders > voters / 2, leader, "an entry is committed that no quorum of the voters holds durably");
+            if (holders <= voters / 2)
+            {
+                Fail(
+                    leader, "an entry is committed that no quorum of the voters holds durably",
+                    $"n{leader.Id} commits {RaftText.Of([entry!])}, which only {holders} of {voters} voters have on disk");
+            }
+
             RequireOneStep(leader, entry!);
             _committed.Add(entry!);
             _commitTerms.Add(leader.Core!.Term);
@@ -244,7 +274,14 @@ internal sealed class ProtocolChecker(CoreNode[] nodes)
     {
         if (!condition)
         {
-            throw new ProtocolViolationException(ViolationClass.Safety, what, $"node {node.Id}, term {node.Core?.Term}");
+            Fail(node, what, $"n{node.Id} has {RaftText.Of(node.DurableHard)} and its log up to entry {node.DurableLastIndex} on disk");
         }
     }
+
+    private static void Fail(CoreNode node, string what, string detail) => throw new ProtocolViolationException(
+        ViolationClass.Safety, what, node.Core is not { } core ? detail
+            : $"{detail}\nn{node.Id} is {RaftText.Of(core.Role, core.Term)}, with {RaftText.Of(core.Membership)}");
+
+    private string DescribeCommitted(ulong index) => $"{RaftText.Of([Committed(index)])}, "
+        + $"which n{_leaders.GetValueOrDefault(_commitTerms[(int)index - 1])} has committed in term {_commitTerms[(int)index - 1]}";
 }

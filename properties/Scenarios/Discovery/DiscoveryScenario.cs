@@ -1,12 +1,14 @@
+using SimGraph.Properties.Tracing;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Properties.Discovery;
 
 /// <summary>3 to 7 nodes find each other through seeds and detect failures, under faults that include clones and lost disks.</summary>
-public sealed class DiscoveryScenario : WorldScenario<DiscoveryPlan>
+public sealed class DiscoveryScenario : WorldScenario<DiscoveryPlan>, IProtocolSource
 {
     public override string Name => "discovery";
 
@@ -29,6 +31,8 @@ public sealed class DiscoveryScenario : WorldScenario<DiscoveryPlan>
         "discovery.stale-fenced",
         "discovery.stopped-while-starting",
     ];
+
+    IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
 
     protected override WorldOptions Configure(WorldOptions options, DiscoveryPlan plan) => options with
     {

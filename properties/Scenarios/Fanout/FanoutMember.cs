@@ -1,4 +1,5 @@
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Tracing;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
@@ -35,7 +36,7 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         var publisher = new CommittedPublisher(platform, publishing);
-        var node = new ReplicaNode(platform, options, publisher.Tap(new Observer(this)));
+        var node = new ReplicaNode(platform, options, ReplicaTrace.Around(machine, publisher.Tap(new Observer(this))));
         Publisher = publisher;
         await HostedPrograms.RunAsync(
             platform,

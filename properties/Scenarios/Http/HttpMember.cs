@@ -2,6 +2,7 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Changes;
+using SimGraph.Properties.Tracing;
 using SimGraph.Query;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
@@ -40,7 +41,8 @@ internal sealed class HttpMember(
             platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions { QueueMax = plan.ChangesMax });
         CommittedPublisher? publisher = plan.ReadReplica ? new CommittedPublisher(platform, cluster.Publisher(machine.Name)) : null;
         var watch = new StateWatch();
-        var node = new ReplicaNode(platform, cluster.Member(machine.Name), new ChangeTap(changes, publisher?.Tap(watch) ?? watch));
+        var tap = new ChangeTap(changes, publisher?.Tap(watch) ?? watch);
+        var node = new ReplicaNode(platform, cluster.Member(machine.Name), ReplicaTrace.Around(machine, tap));
         var scope = new TaskScope(platform.Tasks, "audit");
         AuditLog log;
         try

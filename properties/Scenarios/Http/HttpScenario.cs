@@ -1,12 +1,14 @@
+using SimGraph.Properties.Tracing;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Properties.Http;
 
 /// <summary>A cluster whose members serve HTTP, under faults, to clients that disconnect early and read slowly.</summary>
-public sealed class HttpScenario : ScriptedScenario<HttpPlan>
+public sealed class HttpScenario : ScriptedScenario<HttpPlan>, IProtocolSource
 {
     public override string Name => "http";
 
@@ -20,6 +22,8 @@ public sealed class HttpScenario : ScriptedScenario<HttpPlan>
         "http.no-leader", "http.outcome-unknown", "http.problem-untold", "http.role-missing", "http.stopping", "http.time-limit",
         "http.token-missing", "http.token-unknown", "http.import-resumed", "http.unfinished",
     ];
+
+    IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
 
     protected override Task PlayAsync(World world, IPlatform harness, HttpPlan plan) => new HttpRun(world, harness, plan).RunAsync();
 

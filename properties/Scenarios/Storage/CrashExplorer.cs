@@ -71,8 +71,8 @@ internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ul
             foreach (Survivor survivor in patterns.All())
             {
                 string where = $"before operation {point.Number} took effect (depth {depth}, one of {points.Count} crash points)";
-                if ((IsNew(survivor, point.Expectation) && !Check(workload, point.Expectation, survivor, faultsBefore: depth + 1, where))
-                    || (!survivor.LosesPower && !CrashTwice(next(), point.Expectation, survivor, faultsBefore: depth + 1, where)))
+                if ((IsNew(survivor, point.Expectation) && !Check(workload, point, survivor, faultsBefore: depth + 1, where))
+                    || (!survivor.LosesPower && !CrashTwice(next(), new DiskOrigin(point, survivor), faultsBefore: depth + 1, where)))
                 {
                     return false;
                 }
@@ -84,20 +84,19 @@ internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ul
         return true;
     }
 
-    private bool Check(IStorageWorkload workload, object expectation, Survivor survivor, long faultsBefore, string where)
+    private bool Check(IStorageWorkload workload, CrashPoint point, Survivor survivor, long faultsBefore, string where)
     {
         worlds.Count("storage.recoveries");
         return worlds.Run(
-            new WorldSetting(
-                survivor.Disk, (platform, stop) => workload.CheckAsync(platform, expectation, stop)) { FaultsBefore = faultsBefore },
+            WorldSetting.Recovery(workload, point, survivor, faultsBefore),
             () => $"after {(survivor.LosesPower ? "power loss" : "a crash")} {where}; survivor: {survivor}\n{workload.Describe()}");
     }
 
     // The power fails as soon as the second process's expectation differs from the one it adopted.
-    private bool CrashTwice(IStorageWorkload workload, object adopted, Survivor killed, long faultsBefore, string where)
+    private bool CrashTwice(IStorageWorkload workload, DiskOrigin killed, long faultsBefore, string where)
     {
         var second = new SecondProcess(worlds, seed);
-        if (second.Run(workload, adopted, killed, faultsBefore, runsToEnd: false, $"a crash {where}") is not { } moment)
+        if (second.Run(workload, killed, faultsBefore, runsToEnd: false, $"a crash {where}") is not { } moment)
         {
             return false;
         }
@@ -105,7 +104,7 @@ internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ul
         foreach (Survivor survivor in second.Survivors(moment))
         {
             string both = $"at operation {moment.Number} of the process that continued after a crash {where}";
-            if (IsNew(survivor, moment.Expectation) && !Check(workload, moment.Expectation, survivor, faultsBefore + 1, both))
+            if (IsNew(survivor, moment.Expectation) && !Check(workload, moment, survivor, faultsBefore + 1, both))
             {
                 return false;
             }

@@ -95,13 +95,13 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                         operations += machine.Disk.OpportunitiesOf(kind) >= nth ? 1 : 0;
                         if (operations > 0 && (operations & (operations - 1)) == 0 && moments.Count < MomentsMax)
                         {
-                            moments.Add(new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation));
+                            moments.Add(worlds.Capture(operations, machine, workload.Expectation));
                         }
                     };
                     await machine.Process!.Exited;
                     machine.Disk.OperationLanding = null;
                     struck = machine.Disk.OpportunitiesOf(kind) >= nth;
-                    moments.Add(new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation));
+                    moments.Add(worlds.Capture(operations, machine, workload.Expectation));
                 },
             },
             () => $"with {kind} injected at eligible operation {nth}\n{workload.Describe()}");
@@ -140,7 +140,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
         {
             var second = new SecondProcess(worlds, Seeds.Derive(seed, (ulong)nth));
             if (second.Run(
-                workload, end.Expectation, left, _faultsBefore + 2, runsToEnd: true,
+                workload, new DiskOrigin(end, left), _faultsBefore + 2, runsToEnd: true,
                 $"{kind} at eligible operation {nth}") is not { } moment)
             {
                 return false;
@@ -162,9 +162,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
     {
         worlds.Count("storage.recoveries");
         return worlds.Run(
-            new WorldSetting(
-                survivor.Disk,
-                (platform, stop) => workload.CheckAsync(platform, moment.Expectation, stop)) { FaultsBefore = faultsBefore },
+            WorldSetting.Recovery(workload, moment, survivor, faultsBefore),
             () => $"{kind} was injected at eligible operation {nth}, and {moment.Number} operations later "
                 + $"{(survivor.LosesPower ? "power loss" : "a crash")} followed; "
                 + $"survivor: {survivor}\n{workload.Describe()}");

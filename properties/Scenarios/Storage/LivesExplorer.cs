@@ -78,7 +78,7 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
         return continues ? end : null;
     }
 
-    private static async Task<CrashPoint> LiveAsync(LifePlan plan, IStorageWorkload workload, Machine machine)
+    private async Task<CrashPoint> LiveAsync(LifePlan plan, IStorageWorkload workload, Machine machine)
     {
         int operations = 0;
         await Moments.WhenAsync(machine, () => ++operations == plan.EndsAfter);
@@ -87,15 +87,14 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
             await machine.StopAsync(StopTimeout);
         }
 
-        return new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation);
+        return worlds.Capture(operations, machine, workload.Expectation);
     }
 
     private bool Check(LifePlan plan, IStorageWorkload workload, Survivor survivor, CrashPoint end, int life)
     {
         worlds.Count("storage.recoveries");
         return worlds.Run(
-            new WorldSetting(
-                survivor.Disk, (platform, stop) => workload.CheckAsync(platform, end.Expectation, stop)) { FaultsBefore = _faults },
+            WorldSetting.Recovery(workload, end, survivor, _faults),
             () => Describe(plan, life, $"after its end at operation {end.Number} by {plan.End}; survivor: {survivor}"));
     }
 

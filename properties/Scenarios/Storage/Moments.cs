@@ -9,7 +9,7 @@ internal static class Moments
     /// Waits until an operation is about to take effect and the workload's expectation differs from the adopted one, or until the program
     /// ends.
     /// </summary>
-    public static async Task<CrashPoint> WhenCertainAsync(Machine machine, IStorageWorkload workload, object adopted)
+    public static async Task<CrashPoint> WhenCertainAsync(WorldSeries worlds, Machine machine, IStorageWorkload workload, object adopted)
     {
         CrashPoint? point = null;
         int operations = 0;
@@ -18,12 +18,12 @@ internal static class Moments
             operations++;
             if (point is null && !ReferenceEquals(workload.Expectation, adopted))
             {
-                point = new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation);
+                point = worlds.Capture(operations, machine, workload.Expectation);
             }
 
             return point is not null;
         });
-        return point ?? new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation);
+        return point ?? worlds.Capture(operations, machine, workload.Expectation);
     }
 
     /// <summary>Waits until the condition holds as an operation is about to take effect, or until the machine's program ends.</summary>

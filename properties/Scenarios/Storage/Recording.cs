@@ -26,10 +26,10 @@ internal sealed class Recording(IStorageWorkload workload)
             FaultsBefore = faultsBefore,
             Script = async (_, machine, _) =>
             {
-                machine.Disk.OperationLanding = () => Take(machine);
+                machine.Disk.OperationLanding = () => Take(worlds, machine);
                 await machine.Process!.Exited;
                 machine.Disk.OperationLanding = null;
-                Take(machine);
+                Take(worlds, machine);
             },
         },
         () => $"while the workload was recorded ({what})\n{workload.Describe()}");
@@ -51,7 +51,7 @@ internal sealed class Recording(IStorageWorkload workload)
         return (survivors[(seed >> 32) % (ulong)survivors.Length].Disk, point.Expectation);
     }
 
-    private void Take(Machine machine)
+    private void Take(WorldSeries worlds, Machine machine)
     {
         _operations++;
         object expectation = workload.Expectation;
@@ -62,6 +62,6 @@ internal sealed class Recording(IStorageWorkload workload)
 
         _changes = machine.Disk.Changes;
         _expectation = expectation;
-        _points.Add(new CrashPoint(_operations, machine.Disk.TakeSnapshot(), expectation));
+        _points.Add(worlds.Capture(_operations, machine, expectation));
     }
 }

@@ -10,37 +10,38 @@ internal sealed class SecondProcess(WorldSeries worlds, ulong seed)
 {
     /// <summary>Runs the second process until the power fails.</summary>
     /// <param name="workload">The second process's workload.</param>
-    /// <param name="adopted">The first process's expectation, which the workload adopts.</param>
-    /// <param name="killed">The disk that the first process left.</param>
+    /// <param name="killed">The end of the first process, whose expectation the workload adopts.</param>
     /// <param name="faultsBefore">The number of faults that led to that disk.</param>
     /// <param name="runsToEnd">
     /// If true, the power fails after the workload has finished; otherwise as soon as its expectation differs from the adopted one.
     /// </param>
     /// <param name="where">Describes where the first process was killed.</param>
     /// <returns>The moment of the power loss, or null when the series has ended.</returns>
-    public CrashPoint? Run(IStorageWorkload workload, object adopted, Survivor killed, long faultsBefore, bool runsToEnd, string where)
+    public CrashPoint? Run(IStorageWorkload workload, DiskOrigin killed, long faultsBefore, bool runsToEnd, string where)
     {
         CrashPoint? moment = null;
+        object adopted = killed.Point.Expectation;
         workload.Adopt(adopted);
         worlds.Count("storage.crashes-in-a-row");
         return worlds.Run(
-            new WorldSetting(killed.Disk, workload.RunAsync)
+            new WorldSetting(killed.Survivor.Disk, workload.RunAsync)
             {
+                Origin = killed,
                 FaultsBefore = faultsBefore,
                 Script = async (_, machine, _) =>
                 {
                     if (runsToEnd)
                     {
                         await machine.Process!.Exited;
-                        moment = new CrashPoint(0, machine.Disk.TakeSnapshot(), workload.Expectation);
+                        moment = worlds.Capture(0, machine, workload.Expectation);
                     }
                     else
                     {
-                        moment = await Moments.WhenCertainAsync(machine, workload, adopted);
+                        moment = await Moments.WhenCertainAsync(worlds, machine, workload, adopted);
                     }
                 },
             },
-            () => $"while another process continued after {where}; survivor: {killed}\n{workload.Describe()}") ? moment : null;
+            () => $"while another process continued after {where}; survivor: {killed.Survivor}\n{workload.Describe()}") ? moment : null;
     }
 
     /// <summary>The worst survivors of a power loss at that moment.</summary>

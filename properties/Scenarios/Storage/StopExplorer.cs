@@ -101,7 +101,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                     }
 
                     await machine.StopAsync(StopTimeout);
-                    end = new CrashPoint(operations, machine.Disk.TakeSnapshot(), workload.Expectation);
+                    end = worlds.Capture(operations, machine, workload.Expectation);
                 },
             },
             () => $"stop requested {How(hangs)}, at operation {nth}\n{workload.Describe()}");
@@ -117,9 +117,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
         {
             worlds.Count("storage.recoveries");
             if (!worlds.Run(
-                new WorldSetting(
-                    survivor.Disk,
-                    (platform, stop) => workload.CheckAsync(platform, end.Expectation, stop)) { FaultsBefore = _faultsBefore + 2 },
+                WorldSetting.Recovery(workload, end, survivor, _faultsBefore + 2),
                 () => $"stopped {How(hangs)}, at operation {nth}; survivor: {survivor}\n{workload.Describe()}"))
             {
                 return false;

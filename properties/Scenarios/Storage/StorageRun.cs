@@ -7,18 +7,16 @@ namespace SimGraph.Properties.Storage;
 /// <param name="request">The request, including its listeners.</param>
 /// <param name="plan">The plan of the run.</param>
 /// <param name="seed">The seed from which the worlds' choices are derived.</param>
-/// <param name="isShown">Selects, by number, the worlds whose events reach the listeners.</param>
-internal sealed class StorageRun(ScenarioRequest request, StoragePlan plan, ulong seed, Func<long, bool> isShown)
+/// <param name="silent">An earlier execution of the same run, which selects the worlds whose events reach the listeners.</param>
+internal sealed class StorageRun(ScenarioRequest request, StoragePlan plan, ulong seed, StorageRun? silent = null)
 {
     // Shows how many operations were planned, and how many remain after shrinking.
     private const string PlannedCounter = "storage.operations-planned";
-    private readonly WorldSeries _worlds = new(request, seed, plan.ChancePoints, isShown);
+    private readonly WorldSeries _worlds =
+        new(request, seed, plan.ChancePoints, number => silent?.IsShown(number) == true, silent?.Origins);
 
-    /// <summary>The number of worlds that have run.</summary>
-    public long Worlds => _worlds.Worlds;
-
-    /// <summary>Number of the newest world in which the workload ran.</summary>
-    public long LastWorkload => _worlds.LastWorkload;
+    /// <summary>The crashes that led to the violation, as far as they are known.</summary>
+    private DiskOrigin[] Origins => _worlds is { Violation: not null, Origin: { } origin } ? [.. origin.Chain()] : [];
 
     // A crossover may have mixed the plans of two components, and one component cannot open the other's data.
     private WorkloadPlan[] Workloads => [.. plan.Workloads.Where(workload => workload.GetType() == plan.Workloads[0].GetType())];
@@ -43,6 +41,9 @@ internal sealed class StorageRun(ScenarioRequest request, StoragePlan plan, ulon
 
         return new ScenarioOutcome(_worlds.Result(), [.. Options()]);
     }
+
+    private bool IsShown(long world) => world == _worlds.Worlds - 1
+        || (Origins is [_, ..] origins ? origins.Any(origin => origin.Point.World == world) : world == 0 || world == _worlds.LastWorkload);
 
     private void Explore(WorkloadPlan[] workloads)
     {

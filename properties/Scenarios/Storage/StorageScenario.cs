@@ -1,6 +1,6 @@
 // The storage scenarios. Each seed is one plan (component, options, operations, mode), drawn from the run's choices and explored in as many
 // small worlds as the profile allows. With a listener, the run is executed twice: first without the listener, to find the world of
-// interest, then with it for that world, the world that recorded the workload, and the last world in which the workload ran.
+// interest, then with it for that world and those that produced its disk.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
@@ -49,15 +49,12 @@ internal sealed class StorageScenario : PlannedScenario<StoragePlan>
             .NextInt64();
         if (request.TraceListener is null && request.InputListener is null)
         {
-            return new StorageRun(request, plan, seed, static _ => false).Run();
+            return new StorageRun(request, plan, seed).Run();
         }
 
-        var silent = new StorageRun(request with { TraceListener = null, InputListener = null }, plan, seed, static _ => false);
+        var silent = new StorageRun(request with { TraceListener = null, InputListener = null }, plan, seed);
         ScenarioOutcome outcome = silent.Run();
-        return outcome.Result.Stopped
-            ? outcome
-            : new StorageRun(request, plan, seed, number => number == 0 || number == silent.LastWorkload || number == silent.Worlds - 1)
-            .Run();
+        return outcome.Result.Stopped ? outcome : new StorageRun(request, plan, seed, silent).Run();
     }
 
     protected override StoragePlan Draw(PlanChoices choices, string profile) => new StoragePlanner(_subjects, choices, profile).Draw();

@@ -17,7 +17,9 @@ namespace SimGraph.Properties.Storage;
 /// <param name="seed">The seed from which the worlds' seeds are derived.</param>
 /// <param name="chancePoints">Whether chance points in the code fire.</param>
 /// <param name="isShown">Selects, by number, the worlds whose events reach the listeners.</param>
-internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chancePoints, Func<long, bool> isShown)
+/// <param name="origins">The crashes at which the events of the shown worlds end.</param>
+internal sealed class WorldSeries(
+    ScenarioRequest request, ulong seed, bool chancePoints, Func<long, bool> isShown, IReadOnlyList<DiskOrigin>? origins = null)
 {
     private const string MachineName = "storage";
 
@@ -28,6 +30,8 @@ internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chan
     private readonly SortedDictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, ProbeCount> _probes = new(StringComparer.Ordinal);
     private readonly List<HashCheckpoint> _checkpoints = [];
+    private readonly SeriesTrace? _trace = request.TraceListener is { } listener ? new SeriesTrace(listener, origins ?? []) : null;
+    private long _points;
     private ulong _hash;
     private long _steps;
     private long _eventsFired;
@@ -40,6 +44,9 @@ internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chan
 
     /// <summary>The number of the newest world in which the workload ran; later worlds only check its disk.</summary>
     public long LastWorkload { get; private set; }
+
+    /// <summary>The origin of the newest world's disk, if that is known.</summary>
+    public DiskOrigin? Origin { get; private set; }
 
     /// <summary>The number of faults in the newest world.</summary>
     public long LastFaults { get; private set; }
@@ -55,6 +62,19 @@ internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chan
     /// <summary>Marks a probe as reached.</summary>
     public void Reached(string probe) => AddProbe(probe, new ProbeCount(ProbeKind.Reachable, 1, 1));
 
+    /// <summary>Saves the present moment of the running world.</summary>
+    public CrashPoint Capture(int number, Machine machine, object expectation)
+    {
+        var point = new CrashPoint(number, machine.Disk.TakeSnapshot(), expectation)
+        {
+            Id = ++_points,
+            World = Worlds - 1,
+            Origin = Origin,
+        };
+        _trace?.Reach(point, machine.Name);
+        return point;
+    }
+
     /// <summary>Runs a world with one machine on a disk.</summary>
     /// <param name="setting">The disk, faults, program and script.</param>
     /// <param name="context">Describes this world and its plan for a violation report.</param>
@@ -68,6 +88,7 @@ internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chan
         }
 
         long number = Worlds++;
+        Origin = setting.Origin;
         LastWorkload = setting.Script is null ? LastWorkload : number;
         var world = new World(new WorldOptions
         {
@@ -76,7 +97,7 @@ internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chan
             VirtualTimeMax = VirtualTimeMax,
             Coverage = request.Coverage,
             CaptureStacks = request.CaptureStacks,
-            TraceListener = TraceListenerOf(number),
+            TraceListener = isShown(number) ? _trace?.Begin(_steps, _virtualTime) : null,
             InputListener = setting.Script is not null || isShown(number) ? InputListener() : null,
             StopAtStep = request.StopAtStep == long.MaxValue ? long.MaxValue : request.StopAtStep - _steps,
             BreakAtStep = request.BreakAtStep == long.MaxValue ? long.MaxValue : Math.Max(0, request.BreakAtStep - _steps),
@@ -125,18 +146,6 @@ internal sealed class WorldSeries(ScenarioRequest request, ulong seed, bool chan
         {
             await process.Exited;
         }
-    }
-
-    private Action<TraceRecord>? TraceListenerOf(long number)
-    {
-        if (request.TraceListener is not { } listener || !isShown(number))
-        {
-            return null;
-        }
-
-        long steps = _steps;
-        TimeSpan time = _virtualTime;
-        return record => listener(record with { Step = steps + record.Step, At = time + record.At });
     }
 
     // Records inputs from every world in which the workload runs, because any of them may have damaged the disk.

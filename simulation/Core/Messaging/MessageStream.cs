@@ -22,6 +22,37 @@ internal sealed class MessageStream(IConnection connection, int frameBytesMax)
 
     public int UnsentBytes => _unsent.WrittenCount;
 
+    /// <summary>Splits the recorded bytes of one direction into complete items. Returns null if they lack the greeting.</summary>
+    public static List<(int End, MessageItemKind Kind, byte[] LastFrame)>? Split(ReadOnlySpan<byte> bytes)
+    {
+        if (bytes.Length < GreetingHeadBytes || BinaryPrimitives.ReadUInt32LittleEndian(bytes) != Magic)
+        {
+            return null;
+        }
+
+        var items = new List<(int End, MessageItemKind Kind, byte[] LastFrame)>();
+        for (int start = GreetingHeadBytes + bytes[5]; start + ItemHeadBytes <= bytes.Length; start = items[^1].End)
+        {
+            int count = bytes[start + 1];
+            long end = start + ItemHeadBytes + (sizeof(uint) * count);
+            uint length = 0;
+            for (int i = 0; i < count && end <= bytes.Length; i++)
+            {
+                length = BinaryPrimitives.ReadUInt32LittleEndian(bytes[(start + ItemHeadBytes + (sizeof(uint) * i))..]);
+                end += length;
+            }
+
+            if (end > bytes.Length)
+            {
+                break;
+            }
+
+            items.Add(((int)end, (MessageItemKind)bytes[start], bytes[(int)(end - length)..(int)end].ToArray()));
+        }
+
+        return items;
+    }
+
     public void AddGreeting(MessageSocketKind kind, ReadOnlySpan<byte> identity)
     {
         Span<byte> head = _unsent.GetSpan(GreetingHeadBytes);

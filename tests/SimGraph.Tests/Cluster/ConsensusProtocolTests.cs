@@ -70,7 +70,8 @@ public sealed class ConsensusProtocolTests
         static string Run()
         {
             List<string> lines = [];
-            new CoreCluster(32, founders: 5, new CountingProbes(static () => false), clocks: null, lines.Add).RunWithFaults(4000);
+            var trace = new CoreTrace(record => lines.Add($"{record.Kind} {record.Machine} {record.Text} {record.Payload}"));
+            new CoreCluster(32, founders: 5, new CountingProbes(static () => false), clocks: null, trace).RunWithFaults(4000);
             Assert.NotEmpty(lines);
             return string.Join('\n', lines);
         }

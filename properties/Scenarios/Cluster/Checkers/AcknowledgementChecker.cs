@@ -32,7 +32,9 @@ internal sealed class AcknowledgementChecker(World world, CommitChecker commits,
 
         if (!commits.IsCommitted(position))
         {
-            Fail("acknowledgement.not-committed", node, position, $"acknowledges it by {acknowledgement}, and it is not committed");
+            Fail(
+                "acknowledgement.not-committed", node, position,
+                $"acknowledges it to the client at the level {acknowledgement}, but it is not committed");
         }
         else if (acknowledgement == WriteAcknowledgement.All)
         {
@@ -57,12 +59,12 @@ internal sealed class AcknowledgementChecker(World world, CommitChecker commits,
             {
                 Fail(
                     "acknowledgement.not-on-every-disk", node, position,
-                    $"acknowledges it by all, and the disk of node {member.Id.Value} does not hold it");
+                    $"acknowledges it by all, and the disk of n{member.Id} does not hold it");
                 return;
             }
         }
     }
 
     private void Fail(string check, NodeId node, LogPosition position, string what) =>
-        world.Fail(ViolationClass.Safety, check, $"entry {position.Index} of term {position.Term}: node {node.Value} {what}");
+        world.Fail(ViolationClass.Safety, check, $"entry {position.Index} of term {position.Term}: n{node} {what}");
 }

@@ -5,6 +5,7 @@
 
 using System.IO.Hashing;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Tracing;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
@@ -51,7 +52,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "commit.log-behind-state",
-                $"node {node.Value} restarted with a log that ends at {last.Index}, before its state at {applied.Index}");
+                $"n{node} restarted with a log that ends at {last.Index}, before its state at {applied.Index}");
         }
 
         CompareDigest(node, applied, state);
@@ -64,7 +65,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "commit.out-of-order",
-                $"node {node.Value} commits entry {entry.Index} after entry {expected - 1}");
+                $"n{node} commits entry {entry.Index} after entry {expected - 1}");
             return;
         }
 
@@ -74,7 +75,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         if (entry.Index > Newest)
         {
             CheckQuorum(node, entry);
-            _entries.Add(new CommittedEntry(entry.Term, hash));
+            _entries.Add(new CommittedEntry(entry.Term, hash) { By = node });
             CheckMembership(entry);
             world.Count("cluster.commits");
             FirstCommitted?.Invoke(entry);
@@ -87,8 +88,8 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
             world.Fail(
                 ViolationClass.Safety,
                 "commit.changed",
-                $"node {node.Value} commits entry {entry.Index} of term {entry.Term}, but what was committed there is of term "
-                    + $"{first.Term}{(first.Term == entry.Term ? " with other content" : string.Empty)}");
+                $"n{node} commits entry {entry.Index} of term {entry.Term}, but n{first.By} has already committed entry {entry.Index} "
+                    + $"of term {first.Term}{(first.Term == entry.Term ? " with other content" : string.Empty)}");
         }
     }
 
@@ -98,7 +99,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "replica.applied-out-of-order",
-                $"node {node.Value} applies entry {entry.Index} after entry {AppliedBy(node)}, and entry {_committed[node]} is committed");
+                $"n{node} applies entry {entry.Index} after entry {AppliedBy(node)}, and entry {_committed[node]} is committed");
             return;
         }
 
@@ -107,7 +108,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "replica.applied-index",
-                $"node {node.Value} applied entry {entry.Index}, but its state reports {state.AppliedIndex}");
+                $"n{node} applied entry {entry.Index}, but its state reports {state.AppliedIndex}");
         }
 
         CommittedEntry first = _entries[(int)entry.Index];
@@ -119,7 +120,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "replica.diverged",
-                $"node {node.Value} differs from the first replica after entry {entry.Index}");
+                $"n{node} has another state than the first replica after it applied entry {entry.Index}: {RaftText.ContentOf(entry)}");
         }
     }
 
@@ -136,7 +137,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "replica.went-back",
-                $"node {node.Value} installed a snapshot at {position.Index} after applying {AppliedBy(node)}");
+                $"n{node} installed a snapshot at {position.Index} after applying {AppliedBy(node)}");
         }
 
         _committed[node] = position.Index;
@@ -181,9 +182,14 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "commit.not-on-a-quorum-of-disks",
-                $"node {node.Value} commits entry {entry.Index} of term {entry.Term}, which no quorum holds on disk");
+                $"n{node} commits entry {entry.Index} of term {entry.Term}, which no quorum holds on disk: {Holders(node, position)}");
         }
     }
+
+    private string Holders(NodeId node, LogPosition position) => string.Join(
+        ", ",
+        (memberships.Of(node)?.Membership.Voters ?? []).Select(voter => logs.Holds(voter.Id, position) ? $"n{voter.Id} holds it"
+            : $"the disk of n{voter.Id} ends at {RaftText.Of(logs.LastOf(voter.Id))}"));
 
     // Does not use the system's quorum rule, so that a defect in that rule cannot hide itself.
     private bool IsHeldByQuorum(Membership membership, LogPosition position) =>
@@ -196,7 +202,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
             world.Fail(
                 ViolationClass.Safety,
                 "commit.snapshot-of-uncommitted",
-                $"node {node.Value} has {what} at {position.Index} of term {position.Term}, which is not what was committed");
+                $"n{node} has {what} at {position.Index} of term {position.Term}, which is not what was committed");
         }
     }
 
@@ -206,12 +212,15 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         {
             world.Fail(
                 ViolationClass.Safety, "replica.diverged",
-                $"node {node.Value} recovered a state at entry {position.Index} that differs from the first replica's");
+                $"n{node} recovered a state at entry {position.Index} that differs from the first replica's");
         }
     }
 
     private sealed record CommittedEntry(ulong Term, ulong Hash)
     {
+        /// <summary>The node that committed it first.</summary>
+        public NodeId By { get; init; }
+
         public UInt128? Digest { get; init; }
     }
 }

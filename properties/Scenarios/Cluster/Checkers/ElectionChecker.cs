@@ -1,4 +1,5 @@
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Tracing;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Cluster.Checkers;
@@ -26,8 +27,7 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
             world.Fail(
                 ViolationClass.Safety,
                 "election.vote-forgotten",
-                $"node {node.Value} led term {led}, but restarted with term {hard.Term} and a vote for "
-                    + $"{hard.Vote?.Value.ToString(System.Globalization.CultureInfo.InvariantCulture) ?? "no node"}");
+                $"n{node} voted for itself and led term {led}, but after its restart its disk holds {RaftText.Of(hard)}");
         }
 
         _terms[node] = hard.Term;
@@ -44,7 +44,7 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
     {
         if (_terms.TryGetValue(node, out ulong before) && term < before)
         {
-            world.Fail(ViolationClass.Safety, "election.term-went-back", $"node {node.Value} went from term {before} to term {term}");
+            world.Fail(ViolationClass.Safety, "election.term-went-back", $"n{node} went from term {before} to term {term}");
         }
 
         _terms[node] = term;
@@ -60,7 +60,7 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
             world.Fail(
                 ViolationClass.Safety,
                 "election.two-leaders",
-                $"node {node.Value} follows {known.Value} in term {term}, whose leader is {first.Value}");
+                $"n{node} follows n{known} in term {term}, whose leader is n{first}");
         }
     }
 
@@ -71,7 +71,7 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
             && membership.Learners.Any(learner => learner.Id == node))
         {
             world.Fail(
-                ViolationClass.Safety, "election.learner-leads", $"node {node.Value} leads term {term} as a learner of '{membership}'");
+                ViolationClass.Safety, "election.learner-leads", $"n{node} leads term {term} as a learner of '{membership}'");
         }
     }
 
@@ -81,7 +81,7 @@ internal sealed class ElectionChecker(World world, FollowedMemberships membershi
         {
             if (first != node)
             {
-                world.Fail(ViolationClass.Safety, "election.two-leaders", $"term {term} has two leaders: {first.Value} and {node.Value}");
+                world.Fail(ViolationClass.Safety, "election.two-leaders", $"term {term} has two leaders: n{first} and n{node}");
             }
 
             return;

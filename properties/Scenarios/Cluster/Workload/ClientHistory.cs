@@ -6,6 +6,7 @@
 
 using SimGraph.Properties.Linearizability.Formats;
 using SimGraph.Properties.Linearizability.Models;
+using SimGraph.Properties.Tracing;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
@@ -22,6 +23,7 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null, World? worl
     private readonly List<(int Operation, bool IsCall)> _events = [];
     private readonly Dictionary<ulong, string> _names = [];
     private readonly Dictionary<(ulong Session, ulong Request), ulong> _committed = [];
+    private readonly List<(LogEntry Entry, ulong First)> _repeats = [];
 
     private enum Ending
     {
@@ -80,7 +82,11 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null, World? worl
             var command = ClientCommand.Decode(entry.Payload);
             if (command.Kind == ClientCommandKind.Write)
             {
-                _committed.TryAdd((command.Session, command.Request), entry.Index);
+                if (!_committed.TryAdd((command.Session, command.Request), entry.Index))
+                {
+                    _repeats.Add((entry, _committed[(command.Session, command.Request)]));
+                }
+
                 accepted?.Committed(new LogPosition(entry.Index, entry.Term), command.Session, command.Request);
             }
         }
@@ -89,6 +95,13 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null, World? worl
             // The entry is not a client's write. The state machine rejects it too.
         }
     }
+
+    /// <summary>Further lines for a violation: the newest writes to a subject that the log holds more than once.</summary>
+    public string RepeatsOf(string subject) => string.Concat(_repeats
+        .Select(static repeat =>
+            $"\n{RaftText.ContentOf(repeat.Entry)} is committed as entry {repeat.First}, and again as entry {repeat.Entry.Index}")
+        .Where(line => line.Contains(subject, StringComparison.Ordinal))
+        .TakeLast(2));
 
     public IReadOnlyList<Operation<GraphAction>> Operations() =>
     [

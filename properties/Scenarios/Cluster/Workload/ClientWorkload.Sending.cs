@@ -1,4 +1,5 @@
 using SimGraph.Properties.Linearizability.Models;
+using SimGraph.Properties.Tracing;
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
@@ -81,29 +82,30 @@ internal sealed partial class ClientWorkload
             using var deadline = Deadline.After(_platform!.Clock, options.OperationTimeout, stop);
             if (await SendAsync(command, acknowledgement, deadline.Token) is not { } outcome)
             {
-                Note("accepted", command, "not yet replicated");
+                Note(command, null, "accepted, not yet replicated");
                 return new WriteResult(null, IsCertainlyNotApplied: false);
             }
 
             if (!outcome.IsApplied)
             {
-                world.Fail(ViolationClass.Safety, "history.unexpected-error", $"client {number + 1}: '{command}' ended with {outcome}");
+                world.Fail(
+                    ViolationClass.Safety, "history.unexpected-error", $"{machine.Name}: '{GraphText.Of(command)}' ended with {outcome}");
             }
 
             Acknowledged++;
-            Note("acknowledged", command, outcome);
+            Note(command, outcome);
             return new WriteResult(outcome, IsCertainlyNotApplied: false);
         }
         catch (OutcomeUnknownException exception)
         {
             world.Count("client.unknown-outcomes");
-            Note("unknown", command, exception.Message);
+            Note(command, null, $"outcome unknown: {exception.Message}");
             return new WriteResult(null, IsCertainlyNotApplied: false);
         }
         catch (Exception exception) when (exception is OperationCanceledException or TimeoutException)
         {
             world.Count("client.writes-not-applied");
-            Note("not applied", command, exception.Message);
+            Note(command, null, $"not applied: {exception.Message}");
             return new WriteResult(null, IsCertainlyNotApplied: true);
         }
     }
@@ -118,7 +120,7 @@ internal sealed partial class ClientWorkload
                 : ReadMode.Quorum;
             GraphAnswer answer = await _client!.ReadAsync(query, mode, deadline.Token);
             Acknowledged++;
-            Note("read", query, answer);
+            Note(world.Trace.IsRecording ? $"{GraphText.Of(query)}: {GraphText.Of(answer)}" : null);
             return answer;
         }
         catch (Exception exception) when (exception is OperationCanceledException or TimeoutException)

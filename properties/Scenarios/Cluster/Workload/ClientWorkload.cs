@@ -2,6 +2,7 @@
 // certainly not applied, or unknown.
 
 using SimGraph.Properties.Linearizability.Models;
+using SimGraph.Properties.Tracing;
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
@@ -130,7 +131,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
     private async Task IncrementAsync(int counter, CancellationToken stop)
     {
         CounterHistory counterHistory = history.Counters[counter];
-        long floor = counterHistory.Begin();
+        Sighting floor = counterHistory.Begin();
         counterHistory.Sent();
         WriteResult result = await WriteAsync(
             new GraphCommand(new IncrementNodeProperty(history.CounterNodes[counter], WorkloadHistory.CounterKey, 1)),
@@ -138,7 +139,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
             stop);
         if (result.Outcome is { } outcome)
         {
-            counterHistory.Incremented(floor, outcome.Results[0].Value);
+            counterHistory.Incremented(machine, floor, outcome.Results[0].Value);
         }
         else if (result.IsCertainlyNotApplied)
         {
@@ -158,7 +159,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
             stop);
         if (result.Outcome is not null)
         {
-            register.Saw(0, value);
+            register.Saw(machine, default, value);
         }
     }
 
@@ -223,11 +224,11 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
 
     private async Task ReadCounterAsync(int counter, CancellationToken stop)
     {
-        long floor = history.Counters[counter].Begin();
+        Sighting floor = history.Counters[counter].Begin();
         if (await ReadNumberAsync(
             history.CounterNodes[counter], WorkloadHistory.OnCounter(GraphActionKind.Get, counter), stop) is { } value)
         {
-            history.Counters[counter].Read(floor, value);
+            history.Counters[counter].Read(machine, floor, value);
         }
     }
 
@@ -238,10 +239,10 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
             return;
         }
 
-        long floor = history.Registers[client].Begin();
+        Sighting floor = history.Registers[client].Begin();
         if (await ReadNumberAsync(root, WorkloadHistory.OnRegister(GraphActionKind.Get, client), stop) is { } value)
         {
-            history.Registers[client].Saw(floor, value);
+            history.Registers[client].Saw(machine, floor, value);
         }
     }
 
@@ -259,7 +260,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
         {
             world.Fail(
                 ViolationClass.Safety, "history.acknowledged-write-lost",
-                $"node {node}, whose creation was acknowledged, is not there: {answer}");
+                $"the creation of #{node} was acknowledged, but {machine.Name} reads: {GraphText.Of(answer)}");
             return null;
         }
 
@@ -310,8 +311,9 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
         history.Items[number].CheckRead(nodes);
     }
 
-    private void Note(string what, object operation, object result)
-    {
-        world.Trace.Emit(TraceKind.Client, machine, Acknowledged, 0, world.Trace.IsRecording ? $"{what}: {operation} => {result}" : null);
-    }
+    private void Note(GraphCommand command, GraphOutcome? outcome, string otherwise = "") => Note(!world.Trace.IsRecording ? null
+        : $"{GraphText.Of(command)} {GraphText.Request(_client!.LastWrite.Session, _client.LastWrite.Request)}: "
+            + (outcome is null ? otherwise : GraphText.Of(outcome)));
+
+    private void Note(string? text) => world.Trace.Emit(TraceKind.Client, machine, Acknowledged, 0, text);
 }

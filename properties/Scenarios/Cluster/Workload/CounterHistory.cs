@@ -6,15 +6,18 @@ namespace SimGraph.Properties.Cluster.Workload;
 /// Checks the values that clients see of a shared counter. Every increment adds one, so increments return distinct values, and no operation
 /// sees less than one that completed before it began.
 /// </summary>
-internal sealed class CounterHistory(World world, string name)
+/// <param name="world">Receives the violations.</param>
+/// <param name="property">Returns the counter's name in events, such as <c>#1.count</c>.</param>
+/// <param name="clients">Knows which writes the log holds more than once.</param>
+internal sealed class CounterHistory(World world, Func<string> property, ClientHistory clients)
 {
     private readonly HashSet<long> _returned = [];
     private long _possible;
     private long _acknowledged;
-    private long _seen;
+    private Sighting _seen;
 
     /// <summary>Returns the lowest value that an operation starting now may see.</summary>
-    public long Begin() => _seen;
+    public Sighting Begin() => _seen;
 
     /// <summary>Counts an increment that may be applied from now on.</summary>
     public void Sent() => _possible++;
@@ -22,57 +25,61 @@ internal sealed class CounterHistory(World world, string name)
     /// <summary>Takes back an increment that was certainly not applied.</summary>
     public void NotApplied() => _possible--;
 
-    public void Incremented(long floor, long value)
+    public void Incremented(Machine client, Sighting floor, long value)
     {
         _acknowledged++;
-        if (value <= floor)
+        if (value <= floor.Value)
         {
-            Fail("history.increment-went-back", $"an increment returned {value}, although {floor} had been seen before it began");
+            Fail("history.increment-went-back", $"an increment by {client.Name} returned {value}, although {floor}, before it began");
         }
 
         if (!_returned.Add(value))
         {
-            Fail("history.increment-twice", $"two increments returned {value}");
+            Fail("history.increment-twice", $"an increment by {client.Name} returned {value}, as an earlier increment did");
         }
 
-        Saw(value);
+        Saw(client, value);
     }
 
-    public void Read(long floor, long value)
+    public void Read(Machine client, Sighting floor, long value)
     {
-        if (value < floor)
+        if (value < floor.Value)
         {
-            Fail("history.read-went-back", $"a read returned {value}, although {floor} had been seen before it began");
+            Fail("history.read-went-back", $"a read by {client.Name} returned {value}, although {floor}, before the read began");
         }
 
-        Saw(value);
+        Saw(client, value);
     }
 
     /// <summary>Checks the counter's value once every operation has ended.</summary>
     public void Audit(long value)
     {
-        if (value < _acknowledged || value < _seen)
+        if (value < _acknowledged || value < _seen.Value)
         {
             Fail(
                 "history.acknowledged-write-lost",
-                $"it ends at {value}, but {_acknowledged} increments were acknowledged and {_seen} was seen");
+                $"it ends at {value}, but {_acknowledged} increments were acknowledged and {_seen}");
         }
 
         if (value > _possible)
         {
-            Fail("history.applied-twice", $"it ends at {value}, but at most {_possible} increments can have been applied");
+            FailAsTooHigh($"it ends at {value}");
         }
     }
 
-    private void Saw(long value)
+    private void Saw(Machine client, long value)
     {
         if (value > _possible)
         {
-            Fail("history.applied-twice", $"{value} was seen, but at most {_possible} increments can have been applied");
+            FailAsTooHigh($"{client.Name} received {value}");
         }
 
-        _seen = Math.Max(_seen, value);
+        _seen = value > _seen.Value ? new Sighting(value, client, world.Now) : _seen;
     }
 
-    private void Fail(string check, string message) => world.Fail(ViolationClass.Safety, check, $"{name}: {message}");
+    private void FailAsTooHigh(string what) => Fail(
+        "history.applied-twice",
+        $"{what}, but clients have requested only {_possible} increments that can have been applied{clients.RepeatsOf(property())}");
+
+    private void Fail(string check, string message) => world.Fail(ViolationClass.Safety, check, $"{property()}: {message}");
 }

@@ -4,7 +4,7 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Properties.Cluster.Workload;
 
 /// <summary>Tracks the items that one client creates and deletes, and checks which of them must, may and must not exist.</summary>
-internal sealed class ItemHistory(World world, string owner)
+internal sealed class ItemHistory(World world, int owner, ClientHistory clients)
 {
     private readonly List<Item> _items = [];
     private readonly Dictionary<ulong, int> _byNode = [];
@@ -49,7 +49,7 @@ internal sealed class ItemHistory(World world, string owner)
     }
 
     /// <summary>Checks the items that the owner reads between two of its operations.</summary>
-    public void CheckRead(IEnumerable<ElementId> nodes)
+    public void CheckRead(IReadOnlyList<ElementId> nodes)
     {
         int present = 0;
         foreach (ElementId node in nodes)
@@ -63,7 +63,11 @@ internal sealed class ItemHistory(World world, string owner)
 
         if (present != PresentCount)
         {
-            Fail("history.acknowledged-write-lost", $"{PresentCount} items must be there, {present} of them are read");
+            IEnumerable<string> missing = _present.Select(number => _items[number].Node!.Value).Except(nodes).Select(node => $"#{node}");
+            Fail(
+                "history.acknowledged-write-lost",
+                $"a read of the neighbours returned {present} of the {PresentCount} items whose creation was acknowledged before it began; "
+                    + $"it lacks {string.Join(", ", missing.Take(3))}");
         }
     }
 
@@ -81,7 +85,8 @@ internal sealed class ItemHistory(World world, string owner)
 
             if (!seen.Add(number))
             {
-                Fail("history.applied-twice", $"item {number} is there twice");
+                string item = $"{WorkloadHistory.ItemLabel} {{{WorkloadHistory.NumberKey}={number}, {WorkloadHistory.OwnerKey}={owner}}}";
+                Fail("history.applied-twice", $"{item} is there twice, but was requested once{clients.RepeatsOf(item)}");
             }
 
             CheckNotAbsent(number);
@@ -95,7 +100,7 @@ internal sealed class ItemHistory(World world, string owner)
         {
             if (_items[number].State == ItemState.Present && !seen.Contains(number))
             {
-                Fail("history.acknowledged-write-lost", $"item {number} was acknowledged and is gone");
+                Fail("history.acknowledged-write-lost", $"item {number} was acknowledged as #{_items[number].Node} and is gone");
             }
         }
     }
@@ -104,11 +109,14 @@ internal sealed class ItemHistory(World world, string owner)
     {
         if (_items[number].State == ItemState.Absent)
         {
-            Fail("history.came-back", $"item {number} is there, although it was reported as deleted or never created");
+            Fail(
+                "history.came-back",
+                _items[number].Node is { } node ? $"#{node} is there, although its deletion was acknowledged"
+                    : $"item {number} is there, although its creation was reported as not applied");
         }
     }
 
-    private void Fail(string check, string message) => world.Fail(ViolationClass.Safety, check, $"{owner}: {message}");
+    private void Fail(string check, string message) => world.Fail(ViolationClass.Safety, check, $"items of c{owner + 1}: {message}");
 
     private enum ItemState
     {

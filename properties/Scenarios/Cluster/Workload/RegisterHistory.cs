@@ -5,29 +5,29 @@ namespace SimGraph.Properties.Cluster.Workload;
 /// <summary>
 /// Checks a register to which one client writes increasing values. A read must not return less than any value seen before it began.
 /// </summary>
-internal sealed class RegisterHistory(World world, string name)
+internal sealed class RegisterHistory(World world, Func<string> property)
 {
     private long _sent;
-    private long _seen;
+    private Sighting _seen;
 
-    public long Begin() => _seen;
+    public Sighting Begin() => _seen;
 
     /// <summary>The value of the next write.</summary>
     public long Next() => ++_sent;
 
-    public void Saw(long floor, long value)
+    /// <summary>Checks a value that a client has received, or the final value if there is no client.</summary>
+    public void Saw(Machine? client, Sighting floor, long value)
     {
-        if (value < floor || value > _sent)
+        if (value < floor.Value || value > _sent)
         {
-            Fail(value);
+            world.Fail(
+                ViolationClass.Safety, "history.register-went-back",
+                $"{property()}: {(client is null ? "the final read" : $"a read by {client.Name}")} returned {value}, although "
+                    + (value > _sent ? $"{_sent} is the last value that was sent" : $"{floor}, before the read began"));
         }
 
-        _seen = Math.Max(_seen, value);
-
-        void Fail(long wrong) => world.Fail(
-            ViolationClass.Safety, "history.register-went-back",
-            $"{name}: {wrong} was read; {floor} had been seen before, {_sent} was the last one sent");
+        _seen = value > _seen.Value ? new Sighting(value, client, world.Now) : _seen;
     }
 
-    public void Audit(long value) => Saw(_seen, value);
+    public void Audit(long value) => Saw(null, _seen, value);
 }

@@ -1,4 +1,5 @@
 using SimGraph.Properties.Linearizability.Models;
+using SimGraph.Properties.Tracing;
 using SimGraph.Query;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability.Models;
@@ -22,12 +23,20 @@ internal sealed class WorkloadHistory
     public WorkloadHistory(World world, int counters, int clients)
     {
         _world = world;
-        Counters = [.. Enumerable.Range(0, counters).Select(number => new CounterHistory(world, $"counter {number}"))];
-        Registers = [.. Enumerable.Range(0, clients).Select(number => new RegisterHistory(world, $"register of client {number + 1}"))];
-        Items = [.. Enumerable.Range(0, clients).Select(number => new ItemHistory(world, $"items of client {number + 1}"))];
         Roots = new ElementId?[clients];
         Accepted = new AcceptedWrites(world);
         Clients = new ClientHistory(Accepted, world);
+        Counters =
+        [
+            .. Enumerable.Range(0, counters).Select(number =>
+                new CounterHistory(world, () => GraphText.Property(CounterNodes[number], CounterKey), Clients)),
+        ];
+        Registers =
+        [
+            .. Enumerable.Range(0, clients).Select(number =>
+                new RegisterHistory(world, () => GraphText.Property(Roots[number]!.Value, RegisterKey))),
+        ];
+        Items = [.. Enumerable.Range(0, clients).Select(number => new ItemHistory(world, number, Clients))];
     }
 
     /// <summary>The calls and results of all clients, for the linearizability checker.</summary>

@@ -15,6 +15,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
 {
     private readonly List<Task> _appends = [];
     private AuditExpectation _expectation = AuditExpectation.Nothing;
+    private WorkloadTrace? _trace;
     private ulong _base;
     private int _posted;
     private int _refused;
@@ -28,6 +29,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
 
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
+        _trace = WorkloadTrace.Of(platform);
         var jumping = new JumpingPlatform(platform);
         await using var scope = new TaskScope(platform.Tasks, "workload");
         using var prompt = new Promptness("audit", platform, stop);
@@ -94,6 +96,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
                 string resource = $"after the crash {i}";
                 AuditPosition position = await log.AppendAsync(AuditTexts.Event(resource, 30), stop);
                 expected = (expected with { Pending = expected.Pending.Add(resource) }).Acknowledged(position);
+            _trace?.Acknowledged($"event {position.Sequence}");
                 await log.RotateAsync(stop);
             }
 
@@ -238,6 +241,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
 
             // The log preserves the order of calls, so all earlier events are durable too.
             _expectation = _expectation.Acknowledged(position);
+            _trace?.Acknowledged($"event {position.Sequence}");
         }
         catch (AuditException)
         {

@@ -3,6 +3,7 @@
 // no effect. A snapshot never changes.
 
 using SimGraph.Properties.Storage.Graph.Model;
+using SimGraph.Properties.Tracing;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
@@ -25,6 +26,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
     private const uint DamageInterval = 4;
     private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(20);
     private GraphExpectation _expectation = GraphExpectation.Nothing;
+    private WorkloadTrace? _trace;
     private GraphState _model = null!;
     private LsmSnapshot? _snapshot;
     private GraphState? _snapshotModel;
@@ -37,6 +39,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
 
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
+        _trace = WorkloadTrace.Of(platform);
         await using var scope = new TaskScope(platform.Tasks, "workload");
         using var prompt = new Promptness("graph", platform, stop);
         LoggedGraph graph;
@@ -210,6 +213,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
             {
                 await appends[i];
                 _expectation = failure is null ? _expectation with { Certain = _expectation.Certain + 1 } : _expectation;
+                _trace?.Acknowledged(GraphText.Of(commands[i]));
             }
             catch (Exception exception)
             {

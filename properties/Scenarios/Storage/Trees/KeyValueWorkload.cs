@@ -16,6 +16,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private readonly Queue<Task> _writes = new();
     private KeyValueExpectation _expectation = KeyValueExpectation.Nothing;
+    private WorkloadTrace? _trace;
     private LsmReaders? _readers;
     private bool _failed;
 
@@ -27,6 +28,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
 
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
+        _trace = WorkloadTrace.Of(platform);
         await using var scope = new TaskScope(platform.Tasks, "workload");
         using var prompt = new Promptness("kv", platform, stop);
         KeyValueStore store;
@@ -247,6 +249,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         {
             await WriteAsync(store, write, stop);
             _expectation = _expectation.Acknowledge(write.Number);
+            _trace?.Acknowledged($"write {write.Number}, {string.Join(' ', write.Changes.Take(8))}");
         }
         catch (LsmStalledException exception) when (clock.Elapsed() - start < plan.Options.Tree.StallLimit)
         {

@@ -14,6 +14,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
     private const int EntriesAfterCheck = 2;
     private readonly List<Task> _appends = [];
     private WalExpectation _expectation = WalExpectation.Nothing;
+    private WorkloadTrace? _trace;
     private WalModel _accepted = WalModel.Empty;
     private int _posted;
     private int _certain;
@@ -28,6 +29,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
 
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
+        _trace = WorkloadTrace.Of(platform);
         await using var scope = new TaskScope(platform.Tasks, "workload");
         WriteAheadLog log;
         try
@@ -328,6 +330,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck
         {
             _expectation = _expectation.Acknowledged(number - _certain);
             _certain = number;
+            _trace?.Acknowledged($"batch {number}, so the log must end at entry {_expectation.Certain.Last}");
         }
     }
 
