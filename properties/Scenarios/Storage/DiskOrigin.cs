@@ -9,25 +9,29 @@ internal sealed record DiskOrigin(CrashPoint Point, Survivor Survivor)
     /// <summary>This origin, and those of the earlier worlds.</summary>
     public IEnumerable<DiskOrigin> Chain() => [this, .. Point.Origin?.Chain() ?? []];
 
-    /// <summary>Describes each file that the power loss has removed, restored or shortened.</summary>
+    /// <summary>Describes each file that the power loss has removed, restored or damaged.</summary>
     public IEnumerable<string> Losses()
     {
         foreach ((string path, DiskInode before) in Point.Disk.Image.Files())
         {
             if (Survivor.Disk.Image.Find(path) is not { } after)
             {
-                yield return $"disk.lost-names {path} is gone: its folder was not flushed after the file got this name";
+                yield return $"loses the file {path}, because its folder was not flushed after the file got this name";
             }
             else if (after.Visible.Length < before.Visible.Length)
             {
                 yield return Invariant(
-                    $"disk.lost-writes {path} keeps {after.Visible.Length} of {before.Visible.Length} bytes: the rest was not flushed");
+                    $"keeps only {after.Visible.Length} of the {before.Visible.Length} bytes of {path}, because the rest was not flushed");
+            }
+            else if (before.Unflushed.Count > 0)
+            {
+                yield return $"may lose or tear the latest changes of {path}, because they were not flushed";
             }
         }
 
         foreach (string path in Survivor.Disk.Files.Except(Point.Disk.Files, StringComparer.Ordinal))
         {
-            yield return $"disk.lost-names {path} exists again: its folder was not flushed after the name was removed";
+            yield return $"has the file {path} again, because its folder was not flushed after the name was removed";
         }
     }
 }

@@ -45,7 +45,7 @@ internal sealed class SeriesTrace(Action<TraceRecord> listener, IReadOnlyList<Di
         Add(machine, crash.Survivor.LosesPower ? TraceKind.PowerLoss : TraceKind.Crash, first: 1, text: null);
         foreach (string loss in crash.Survivor.LosesPower ? crash.Losses() : [])
         {
-            Add(machine, TraceKind.Fault, first: 0, loss);
+            Add(machine, TraceKind.Fault, first: 0, $"disk.loss {loss}");
         }
     }
 

@@ -52,6 +52,7 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         ("disk.misdirected-write", var file) => $"writes to {file}, but the disk stores the bytes elsewhere",
         ("disk.stall", var file) => $"waits for a stalled disk at {file}",
         ("disk.ignored-flush", var file) => $"flushes {file}, but the disk ignores it",
+        ("disk.loss", _) => words[^1],
         _ => string.Join(' ', words),
     };
 
