@@ -35,6 +35,9 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     /// <summary>No variant begins after this time, except the first.</summary>
     public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(3);
 
+    /// <summary>The last event that can have caused the failure.</summary>
+    private TraceRecord Last => failing.Conflict is { Event: > 0 } conflict ? failing.Events[(int)conflict.Event - 1] : failing.Events[^1];
+
     private bool ShouldStop => _clock.Elapsed > Time || _cancellation.IsCancellationRequested;
 
     /// <summary>Returns null if the run has not failed, or if no variant passes within the limits.</summary>
@@ -65,6 +68,8 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         TraceKind.Pause => $"the pause of {fault.Machine}",
         TraceKind.StopRequested => $"the restart of {fault.Machine}",
         TraceKind.ClockJump => $"the clock jump of {fault.Machine}",
+        _ when fault.Text is "network.reset" or "network.lost-in-flight" => "the connection reset",
+        _ when fault.Text is "network.connect-refused" => "the refused connection",
         _ => $"the fault \"{fault.Text}\" of {fault.Machine}",
     };
 
@@ -80,7 +85,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         }
 
         // The stops at the end of a run are no faults. Split reads and writes are too frequent to displace the other faults.
-        return failing.Events
+        return failing.Events.Take((int)Last.Number)
             .Where(happened => happened.Kind is TraceKind.Fault or TraceKind.Crash or TraceKind.PowerLoss or TraceKind.Pause
                 or TraceKind.ClockJump
                 || (happened.Kind == TraceKind.StopRequested && happened.Number < lastBoots.GetValueOrDefault(happened.Machine)))
@@ -95,7 +100,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     {
         RunVariation? latest = null;
         long open = 0;
-        long closed = failing.Events[^1].Step + 1;
+        long closed = Last.Step + 1;
 
         // The last runs are kept for a failure that only a different beginning avoids.
         while (closed - open > 1 && _reseededRuns < ReseededRunsMax - ((latest is null ? 3 : 1) * SeedsPerStep) && !ShouldStop)

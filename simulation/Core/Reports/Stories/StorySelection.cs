@@ -15,8 +15,9 @@ internal static class StorySelection
     {
         // Events after the violation belong to the shutdown.
         int count = run.Events.TakeWhile(static happened => happened.Kind != TraceKind.Violation).Count();
-        TraceRecord[] events = [.. run.Events.Take(count + 1)];
-        StoryLine[] own = [.. run.OwnLines.TakeLast(linesMax).Select(static line => line with { Text = StoryText.Printable(line.Text, 230) })];
+        TraceRecord[] events = [.. run.Events.Take(run.Conflict is { Event: > 0 } conflict ? (int)conflict.Event : count + 1)];
+        StoryLine[] own = [.. run.OwnLines.Concat(ConflictLines.Of(run.Conflict)).TakeLast(linesMax)
+            .Select(static line => line with { Text = StoryText.Printable(line.Text, 230) })];
         if (events is [])
         {
             return new Story(own, 0);
