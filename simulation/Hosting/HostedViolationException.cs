@@ -1,16 +1,14 @@
-using System.Text;
-using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting;
 
 /// <summary>
-/// Thrown when a run of hosted programs fails. The message includes the events, the output of the programs, and the command that reproduces
-/// the run.
+/// Thrown when a run of hosted programs fails. The message has the violation, what led to it, and the command that repeats the run.
 /// </summary>
 public sealed class HostedViolationException : Exception
 {
-    internal HostedViolationException(Violation violation, ulong seed, IReadOnlyList<string> summary, string output, string command)
-        : base(MessageOf(violation, summary, output, command)) => (Seed, Violation, Output) = (seed, violation.Name, output);
+    internal HostedViolationException(ShownFailure shown, ulong seed, string output)
+        : base(MessageOf(shown, output)) => (Seed, Violation, Output) = (seed, shown.Run.Violation!.Name, output);
 
     /// <summary>The seed of the failed run.</summary>
     public ulong Seed { get; }
@@ -18,22 +16,10 @@ public sealed class HostedViolationException : Exception
     /// <summary>The name of the violation, such as <c>hosted.exit-code</c>.</summary>
     public string Violation { get; }
 
-    /// <summary>The output of the programs.</summary>
+    /// <summary>The output of the programs in the run of <see cref="Seed"/>.</summary>
     public string Output { get; }
 
-    private static string MessageOf(Violation violation, IReadOnlyList<string> summary, string output, string command)
-    {
-        StringBuilder text = new StringBuilder(violation.Name).Append(": ").Append(violation.Message).Append('\n');
-        if (summary.Count > 0)
-        {
-            text.Append("\nWhat happened:\n").AppendJoin('\n', summary).Append('\n');
-        }
-        else if (output.Length > 0)
-        {
-            // The run was killed, and its events are lost.
-            text.Append("\nThe programs printed:\n").Append(output);
-        }
-
-        return text.Append("\nTo see it again:\n  ").Append(command).ToString();
-    }
+    // A run that was killed has lost its events.
+    private static string MessageOf(ShownFailure shown, string output) =>
+        shown.Run.Events.Count > 0 || output.Length == 0 ? $"{shown.ToReport()}" : $"{shown.ToReport()}\n\nThe programs printed:\n{output}";
 }

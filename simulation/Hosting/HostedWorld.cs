@@ -1,6 +1,5 @@
 // The API for tests. It executes the same runs as the command line, but reports a failure as an exception instead of an exit code.
 
-using System.Globalization;
 using System.Text;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
@@ -13,7 +12,8 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
-using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Testing;
 
 namespace SimGraph.Hosting;
 
@@ -117,6 +117,14 @@ public sealed class HostedWorld
     /// <summary>The number of concurrent runs; 0 means one per core.</summary>
     public int Jobs { get; init; }
 
+    /// <summary>How long <see cref="ExploreAsync"/> shrinks a failure; zero reports the original run. Defaults to 5 seconds.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The time is negative.</exception>
+    public TimeSpan ShrinkTime
+    {
+        get;
+        init => field = value >= TimeSpan.Zero ? value : throw new ArgumentOutOfRangeException(nameof(value), "the time is negative");
+    } = FailureAnalysis.DefaultShrinkTime;
+
     /// <summary>Lets the simulator's own tests supply an existing runtime.</summary>
     internal PrivateRuntime? Runtime { get; init; }
 
@@ -172,17 +180,27 @@ public sealed class HostedWorld
         ToleratedExceptions = HostedChecks.ToleratedIn(report.Counters);
         MissedProbes = [.. report.RequiredProbesMissed.Union(report.Probes.Keys.Where(name => report.Probes[name].Hits == 0))];
         UndecidedHistories = report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter);
+        var analysis = new FailureAnalysis(scenario, Profile, static path => RunCommands.OfTool($"simgraph repro \"{path}\""))
+        {
+            ShrinkTime = ShrinkTime,
+            Jobs = jobs,
+            StopShrinking = cancellationToken,
+            Abort = cancellationToken,
+        };
         if (report is { Runs: > 0, Violations: [], Shortcoming: { } shortcoming })
         {
             var inconclusive = new Violation(ViolationClass.Harness, "hosted.inconclusive", shortcoming, 0, TimeSpan.Zero);
-            throw new HostedViolationException(inconclusive, fromSeed, [], string.Empty, CommandOf(scenario, fromSeed));
+            ShownFailure shown = analysis.ShowViolation(new FoundFailure(inconclusive, fromSeed, CommandsOf(scenario, fromSeed)));
+            throw new HostedViolationException(shown, fromSeed, string.Empty);
         }
 
-        if (report.Violations is [var found, ..])
+        if (report.Violations is [var first, ..])
         {
-            // Reruns the seed to collect its events. A violation that does not recur is reported as it was first found.
-            await RunAsync(found.FirstSeed, cancellationToken);
-            throw new HostedViolationException(found.First, found.FirstSeed, [], string.Empty, CommandOf(scenario, found.FirstSeed));
+            // The exception has the output of the original run, also if its message shows a smaller one.
+            (string output, ShownFailure? original) = await ObserveAsync(first.FirstSeed, given: null, hasFailed: true, cancellationToken);
+            var found = FoundFailure.Of(first, CommandsOf(scenario, first.FirstSeed), PathOf(first.FirstSeed, first.Hash));
+            ShownFailure? shrunk = await Task.Run(() => analysis.ShowShrunk(found), CancellationToken.None);
+            throw new HostedViolationException(shrunk ?? original ?? analysis.ShowViolation(found), first.FirstSeed, output);
         }
     }
 
@@ -202,20 +220,32 @@ public sealed class HostedWorld
 
     private async Task<string> RunOnceAsync(ulong seed, HostedCase? given, CancellationToken cancellationToken)
     {
+        (string output, ShownFailure? failure) = await ObserveAsync(seed, given, hasFailed: false, cancellationToken);
+        return failure is null ? output : throw new HostedViolationException(failure, seed, output);
+    }
+
+    private async Task<(string Output, ShownFailure? Failure)> ObserveAsync(
+        ulong seed, HostedCase? given, bool hasFailed, CancellationToken cancellationToken)
+    {
         var output = new StringBuilder();
-        var summary = new EventSummary();
         HostedScenario scenario = CreateScenario(line => output.AppendLine(line));
         await Task.Run(() => scenario.Prepare(cancellationToken), cancellationToken);
-        var request = new ScenarioRequest { Seed = seed, Profile = Profile, TraceListener = summary.Add, Abort = cancellationToken };
+        var capture = new RunCapture(scenario, RunCapture.TitleOf(scenario, Profile, seed));
+        ScenarioRequest request =
+            capture.Attach(new ScenarioRequest { Seed = seed, Profile = Profile, CaptureStacks = hasFailed, Abort = cancellationToken });
         var drawn = (HostedPlan)scenario.Plan(request);
         HostedPlan plan = given?.ApplyTo(drawn) ?? drawn;
-        RunResult result = (await Task.Run(() => scenario.Run(request, plan), cancellationToken)).Result;
+        ScenarioOutcome outcome = await Task.Run(() => scenario.Run(request, plan), cancellationToken);
+        RunResult result = outcome.Result;
         cancellationToken.ThrowIfCancellationRequested();
         ToleratedExceptions = HostedChecks.ToleratedIn(result.Counters);
-        string command = given is null ? CommandOf(scenario, seed) : $"call {nameof(ReplayAsync)} with the same case";
-        return result.Violation is not { } violation ? output.ToString()
-            : throw new HostedViolationException(violation, seed, summary.Lines(), output.ToString(), command);
+        RunCommands commands = given is null ? CommandsOf(scenario, seed) : new($"call {nameof(ReplayAsync)} with the same case");
+        string path = PathOf(seed, result.Hash);
+        return (output.ToString(), result.Violation is null ? null : FailureAnalysis.Present(capture, outcome, commands, path));
     }
+
+    // The hash separates the files of different worlds.
+    private static string PathOf(ulong seed, ulong hash) => TestFiles.PathOf(FormattableString.Invariant($"host {seed} {(uint)hash:x8}"));
 
     // A system that the test has changed after loading it is not the one that its files describe.
     private static bool IsAsInFiles(HostedSystem system)
@@ -230,9 +260,9 @@ public sealed class HostedWorld
         }
     }
 
-    private string CommandOf(HostedScenario scenario, ulong seed) => _systems is [] || (_systems is [var only] && IsAsInFiles(only))
-        ? string.Create(CultureInfo.InvariantCulture, $"simgraph host --seed {seed} --profile {Profile} {scenario.ToOptions()}")
-        : string.Create(CultureInfo.InvariantCulture, $"call {nameof(RunAsync)}({seed}) on the same world");
+    private RunCommands CommandsOf(HostedScenario scenario, ulong seed) => _systems is [] || (_systems is [var only] && IsAsInFiles(only))
+        ? RunCommands.OfTool(FormattableString.Invariant($"simgraph host --seed {seed} --profile {Profile} {scenario.ToOptions()}"))
+        : new RunCommands(FormattableString.Invariant($"call {nameof(RunAsync)}({seed}) on the same world"));
 
     private HostedScenario CreateScenario(Action<string>? print, WarmPool? warm = null)
     {

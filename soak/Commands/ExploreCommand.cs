@@ -44,6 +44,8 @@ internal static class ExploreCommand
         var command = new Command(
             Name, Description) { strategy, what.Scenario, what.Assembly, time, seeds, from, profile, depth, delays, decisions, keepGoing,
             artifacts };
+        var reporting = new ReportArguments();
+        reporting.AddTo(command);
         command.SetAction(parsed =>
         {
             long? seedsWanted = parsed.GetValue(seeds);
@@ -60,12 +62,12 @@ internal static class ExploreCommand
                 KeepGoing = parsed.GetValue(keepGoing),
                 ArtifactFolder = parsed.GetRequiredValue(artifacts),
             };
-            return Run(what.Of(parsed).Wanted, options, terminal);
+            return Run(what.Of(parsed).Wanted, options, reporting.Of(parsed), terminal);
         });
         return command;
     }
 
-    private static int Run(IScenario scenario, StrategyCampaignOptions options, Terminal terminal)
+    private static int Run(IScenario scenario, StrategyCampaignOptions options, ReportOptions reporting, Terminal terminal)
     {
         StrategyCampaign campaign;
         try
@@ -79,7 +81,9 @@ internal static class ExploreCommand
 
         terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, strategy {options.Strategy}, seeds from {options.FromSeed}");
         StrategyCampaignReport report = campaign.Run(terminal.Interrupted);
-        StrategyView.Write(report, scenario, options.Profile, terminal);
+        StrategyView.Write(report, terminal);
+        new FailureReports(scenario, options.Profile, reporting, terminal).Write(
+            [.. report.Strategies.SelectMany(static one => one.Findings, (one, found) => ReportedFailure.Of(found, one.Name, scenario))]);
         return report.ExitCode;
     }
 }

@@ -47,6 +47,8 @@ internal static class GuideCommand
         Option<string> profile = Parsing.ProfileOption();
         var command = new Command(
             Name, Description) { what.Scenario, what.Assembly, time, runs, flat, from, profile, fresh, jobs, keepGoing, artifacts };
+        var reporting = new ReportArguments();
+        reporting.AddTo(command);
         command.SetAction(parsed =>
         {
             long? runsWanted = parsed.GetValue(runs);
@@ -66,7 +68,7 @@ internal static class GuideCommand
             IScenario wanted = what.Of(parsed).Wanted;
             return Run(
                 wanted as IPlannedScenario ?? throw new UsageException($"scenario {wanted.Name} has no plans that could be varied"),
-                options, terminal);
+                options, reporting.Of(parsed), terminal);
         });
         return command;
     }
@@ -78,18 +80,20 @@ internal static class GuideCommand
         CustomParser = result => Parsing.Number<long>(result, name, 1, long.MaxValue),
     };
 
-    private static int Run(IPlannedScenario scenario, GuidedOptions options, Terminal terminal)
+    private static int Run(IPlannedScenario scenario, GuidedOptions options, ReportOptions reporting, Terminal terminal)
     {
         terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, seeds from {options.FromSeed}, {options.FreshPercent} % "
             + $"fresh, {options.Jobs} at a time");
-        GuidedReport report = Explore(scenario, options, terminal);
-        GuidedView.Write(report, scenario, options.Profile, terminal);
+        GuidedReport report = Explore(scenario, options, reporting.IsVerbose, terminal);
+        GuidedView.Write(report, terminal);
+        new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs }
+            .Write([.. report.Findings.Select(finding => ReportedFailure.Of(finding, scenario))]);
         return report.ExitCode;
     }
 
-    private static GuidedReport Explore(IPlannedScenario scenario, GuidedOptions options, Terminal terminal)
+    private static GuidedReport Explore(IPlannedScenario scenario, GuidedOptions options, bool isVerbose, Terminal terminal)
     {
-        using var progress = new SearchProgress(terminal);
+        using var progress = new SearchProgress(terminal, isVerbose);
         void Show(long runs, int pairs, int kept) =>
             progress.Show($"{Quantity.Count(runs)} runs, {Quantity.Count(pairs)} pairs of events seen, {Quantity.Count(kept)} runs kept");
         return new GuidedCampaign(scenario, options) { Progress = Show }.Run(terminal.Interrupted);

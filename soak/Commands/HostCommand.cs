@@ -51,9 +51,11 @@ internal static class HostCommand
         reuse.AddTo(command);
         view.AddHostedTo(command);
         campaign.AddTo(command, measuresCpuTime: false);
+        var reporting = new ReportArguments();
+        reporting.AddTo(command);
         command.SetAction(parsed =>
         {
-            ReproOptions shown = view.Of(parsed, printsEvents: false);
+            ReproOptions shown = view.Of(parsed, printsEvents: false) with { IsVerbose = reporting.Of(parsed).IsVerbose };
             string profileName = parsed.GetRequiredValue(profile);
             if (parsed.GetValue(seed) is { } single)
             {
@@ -70,7 +72,7 @@ internal static class HostCommand
             ExplorerOptions options = campaign.Of(parsed, profileName) with { RunTimeMax = TimeSpan.MaxValue };
             using WarmPool? pool = reuse.Of(parsed, options, terminal);
             HostedScenario scenario = HostedPrograms.Prepare(programs.Of(parsed, print: null, pool), terminal.Interrupted);
-            return RunCommand.Run(scenario, options, campaign.SummaryOf(parsed), terminal);
+            return RunCommand.Run(scenario, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal);
         });
         return command;
     }

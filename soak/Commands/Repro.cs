@@ -4,8 +4,8 @@ using SimGraph.Hosting.Running;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace;
-using SimGraph.Simulation.Trace.Picture;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
@@ -15,11 +15,12 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
 {
     private static readonly TimeSpan DebuggerPoll = TimeSpan.FromMilliseconds(100);
 
-    private string _heading = string.Empty;
+    private RunCapture _capture = null!;
+    private RunCommands _commands = null!;
 
     public int OfSeed(ulong seed, string profile)
     {
-        WriteHeading(string.Create(CultureInfo.InvariantCulture, $"{scenario.Name}, profile {profile}, seed {seed}"));
+        Begin(RunCapture.TitleOf(scenario, profile, seed), ReproduceCommand.For(scenario, profile, seed));
         ScenarioRequest request = View() with { Seed = seed, Profile = profile };
         ScenarioOutcome outcome = Show(scenario.Run, request);
         if (WriteEnd(outcome) is { } early)
@@ -44,11 +45,10 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         return ExitCode(outcome);
     }
 
-    public int OfArtifact(RunArtifact artifact)
+    public int OfArtifact(RunArtifact artifact, string path)
     {
-        WriteHeading(string.Create(
-            CultureInfo.InvariantCulture,
-            $"{artifact.Scenario}, profile {artifact.Profile}, seed {artifact.Seed}, recorded: {artifact.Choices.Count} choices"));
+        string title = RunCapture.TitleOf(scenario, artifact.Profile, artifact.Seed);
+        Begin(FormattableString.Invariant($"{title}, recorded: {artifact.Choices.Count} choices"), ReproduceCommand.For(path, scenario));
         if (scenario is HostedScenario hosted && string.Join(", ", hosted.BuildsIn(artifact)) is [_, ..] builds)
         {
             terminal.Out.WriteLine($"Recorded builds: {builds}");
@@ -93,7 +93,9 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     public int OfCoyote(string path, string profile)
     {
         string trace = Parsing.Read(path);
-        WriteHeading($"{scenario.Name}, profile {profile}, by Coyote's trace {path}");
+        Begin(
+            $"{scenario.Name}, profile {profile}, by Coyote's trace {path}",
+            $"{ReproduceCommand.For(path, scenario)} --scenario {scenario.Name} --profile {profile}");
         ScenarioOutcome Replayed(ScenarioRequest view)
         {
             ScenarioOutcome? outcome = null;
@@ -111,16 +113,16 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         return WriteEnd(replayed) ?? ExitCode(replayed);
     }
 
-    private void WriteHeading(string heading)
+    private void Begin(string heading, string command)
     {
-        _heading = heading;
+        (_capture, _commands) = (new RunCapture(scenario, heading), RunCommands.OfTool(command));
         terminal.Out.WriteLine(heading);
     }
 
     private ScenarioRequest View() => new()
     {
         Seed = 0,
-        CaptureStacks = options.Stacks,
+        CaptureStacks = options.Stacks || options.Picture is not null,
         StopAtStep = options.Break ? long.MaxValue : options.Until,
         BreakAtStep = options.Break ? options.Until : long.MaxValue,
         Abort = terminal.Interrupted,
@@ -129,12 +131,8 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     private ScenarioOutcome Show(Func<ScenarioRequest, ScenarioOutcome> run, ScenarioRequest request)
     {
         var lines = new List<string>();
-        var events = new List<TraceRecord>();
-        ScenarioRequest listening = request with
-        {
-            HistoryListener = options.History is null ? request.HistoryListener : lines.Add,
-            TraceListener = options.Picture is null ? null : events.Add,
-        };
+        ScenarioRequest listening =
+            _capture.Attach(request with { HistoryListener = options.History is null ? request.HistoryListener : lines.Add });
         ScenarioOutcome outcome = ShowEvents(run, listening);
         if (options.History is { } history)
         {
@@ -144,12 +142,6 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             }
 
             WriteFile("--history", history, string.Join(string.Empty, lines.Select(static line => line + Environment.NewLine)));
-        }
-
-        if (options.Picture is { } picture)
-        {
-            string verdict = outcome.Result.Violation is { } violation ? $"{violation.Name}: {violation.Message}" : "All held.";
-            WriteFile("--picture", picture, RunPicture.Draw(events, _heading, verdict));
         }
 
         return outcome;
@@ -212,15 +204,21 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     private int? WriteEnd(ScenarioOutcome outcome)
     {
         RunResult result = outcome.Result;
+        ShownFailure? failure = result.Violation is null ? null : FailureAnalysis.Present(_capture, outcome, _commands, path: null);
+        if (options.Picture is { } picture)
+        {
+            WriteFile("--picture", picture, RunPage.Write(failure?.Run ?? _capture.ToRun(violation: null, _commands)));
+        }
+
         terminal.Out.WriteLine();
         if (result.Stopped && terminal.Interrupted.IsCancellationRequested)
         {
             return Interrupted();
         }
 
-        if (result.Violation is { } violation)
+        if (failure is not null)
         {
-            ViolationView.WriteHead(violation, terminal);
+            ReportView.Write(options.Picture is null ? failure : failure.With("page", options.Picture), terminal);
         }
         else
         {
@@ -228,11 +226,23 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
                 result.Stopped ? $"Stopped before step {Quantity.Count(options.Until)}. No check has failed so far." : "All held.");
         }
 
-        ViolationView.WriteOptions(outcome.Options, terminal);
+        if (options.IsVerbose && failure is not null)
+        {
+            ReportView.WriteDetails(failure, outcome.Options, terminal);
+        }
+        else if (options.IsVerbose)
+        {
+            ViolationView.WriteOptions(outcome.Options, terminal);
+        }
+
         ViolationView.Line(terminal, "run", $"{Quantity.Count(result.Steps)} steps, {Quantity.Count(result.EventsFired)} timed events, "
             + $"{Quantity.Time(result.VirtualTime)} of virtual time");
         ViolationView.Line(terminal, "hash", result.Hash.ToString("x16", CultureInfo.InvariantCulture));
-        ToleratedView.Write(result.Counters, terminal);
+        if (options.IsVerbose)
+        {
+            ToleratedView.Write(result.Counters, terminal);
+        }
+
         return null;
     }
 

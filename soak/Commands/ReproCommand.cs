@@ -41,9 +41,11 @@ internal static class ReproCommand
         var view = new ViewArguments();
         var command = new Command(Name, Description) { target, what.Scenario, what.Assembly, profile };
         view.AddAllTo(command);
+        Option<bool> verbose = ReportArguments.VerboseOption();
+        command.Options.Add(verbose);
         command.SetAction(async (parsed, _) =>
         {
-            ReproOptions options = view.Of(parsed, printsEvents: true);
+            ReproOptions options = view.Of(parsed, printsEvents: true) with { IsVerbose = parsed.GetValue(verbose) };
             string wanted = parsed.GetRequiredValue(target);
             string profileName = parsed.GetRequiredValue(profile);
             if (ulong.TryParse(wanted, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
@@ -74,7 +76,7 @@ internal static class ReproCommand
                 throw new UsageException("--stacks does not work with hosted programs");
             }
 
-            return new Repro(scenario, options, terminal).OfArtifact(artifact);
+            return new Repro(scenario, options, terminal).OfArtifact(artifact, wanted);
         });
         return command;
     }

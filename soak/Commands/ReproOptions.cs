@@ -18,6 +18,8 @@ internal sealed record ReproOptions
 
     public bool Stacks { get; init; }
 
+    public bool IsVerbose { get; init; }
+
     public bool StopsEarly => Until != long.MaxValue && !Break;
 
     public void Validate()

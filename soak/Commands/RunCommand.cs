@@ -30,15 +30,17 @@ internal static class RunCommand
         // Used by `soak` when it bisects.
         var variant = new Option<string>("--variant") { Hidden = true, DefaultValueFactory = static _ => Variant.Run };
         var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile, variant };
+        var reporting = new ReportArguments();
         campaign.AddTo(command);
+        reporting.AddTo(command);
         command.SetAction(parsed => Run(
             Variant.Parse(parsed.GetRequiredValue(variant)).Apply(what.Of(parsed).Wanted),
-            campaign.Of(parsed, parsed.GetRequiredValue(profile)), campaign.SummaryOf(parsed), terminal));
+            campaign.Of(parsed, parsed.GetRequiredValue(profile)), campaign.SummaryOf(parsed), reporting.Of(parsed), terminal));
         return command;
     }
 
     /// <summary>Runs a campaign, shows its progress, and prints its findings.</summary>
-    public static int Run(IScenario scenario, ExplorerOptions options, string? summaryPath, Terminal terminal)
+    public static int Run(IScenario scenario, ExplorerOptions options, string? summaryPath, ReportOptions reporting, Terminal terminal)
     {
         try
         {
@@ -59,17 +61,20 @@ internal static class RunCommand
         }
         else
         {
-            PlainProgress.Watch(campaign, heading, terminal.Out);
+            PlainProgress.Watch(campaign, heading, reporting.IsVerbose, terminal.Out);
         }
 
         CampaignReport report = campaign.Report;
-        SummaryView.Write(report, heading, terminal);
-        ViolationView.Write(report, scenario, options, terminal);
+        SummaryView.Write(report, heading, reporting.IsVerbose, terminal);
         if (summary is not null)
         {
+            // A second Ctrl-C during shrinking ends the process at once.
             RunSummary.Of(report, options).WriteTo(summary);
+            summary.Flush();
         }
 
+        new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs }
+            .Write([.. report.Violations.Select(group => ReportedFailure.Of(group, scenario, options.Profile))]);
         return report.ExitCode;
     }
 }

@@ -1,111 +1,78 @@
-using System.Globalization;
 using System.Text;
-using SimGraph.Hosting.Failures;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>Shrinks one failure and prints the result.</summary>
+/// <summary>Shrinks one failure for as long as the user wants, and prints the result.</summary>
 internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Terminal terminal)
 {
-    /// <summary>The maximum number of events kept to explain the failure. A shrunk run has a few thousand.</summary>
-    private const int EventsMax = 2_000_000;
-
-    /// <summary>The events of the shrunk run, after <see cref="Run"/>.</summary>
-    public List<TraceRecord> Events { get; } = [];
+    public bool IsVerbose { get; init; }
 
     public int Run(string artifactFolder, string? testFile, string? summaryFile)
     {
-        terminal.Out.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{target.Scenario.Name}, profile {target.Profile}, seed "
-            + $"{target.Case.Seed}: for {Quantity.Time(options.Time)} at most, {options.Jobs} at a time"));
-        if (testFile is not null && target.Case.Plan is HostedPlan plan && !HostedTest.Supports(plan))
+        terminal.Out.WriteLine($"{RunCapture.TitleOf(target.Scenario, target.Profile, target.Case.Seed)}: "
+            + $"for {Quantity.Time(options.Time)} at most, {options.Jobs} at a time");
+        if (testFile is not null && !RegressionTestFile.Supports(target.Case))
         {
             throw new UsageException("--test: the system of this run was read from no Compose file, so a test cannot load it");
         }
 
         using FileStream? test = Parsing.Create("--test", testFile);
         using FileStream? summary = Parsing.Create("--summary", summaryFile);
-        ShrinkReport report = Search();
-        RunArtifact artifact = Record(report.Smallest);
-        if (artifact.Violation is null && target.Scenario is HostedScenario { Warm: not null } hosted)
+        (ShrinkReport report, ShownFailure? shown) = Search(artifactFolder);
+        if (shown is null && target.Scenario is HostedScenario { Warm: not null } hosted)
         {
             terminal.Out.WriteLine("The result fails only in a warm process, so the search starts again with new processes.");
             hosted.Warm = null;
-            report = Search();
-            artifact = Record(report.Smallest);
+            (report, shown) = Search(artifactFolder);
         }
 
-        string path = (artifact with { Variant = "shrunk" }).Save(artifactFolder);
-        ShrinkView.Write(report, target.Case, CausalSlice.Of(Events, TraceKind.Violation), terminal);
-        ViolationView.Line(terminal, "artifact", path);
-        ViolationView.Line(terminal, "reproduce", ReproduceCommand.For(path, target.Scenario));
+        if (shown is null)
+        {
+            terminal.Out.WriteLine("The smallest run did not fail again, so the scenario is not deterministic.");
+            return ExitCodes.Nondeterminism;
+        }
+
+        ShrinkView.Write(report, target.Case, terminal);
         if (summary is not null)
         {
             ShrinkSummary.Of(report).Write(summary);
         }
 
-        if (test is not null)
+        test?.Write(
+            Encoding.UTF8.GetBytes(RegressionTestFile.TextOf(target.Scenario, report.Smallest, report.Last.Result.Violation!, testFile!)));
+        shown = shown.With("artifact", shown.Recording!);
+        ReportView.Write(testFile is null ? shown : shown.With("test", testFile), terminal);
+        if (IsVerbose)
         {
-            test.Write(Encoding.UTF8.GetBytes(TestOf(report, Path.GetFullPath(testFile!))));
-            ViolationView.Line(terminal, "test", testFile!);
+            ReportView.WriteDetails(shown, report.Last.Options, terminal);
         }
 
         // An interrupted search still saves its partial result.
         return terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted : ExitCodes.Held;
     }
 
-    private ShrinkReport Search()
+    private (ShrinkReport Report, ShownFailure? Shown) Search(string folder)
     {
+        IPlannedScenario scenario = target.Scenario;
         using var progress = new SearchProgress(terminal);
-        void Show(ScenarioOutcome outcome, long faults, long candidates, long accepted) => progress.Show(
-            $"{Quantity.Count(candidates)} tried, {Quantity.Count(accepted)} kept; it fails after {Quantity.Count(outcome.Result.Steps)} "
-                + $"steps, {ShrinkView.Faults(faults)}");
-        ShrinkReport? report = target.Scenario is HostedScenario hosted
-            ? new HostedShrinker(hosted, target.Case, options) { Progress = Show }.Run(terminal.Interrupted)
-            : new Shrinker(target.Scenario, target.Case, options)
-            {
-                Progress = (outcome, candidates, accepted) => Show(outcome, ShrinkSummary.FaultsOf(outcome), candidates, accepted),
-            }.Run(terminal.Interrupted);
-        return report ?? throw (terminal.Interrupted.IsCancellationRequested
+        var analysis = new FailureAnalysis(scenario, target.Profile, path => RunCommands.OfTool(ReproduceCommand.For(path, scenario)))
+        {
+            ShrinkTime = options.Time,
+            Jobs = options.Jobs,
+            StopShrinking = terminal.Interrupted,
+            Progress = (outcome, candidates, accepted) => progress.Show(
+                $"{Quantity.Count(candidates)} tried, {Quantity.Count(accepted)} kept; it fails after "
+                    + $"{Quantity.Count(outcome.Result.Steps)} steps"),
+        };
+        ShrinkReport report = analysis.Shrink(target.Case) ?? throw (terminal.Interrupted.IsCancellationRequested
             ? new OperationCanceledException(terminal.Interrupted)
             : new UsageException("that run does not fail in this build; nothing to shrink"));
-    }
-
-    private RunArtifact Record(FailingCase smallest)
-    {
-        Events.Clear();
-        var request = new ScenarioRequest
-        {
-            Seed = target.Case.Seed,
-            Profile = target.Profile,
-            TraceListener = happened =>
-            {
-                if (Events.Count < EventsMax)
-                {
-                    Events.Add(happened);
-                }
-            },
-        };
-        return RunRecorder.Record(target.Scenario, smallest, request);
-    }
-
-    private string TestOf(ShrinkReport report, string file) => target.Scenario is HostedScenario
-        ? new HostedTest(report.Smallest, Path.GetDirectoryName(file)!).Write(report.Last.Result.Violation!, ClassNameOf(file))
-        : RegressionTest.Write(target.Scenario, report.Smallest, report.Last.Result.Violation!, ClassNameOf(file));
-
-    /// <summary>The file's name as an identifier.</summary>
-    private static string ClassNameOf(string file)
-    {
-        var name = new StringBuilder();
-        foreach (char character in Path.GetFileNameWithoutExtension(file))
-        {
-            name.Append(char.IsAsciiLetterOrDigit(character) ? character : '_');
-        }
-
-        return name.Length == 0 || char.IsAsciiDigit(name[0]) ? $"Failure{name}" : name.ToString();
+        string name = FormattableString.Invariant($"{scenario.Name}-{target.Profile}-{report.Smallest.Seed}-shrunk");
+        return (report, analysis.Record(report.Smallest, Path.Combine(folder, name)));
     }
 }

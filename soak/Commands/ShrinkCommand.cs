@@ -37,8 +37,9 @@ internal static class ShrinkCommand
         Option<string> artifacts = CampaignArguments.Artifacts("Folder for the recording of the shrunk run.");
         var test = new Option<string?>("--test") { Description = "Write an xunit test of it to this file.", HelpName = "FILE.cs" };
         var summary = new Option<string?>("--summary") { Description = "Also write the result to this file, as JSON.", HelpName = "FILE" };
+        Option<bool> verbose = ReportArguments.VerboseOption();
         var command = new Command(
-            Name, Description) { target, what.Scenario, what.Assembly, profile, time, jobs, artifacts, test, summary };
+            Name, Description) { target, what.Scenario, what.Assembly, profile, time, jobs, artifacts, test, summary, verbose };
         command.SetAction(parsed =>
         {
             var failing = FailingTarget.Of(
@@ -46,7 +47,7 @@ internal static class ShrinkCommand
             using var pool = new WarmPool(terminal.Error.WriteLine);
             (failing.Scenario as HostedScenario)?.Warm = pool;
             var options = new ShrinkOptions { Time = parsed.GetValue(time), Jobs = parsed.GetValue(jobs) ?? Environment.ProcessorCount };
-            return new Shrink(failing, options, terminal)
+            return new Shrink(failing, options, terminal) { IsVerbose = parsed.GetValue(verbose) }
                 .Run(parsed.GetRequiredValue(artifacts), parsed.GetValue(test), parsed.GetValue(summary));
         });
         return command;

@@ -3,6 +3,7 @@
 
 using System.Diagnostics;
 using System.Globalization;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools.Mutants;
 using SimGraph.Soak.Tools.Mutants.Compilation;
 using static SimGraph.Soak.Processes.ChildCommand;
@@ -168,8 +169,10 @@ internal sealed class Workspace : IDisposable
 
     public Task<ChildResult> RunProgramAsync(
         string program, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation) => ChildProcess.RunAsync(
-        new ChildCommand(Dotnet, ["exec", Path.Combine(program, "simgraph.dll"), .. arguments], Folder, timeout) { Environment =
-            ShortRuns },
+        new ChildCommand(Dotnet, ["exec", Path.Combine(program, "simgraph.dll"), .. arguments], Folder, timeout)
+        {
+            Environment = new Dictionary<string, string?>(ShortRuns) { [ReportOptions.VerdictOnlyName] = "1" },
+        },
         cancellation);
 
     /// <summary>The project of a test class, found by the name of its source file; null if there is no such file.</summary>

@@ -1,17 +1,16 @@
 using System.Globalization;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Guidance;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Prints the statistics and findings of a guided campaign, and an estimate of what remains unseen.</summary>
+/// <summary>Prints the statistics of a guided campaign, and an estimate of what remains unseen.</summary>
 internal static class GuidedView
 {
     // An event that has not occurred in n independent runs has a probability of at most 3/n, with 95 % confidence.
     private const double RuleOfThree = 3;
 
-    public static void Write(GuidedReport report, IScenario scenario, string profile, Terminal terminal)
+    public static void Write(GuidedReport report, Terminal terminal)
     {
         terminal.Out.WriteLine();
         ViolationView.Line(terminal, "runs", $"{Quantity.Count(report.Runs)}, {Quantity.Count(report.FreshRuns)} of them fresh; "
@@ -21,11 +20,6 @@ internal static class GuidedView
             terminal, "seen", $"{Quantity.Count(report.Pairs)} pairs of events, {Quantity.Count(report.FreshPairs)} by fresh runs; "
                 + $"{Quantity.Count(report.Kept)} runs kept; nothing new in the last {Quantity.Count(report.RunsSinceNew)}");
         WriteEstimate(report, terminal);
-        foreach (GuidedFinding finding in report.Findings)
-        {
-            WriteFinding(finding, scenario, profile, terminal);
-        }
-
         WriteVerdict(report, terminal);
     }
 
@@ -50,24 +44,6 @@ internal static class GuidedView
                 string.Create(CultureInfo.InvariantCulture, $"fewer than one in {Math.Max(1, report.FreshRuns / RuleOfThree):0} fresh "
                     + $"runs violates anything that is checked, with 95 % confidence; that says nothing of what no run of this scenario "
                     + $"does"));
-        }
-    }
-
-    private static void WriteFinding(GuidedFinding finding, IScenario scenario, string profile, Terminal terminal)
-    {
-        terminal.Out.WriteLine();
-        ViolationView.WriteHead(finding.First, terminal);
-        string more = finding.Runs > 1 ? $", and {Quantity.Count(finding.Runs - 1)} more" : string.Empty;
-        ViolationView.Line(
-            terminal, "found by", $"run {Quantity.Count(finding.FirstRun)}, {(finding.IsFresh ? "a fresh seed" : "a variant")}{more}");
-        ViolationView.Line(
-            terminal, "scenario",
-            string.Create(CultureInfo.InvariantCulture, $"{scenario.Name}, profile {profile}, seed {finding.Case.Seed}"));
-        ViolationView.Line(terminal, "artifact", finding.ArtifactPath ?? $"none: {finding.ArtifactProblem ?? "not asked for"}");
-        if (finding.ArtifactPath is { } path)
-        {
-            ViolationView.Line(terminal, "reproduce", ReproduceCommand.For(path, scenario));
-            ViolationView.Line(terminal, "shrink", ReproduceCommand.Shrink(path, scenario));
         }
     }
 

@@ -31,9 +31,9 @@ internal static class ReproduceCommand
     public static string For(string artifactPath, IScenario scenario) => $"{For(artifactPath)}{AssemblyOf(scenario)}";
 
     /// <summary>For a trace that identifies its own test.</summary>
-    public static string For(string tracePath) => $"{Invocation()} repro {tracePath}";
+    public static string For(string tracePath) => $"{Invocation()} repro {QuotePath(tracePath)}";
 
-    public static string Shrink(string artifactPath, IScenario scenario) => $"{Invocation()} shrink {artifactPath}{AssemblyOf(scenario)}";
+    public static string Shrink(string path, IScenario scenario) => $"{Invocation()} shrink {QuotePath(path)}{AssemblyOf(scenario)}";
 
     /// <summary>For a run of existing tests. The order of the filters is the order of the tests.</summary>
     public static string ForTests(string project, TestRun run)
@@ -43,6 +43,9 @@ internal static class ReproduceCommand
             + string.Concat(run.Tests.Select(static test => $"--filter {Quote(test.Name)} "))
             + FormattableString.Invariant($"{(run.IsParallel ? "--parallel " : string.Empty)}--seed {run.Seed}");
     }
+
+    private static string QuotePath(string path) =>
+        !OperatingSystem.IsWindows() ? Quote(path) : path.Contains(' ', StringComparison.Ordinal) ? $"\"{path}\"" : path;
 
     private static string Quote(string word) =>
         word.All(static letter => char.IsLetterOrDigit(letter) || letter is '.' or '_' or '/' or '+' or '-')

@@ -2,18 +2,17 @@ using System.Diagnostics;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Prints the progress of a search, one line every few seconds.</summary>
-internal sealed class SearchProgress(Terminal terminal) : IDisposable
+/// <summary>Prints the progress of a search.</summary>
+internal sealed class SearchProgress(Terminal terminal, bool isVerbose = true) : IDisposable
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+    private readonly ProgressSchedule _schedule = new(isVerbose);
     private readonly Stopwatch _clock = Stopwatch.StartNew();
-    private TimeSpan _shown;
     private string? _last;
 
     public void Show(string status)
     {
         _last = $"{Quantity.Time(_clock.Elapsed)}: {status}";
-        if (_clock.Elapsed - _shown >= Interval)
+        if (_schedule.TryTake(_clock.Elapsed))
         {
             Write();
         }
@@ -32,6 +31,5 @@ internal sealed class SearchProgress(Terminal terminal) : IDisposable
         terminal.Out.WriteLine(_last);
         terminal.Out.Flush();
         _last = null;
-        _shown = _clock.Elapsed;
     }
 }

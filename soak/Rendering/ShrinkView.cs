@@ -2,20 +2,16 @@ using SimGraph.Hosting.Failures;
 using SimGraph.Hosting.Running;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Simulation.Trace;
 using SimGraph.Soak.Commands;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Prints the result of shrinking: the violation, the remaining plan, and the events that lead to the violation.</summary>
+/// <summary>Prints the result of shrinking: the sizes before and after, and the remaining plan.</summary>
 internal static class ShrinkView
 {
-    private const int SliceMax = 40;
-
-    public static void Write(ShrinkReport report, FailingCase original, IReadOnlyList<TraceRecord> slice, Terminal terminal)
+    public static void Write(ShrinkReport report, FailingCase original, Terminal terminal)
     {
         terminal.Out.WriteLine();
-        ViolationView.WriteHead(report.Last.Result.Violation!, terminal);
         if (report.Smallest.Plan is HostedPlan plan)
         {
             ViolationView.Line(terminal, "from", Size(report.First, (HostedPlan)original.Plan));
@@ -44,19 +40,9 @@ internal static class ShrinkView
         terminal.Out.WriteLine(
             report.Smallest.Plan is HostedPlan ? HostedTest.CaseOf(report.Smallest) : RegressionTest.PlanOf(report.Smallest));
         terminal.Out.WriteLine();
-        terminal.Out.WriteLine(
-            slice.Count > SliceMax ? $"Causes of the violation (the last {SliceMax} of {slice.Count} events, each the cause of the next):"
-                : "Causes of the violation (each event is the cause of the next):");
-        terminal.Out.WriteLine(EventLine.Head);
-        foreach (TraceRecord happened in slice.TakeLast(SliceMax))
-        {
-            terminal.Out.WriteLine(EventLine.Format(happened));
-        }
-
-        terminal.Out.WriteLine();
     }
 
-    public static string Faults(long count) => count == 1 ? "1 fault" : $"{Quantity.Count(count)} faults";
+    private static string Faults(long count) => count == 1 ? "1 fault" : $"{Quantity.Count(count)} faults";
 
     private static string Size(ScenarioOutcome outcome, HostedPlan plan) =>
         $"{Quantity.Count(outcome.Result.Steps)} steps, {Quantity.Time(outcome.Result.VirtualTime)} of virtual time, "

@@ -1,13 +1,12 @@
-using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Prints the statistics and findings of each strategy.</summary>
+/// <summary>Prints the statistics of each strategy.</summary>
 internal static class StrategyView
 {
-    public static void Write(StrategyCampaignReport report, IScenario scenario, string profile, Terminal terminal)
+    public static void Write(StrategyCampaignReport report, Terminal terminal)
     {
         terminal.Out.WriteLine();
         Grid grid = BenchView.Columns(5);
@@ -25,31 +24,7 @@ internal static class StrategyView
 
         terminal.Console.Write(grid);
         terminal.Out.WriteLine($"  {Quantity.Count(report.Runs)} schedules in {Quantity.Time(report.WallTime)}");
-        foreach (StrategyReport strategy in report.Strategies)
-        {
-            foreach (StrategyFinding finding in strategy.Findings)
-            {
-                WriteFinding(strategy, finding, scenario, profile, terminal);
-            }
-        }
-
         WriteVerdict(report, terminal);
-    }
-
-    private static void WriteFinding(
-        StrategyReport strategy, StrategyFinding finding, IScenario scenario, string profile, Terminal terminal)
-    {
-        terminal.Out.WriteLine();
-        ViolationView.WriteHead(finding.First, terminal);
-        string more = finding.Runs > 1 ? $", and {Quantity.Count(finding.Runs - 1)} more of its schedules" : string.Empty;
-        ViolationView.Line(terminal, "found by", $"{strategy.Name}, at schedule {Quantity.Count(finding.FirstRun)}{more}");
-        ViolationView.Line(
-            terminal, "scenario", string.Create(CultureInfo.InvariantCulture, $"{scenario.Name}, profile {profile}, seed {finding.Seed}"));
-        ViolationView.Line(terminal, "artifact", finding.ArtifactPath ?? $"none: {finding.ArtifactProblem ?? "not asked for"}");
-        if (finding.ArtifactPath is { } path)
-        {
-            ViolationView.Line(terminal, "reproduce", ReproduceCommand.For(path, scenario));
-        }
     }
 
     private static void WriteVerdict(StrategyCampaignReport report, Terminal terminal)

@@ -8,7 +8,7 @@ namespace SimGraph.Soak.Rendering;
 /// <summary>Prints the summary of a campaign.</summary>
 internal static class SummaryView
 {
-    public static void Write(CampaignReport report, CampaignHeading heading, Terminal terminal)
+    public static void Write(CampaignReport report, CampaignHeading heading, bool isVerbose, Terminal terminal)
     {
         IAnsiConsole console = terminal.Console;
         if (terminal.IsInteractive)
@@ -17,11 +17,22 @@ internal static class SummaryView
         }
 
         console.WriteLine();
-        WriteNumbers(report, console, heading.KnowsCpuTime);
-        WriteFaults(report, console);
-        ToleratedView.Write(report.Counters, terminal);
-        WriteProbes(report, console);
-        WriteVerdict(report, console);
+        if (isVerbose)
+        {
+            WriteNumbers(report, console, heading.KnowsCpuTime);
+            WriteFaults(report, console);
+            ToleratedView.Write(report.Counters, terminal);
+            WriteProbes(report, console);
+        }
+        else
+        {
+            foreach (string line in BriefSummary.Lines(report, console.Profile.Width))
+            {
+                terminal.Out.WriteLine(line);
+            }
+        }
+
+        WriteVerdict(report, isVerbose, console);
     }
 
     private static void WriteNumbers(CampaignReport report, IAnsiConsole console, bool knowsCpuTime)
@@ -104,7 +115,7 @@ internal static class SummaryView
         }
     }
 
-    private static void WriteVerdict(CampaignReport report, IAnsiConsole console)
+    private static void WriteVerdict(CampaignReport report, bool isVerbose, IAnsiConsole console)
     {
         console.WriteLine();
         if (report.Shortcoming is { } shortcoming)
@@ -126,6 +137,11 @@ internal static class SummaryView
         long runs = report.Violations.Sum(group => group.Runs);
         string kinds = report.Violations.Count == 1 ? "one kind" : $"{report.Violations.Count} kinds";
         console.MarkupLine($"[bold]Violations[/]: [red bold]{kinds}, in {Quantity.Count(runs)} {(runs == 1 ? "run" : "runs")}[/]");
+        if (!isVerbose && report.Violations.Count == 1)
+        {
+            return;
+        }
+
         foreach (IGrouping<ViolationClass, ViolationGroup> group in report.Violations.GroupBy(group => group.First.Class)
             .OrderBy(group => group.Key))
         {

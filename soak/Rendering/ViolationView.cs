@@ -1,44 +1,15 @@
 using System.Globalization;
 using System.Text;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>Prints a violation and how to reproduce it. Lines are never wrapped, so that they can be copied.</summary>
+/// <summary>Prints a violation without a report, and named lines. Lines are never wrapped, so that they can be copied.</summary>
 internal static class ViolationView
 {
     private const int MessageLinesMax = 40;
-    private const int GroupsMax = 20;
     private const int OptionsWidth = 100;
-
-    public static void Write(CampaignReport report, IScenario scenario, ExplorerOptions options, Terminal terminal)
-    {
-        foreach (ViolationGroup group in report.Violations.Take(GroupsMax))
-        {
-            terminal.Out.WriteLine();
-            WriteHead(group.First, terminal);
-            Line(
-                terminal, "seed",
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{group.FirstSeed}{(group.Runs > 1 ? $", and {group.Runs - 1} more runs" : string.Empty)}"));
-            Line(terminal, "scenario", $"{report.Scenario}, profile {report.Profile}");
-            WriteOptions(group.Options, terminal);
-            Line(terminal, "artifact", group.ArtifactPath ?? $"none: {group.ArtifactProblem ?? "not asked for"}");
-            Line(terminal, "reproduce", ReproduceCommand.For(scenario, options.Profile, group.FirstSeed));
-            if (scenario is IPlannedScenario && group.ArtifactPath is { } artifact)
-            {
-                Line(terminal, "shrink", ReproduceCommand.Shrink(artifact, scenario));
-            }
-        }
-
-        if (report.Violations.Count > GroupsMax)
-        {
-            terminal.Out.WriteLine($"and {report.Violations.Count - GroupsMax} more kinds");
-        }
-    }
 
     public static void WriteHead(Violation violation, Terminal terminal)
     {
@@ -55,10 +26,11 @@ internal static class ViolationView
             terminal.Out.WriteLine($"  and {lines.Length - MessageLinesMax} more lines");
         }
 
-        Line(
-            terminal, "at",
-            string.Create(CultureInfo.InvariantCulture, $"step {violation.Step}, virtual time {Quantity.At(violation.At)} s"));
+        WritePlace(violation, terminal);
     }
+
+    public static void WritePlace(Violation violation, Terminal terminal) => Line(
+        terminal, "at", string.Create(CultureInfo.InvariantCulture, $"step {violation.Step}, virtual time {Quantity.At(violation.At)} s"));
 
     public static void WriteOptions(IReadOnlyList<KeyValuePair<string, string>> options, Terminal terminal)
     {

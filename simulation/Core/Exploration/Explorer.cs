@@ -3,6 +3,7 @@
 // does not wait for a run that loops forever within a step. Such a background thread is abandoned, and the campaign fails with its seed.
 
 using System.Diagnostics;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
@@ -167,7 +168,7 @@ public sealed class Explorer
         {
             _steps += result.Steps + Math.Max(0, run.RepeatedSteps);
             _virtualTime += result.VirtualTime;
-            _faults += result.Faults.Values.Sum();
+            _faults += result.Faults.Sum(static kind => FaultFamilies.Of(kind.Key) is null ? 0 : kind.Value);
             foreach ((string name, long count) in result.Counters)
             {
                 _counters[name] = _counters.GetValueOrDefault(name) + count;

@@ -73,11 +73,16 @@ public sealed record RunArtifact
     public string Save(string folder)
     {
         ArgumentException.ThrowIfNullOrEmpty(folder);
-        string path = Path.Combine(folder, FileName);
+        return SaveAs(Path.Combine(folder, FileName));
+    }
+
+    /// <summary>Like <see cref="Save"/>, with another file name.</summary>
+    internal string SaveAs(string path)
+    {
         byte[] bytes = ArtifactCodec.Encode(this);
         try
         {
-            Directory.CreateDirectory(folder);
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
             string temporary = $"{path}.tmp";
             File.WriteAllBytes(temporary, bytes);
             File.Move(temporary, path, overwrite: true);

@@ -32,14 +32,17 @@ public static class RunRecorder
     }
 
     /// <summary>Runs a case and returns its artifact, which includes the plan.</summary>
-    public static RunArtifact Record(IPlannedScenario scenario, FailingCase failing, ScenarioRequest view)
+    public static RunArtifact Record(IPlannedScenario scenario, FailingCase failing, ScenarioRequest view) =>
+        Record(scenario, failing, view, out _);
+
+    internal static RunArtifact Record(IPlannedScenario scenario, FailingCase failing, ScenarioRequest view, out ScenarioOutcome outcome)
     {
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(failing);
         ArgumentNullException.ThrowIfNull(view);
         var choices = new RecordingChoices(failing.CreateChoices()) { KeptMax = KeptMax };
         ScenarioRequest request = view with { Seed = failing.Seed, Choices = choices };
-        ScenarioOutcome outcome = scenario.Run(request, failing.Plan);
+        outcome = scenario.Run(request, failing.Plan);
         return ArtifactOf(scenario, request, outcome, choices.Recording) with
         {
             Plan = PlanText.Write(failing.Plan),

@@ -3,6 +3,7 @@
 
 using System.Globalization;
 using System.Reflection;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Simulation.Testing;
 
@@ -11,23 +12,21 @@ internal static class RepeatCommand
 {
     private const string XunitRunner = "xunit.v3.core";
 
-    /// <summary>Returns the instructions for repeating one seed.</summary>
-    public static string OfSeed(ulong seed, string test)
-    {
-        string variable = string.Create(CultureInfo.InvariantCulture, $"{TestVariables.SeedName}={seed}");
-        return string.Create(
-            CultureInfo.InvariantCulture, $"Seed {seed}. To repeat the run, with an event log and a picture:\n  {With(variable, test)}");
-    }
+    public static RunCommands OfSeed(ulong seed, string test) =>
+        OfRun((TestVariables.SeedName, seed.ToString(CultureInfo.InvariantCulture)), test);
 
-    /// <summary>Returns the command, prefixed with an environment variable assignment.</summary>
-    public static string With(string variable, string test)
+    public static RunCommands OfRecording(string path, string test) => OfRun((TestVariables.ReplayName, path), test);
+
+    /// <summary>Returns the command, prefixed with assignments of environment variables.</summary>
+    public static string With(string test, params (string Name, string Value)[] variables)
     {
         bool isXunit = AppDomain.CurrentDomain.GetAssemblies().Any(static assembly => assembly.GetName().Name == XunitRunner);
         string? entry = Assembly.GetEntryAssembly()?.GetName().Name;
         string command = Of(test, entry, Environment.ProcessPath, Environment.GetCommandLineArgs(), isXunit);
-        return OperatingSystem.IsWindows()
-            ? $"$env:{variable.Replace("=", "='", StringComparison.Ordinal)}'; {command}"
-            : $"{variable} {command}";
+        IEnumerable<string> assignments = variables.Select(static variable => OperatingSystem.IsWindows()
+            ? $"$env:{variable.Name}='{variable.Value}'; "
+            : $"{variable.Name}={Quoted(variable.Value)} ");
+        return string.Concat(assignments) + command;
     }
 
     /// <param name="test">The name of the test method.</param>
@@ -53,6 +52,9 @@ internal static class RepeatCommand
             : Quoted(process ?? arguments[0]);
         return isXunit ? $"{program} -method \"*.{test}\"" : string.Join(' ', [program, .. arguments.Skip(1).Select(Quoted)]);
     }
+
+    private static RunCommands OfRun((string Name, string Value) run, string test) =>
+        new(With(test, run), With(test, run, (TestVariables.BreakName, "{step}")));
 
     private static string Quoted(string argument) => argument.Contains(' ', StringComparison.Ordinal) ? $"\"{argument}\"" : argument;
 }

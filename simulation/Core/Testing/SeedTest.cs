@@ -1,80 +1,92 @@
 using System.Diagnostics;
-using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
-using SimGraph.Simulation.Trace.Picture;
 
 namespace SimGraph.Simulation.Testing;
 
 /// <summary>Repeats one run on the thread of the test, for a debugger to step through, and writes its events to files.</summary>
 internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options, string test)
 {
-    private const string Folder = "simgraph-events";
-
     /// <summary>The time limit for the cause search; null to skip the search.</summary>
     public TimeSpan? CauseTime { get; init; }
 
     public void Run(ulong seed, long? breakAtStep)
     {
-        if (breakAtStep is not null && !Debugger.IsAttached)
+        ScenarioRequest request = RequestOf(seed, breakAtStep);
+        ShownFailure shown = Observe(
+            FormattableString.Invariant($"{test}, seed {seed}"), RepeatCommand.OfSeed(seed, test), request,
+            listening => scenario.Run(listening).Result.Violation ?? Compare(request));
+        Finish(shown, seed, planned => FailingCase.Of(seed, planned.Plan(request)));
+    }
+
+    /// <exception cref="ArtifactException">The file is not a recording of this scenario.</exception>
+    public void RunRecording(string path, long? breakAtStep)
+    {
+        var artifact = RunArtifact.Load(path);
+        if (artifact.Scenario != scenario.Name)
         {
-            throw new InvalidOperationException(
-                $"{TestVariables.BreakName} is set, but no debugger is attached: start the test in a debugger, with the same variables");
+            throw new ArtifactException($"{path}: the recorded run is of scenario {artifact.Scenario}, not of {scenario.Name}");
         }
 
-        var request = new ScenarioRequest
+        ScenarioRequest request = RequestOf(artifact.Seed, breakAtStep) with { Profile = artifact.Profile };
+        ShownFailure shown = Observe(
+            Path.GetFileNameWithoutExtension(path), RepeatCommand.OfRecording(path, test), request,
+            listening => Replay.Run(scenario, artifact, listening).Outcome.Result.Violation);
+        Finish(shown, artifact.Seed, planned => new FailingCase(
+            artifact.Seed, artifact.Plan is { } plan ? PlanText.Read(plan, planned.PlanType) : planned.Plan(request), artifact.Fixed));
+    }
+
+    private ScenarioRequest RequestOf(ulong seed, long? breakAtStep) => breakAtStep is not null && !Debugger.IsAttached
+        ? throw new InvalidOperationException(
+            $"{TestVariables.BreakName} is set, but no debugger is attached: start the test in a debugger, with the same variables")
+        : new ScenarioRequest { Seed = seed, Profile = options.Profile, CaptureStacks = true, BreakAtStep = breakAtStep ?? long.MaxValue };
+
+    private ShownFailure Observe(string title, RunCommands commands, ScenarioRequest request, Func<ScenarioRequest, Violation?> run)
+    {
+        string path = TestFiles.PathOf(title);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        var capture = new RunCapture(scenario, title);
+        using var log = new StreamWriter($"{path}.log");
+        log.WriteLine(EventLine.Head);
+        Violation? violation;
+        try
         {
-            Seed = seed,
-            Profile = options.Profile,
-            CaptureStacks = true,
-            BreakAtStep = breakAtStep ?? long.MaxValue,
-        };
-        var events = new List<TraceRecord>();
-        Violation? violation = Listen(request, events) ?? Compare(request);
-        string files = Save(events, violation, seed);
-        if (violation is not null)
+            violation = run(capture.Attach(request with { TraceListener = happened => log.WriteLine(EventLine.Format(happened)) }));
+        }
+#pragma warning disable CA1031 // An exception that the scenario throws outside its world is also a violation.
+        catch (Exception exception) when (exception is not ArtifactException)
+#pragma warning restore CA1031
         {
-            var summary = new EventSummary();
-            events.ForEach(summary.Add);
-            var text = new FailureText(violation)
-            {
-                Summary = summary.Lines(),
-                Files = files,
-                Cause = CauseTime is { } time ? Explain(request, time) : [],
-                Repeat = RepeatCommand.OfSeed(seed, test),
-            };
-            throw new SimulationFailedException(text.ToString(), violation, seed);
+            violation = SeedRunner.Thrown(exception);
+        }
+
+        return new ShownFailure(capture.ToRun(violation, commands)).WithPage(path).With("events", $"{path}.log");
+    }
+
+    private void Finish(ShownFailure shown, ulong seed, Func<IPlannedScenario, FailingCase> caseOf)
+    {
+        if (shown.Run.Violation is { } violation)
+        {
+            string cause = CauseTime is { } time ? $"\n\n{string.Join('\n', Explain(caseOf, time))}\n" : string.Empty;
+            throw new SimulationFailedException($"{shown.ToReport()}{cause}", violation, seed);
         }
 
         // A passing test has no other way to report the file paths.
-        Console.WriteLine($"{test}: no violation with seed {seed}.\n{files}");
+        Console.WriteLine($"{shown.Run.Title}: no violation.{string.Concat(shown.Notes.Select(static note => $"\n  {note.Value}"))}");
     }
 
-    private Violation? Listen(ScenarioRequest request, List<TraceRecord> events)
-    {
-        try
-        {
-            return scenario.Run(request with { TraceListener = events.Add }).Result.Violation;
-        }
-#pragma warning disable CA1031 // An exception that the scenario throws outside its world is also a violation.
-        catch (Exception exception)
-#pragma warning restore CA1031
-        {
-            return SeedRunner.Thrown(exception);
-        }
-    }
-
-    private IReadOnlyList<string> Explain(ScenarioRequest request, TimeSpan time)
+    private IReadOnlyList<string> Explain(Func<IPlannedScenario, FailingCase> caseOf, TimeSpan time)
     {
         if (scenario is not IPlannedScenario planned)
         {
             return [$"{TestVariables.CauseName} needs a scenario with a plan, so that it can remove parts of the plan."];
         }
 
-        var failing = FailingCase.Of(request.Seed, planned.Plan(request));
+        FailingCase failing = caseOf(planned);
         var limits = new CauseOptions { Time = time, Jobs = options.Jobs };
         CauseReport? report = new CauseSearch(planned, failing, limits).Run(CancellationToken.None);
         return report is null ? ["The run does not fail every time, so its plan is not the cause."] : CauseText.Of(report);
@@ -85,17 +97,5 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
     {
         var twice = new ExplorerOptions { Profile = options.Profile, RunTwicePercent = 100 };
         return new SeedRunner(scenario, twice).Run(request.Seed, request.Abort).Violation;
-    }
-
-    /// <returns>The paths of the event log and the picture.</returns>
-    private string Save(List<TraceRecord> events, Violation? violation, ulong seed)
-    {
-        string run = string.Create(CultureInfo.InvariantCulture, $"{test}, seed {seed}");
-        string name = string.Concat(run.Select(static letter => char.IsLetterOrDigit(letter) ? letter : '_'));
-        string path = Path.Join(Directory.CreateDirectory(Path.Join(AppContext.BaseDirectory, Folder)).FullName, name);
-        File.WriteAllLines($"{path}.log", events.Select(EventLine.Format).Prepend(EventLine.Head));
-        string verdict = violation is null ? "no violation" : $"{violation.Name}: {violation.Message}";
-        File.WriteAllText($"{path}.html", RunPicture.Draw(events, run, verdict));
-        return $"All events of the run: {path}.log\nThe run as a picture:  {path}.html";
     }
 }

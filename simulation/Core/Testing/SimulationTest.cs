@@ -7,8 +7,8 @@ namespace SimGraph.Simulation.Testing;
 
 /// <summary>
 /// Runs a scenario in any test framework, seed after seed, until the time is up or a run fails. Environment variables can select a single
-/// run (<c>SIMGRAPH_SEED=34</c>), break into a debugger at one of its steps (<c>SIMGRAPH_BREAK_AT=1200</c>), search for its cause
-/// (<c>SIMGRAPH_CAUSE=60s</c>), or allow more time (<c>SIMGRAPH_TIME=10m</c>).
+/// run (<c>SIMGRAPH_SEED=34</c>, or <c>SIMGRAPH_REPLAY=FILE</c> for a shrunk one), break into a debugger at one of its steps
+/// (<c>SIMGRAPH_BREAK_AT=1200</c>), search for its cause (<c>SIMGRAPH_CAUSE=60s</c>), or allow more time (<c>SIMGRAPH_TIME=10m</c>).
 /// </summary>
 public static class SimulationTest
 {
@@ -28,6 +28,12 @@ public static class SimulationTest
         options ??= new SimulationTestOptions();
         options.Validate();
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
+        if (variables.Recording is { } recording)
+        {
+            new SeedTest(scenario, options, test) { CauseTime = variables.CauseTime }.RunRecording(recording, variables.BreakAtStep);
+            return;
+        }
+
         if (variables.Seed is { } seed)
         {
             new SeedTest(scenario, options, test) { CauseTime = variables.CauseTime }.Run(seed, variables.BreakAtStep);

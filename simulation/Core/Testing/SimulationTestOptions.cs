@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Simulation.Testing;
 
@@ -15,7 +16,7 @@ public sealed record SimulationTestOptions
     public string Profile { get; init; } = Profiles.Swarm;
 
     /// <summary>The time limit for shrinking the plan of a failed run; zero to skip shrinking. Default 5 seconds.</summary>
-    public TimeSpan ShrinkTime { get; init; } = TimeSpan.FromSeconds(5);
+    public TimeSpan ShrinkTime { get; init; } = FailureAnalysis.DefaultShrinkTime;
 
     /// <summary>The number of concurrent runs, each on its own thread. Default: the number of cores.</summary>
     public int Jobs { get; init; } = Environment.ProcessorCount;

@@ -11,10 +11,14 @@ namespace SimGraph.Simulation.Testing;
 internal sealed record TestVariables(ulong? Seed, TimeSpan? Time, long? BreakAtStep, TimeSpan? CauseTime)
 {
     public const string SeedName = "SIMGRAPH_SEED";
+    public const string ReplayName = "SIMGRAPH_REPLAY";
     public const string TimeName = "SIMGRAPH_TIME";
     public const string BreakName = "SIMGRAPH_BREAK_AT";
     public const string CauseName = "SIMGRAPH_CAUSE";
     private const string ExpectedTime = "a time, such as 90s, 10m or 8h";
+
+    /// <summary>The path of a recording to replay instead of seeds.</summary>
+    public string? Recording { get; init; }
 
     /// <param name="variable">Returns the value of a variable; null or empty if it is not set.</param>
     /// <exception cref="ArgumentException">A value is invalid.</exception>
@@ -24,9 +28,14 @@ internal sealed record TestVariables(ulong? Seed, TimeSpan? Time, long? BreakAtS
             Parse(variable, SeedName, NumberOf<ulong>, "the number of a seed, such as 34"),
             Parse(variable, TimeName, TimeOf, ExpectedTime),
             Parse(variable, BreakName, NumberOf<long>, "the number of a step, such as 1200"),
-            Parse(variable, CauseName, TimeOf, ExpectedTime));
+            Parse(variable, CauseName, TimeOf, ExpectedTime))
+        {
+            Recording = variable(ReplayName) is [_, ..] path ? path : null,
+        };
         return read switch
         {
+            { Seed: not null, Recording: not null } => throw new ArgumentException($"{SeedName} and {ReplayName} are set: set only one"),
+            { Recording: not null } => read,
             { Seed: null, BreakAtStep: not null } => throw new ArgumentException($"{BreakName} is set without {SeedName}: set both"),
             { Seed: null, CauseTime: not null } => throw new ArgumentException($"{CauseName} is set without {SeedName}: set both"),
             _ => read,

@@ -2,12 +2,11 @@ using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>Runs seeds from 1 upwards until the time is up, and explains the first failure.</summary>
+/// <summary>Runs seeds from 1 upwards until the time is up, and reports the first failure.</summary>
 internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, string test)
 {
     public void Run(TimeSpan time)
@@ -27,66 +26,27 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
 
         if (report.Shortcoming is { } shortcoming)
         {
-            string longer = RepeatCommand.With($"{TestVariables.TimeName}=10m", test);
+            string longer = RepeatCommand.With(test, (TestVariables.TimeName, "10m"));
             throw new SimulationFailedException(
                 $"{report.Runs} runs in {Seconds(time)}: {shortcoming}.\n\nTo run it for longer:\n  {longer}", violation: null,
                 seed: null);
         }
     }
 
-    private SimulationFailedException Explain(ViolationGroup found)
+    private SimulationFailedException Explain(ViolationGroup group)
     {
-        FailureText text = found.CanRunAgain ? RunAgain(found) : new FailureText(found.First);
-        text.Repeat = RepeatCommand.OfSeed(found.FirstSeed, test);
-        return new SimulationFailedException(text.ToString(), text.Violation, found.FirstSeed);
-    }
-
-    private FailureText RunAgain(ViolationGroup found)
-    {
-        var request = new ScenarioRequest
+        var analysis = new FailureAnalysis(scenario, options.Profile, path => RepeatCommand.OfRecording(path, test))
         {
-            Seed = found.FirstSeed,
-            Profile = options.Profile,
-            CaptureStacks = found.First.Class == ViolationClass.Leak,
+            ShrinkTime = options.ShrinkTime,
+            Jobs = options.Jobs,
         };
-        if (scenario is not IPlannedScenario planned || Shrink(planned, found, request) is not { Smallest: var smallest })
-        {
-            return Listen(found.First, request, scenario.Run);
-        }
 
-        request = request with { Seed = smallest.Seed, Choices = smallest.CreateChoices() };
-        FailureText text = Listen(found.First, request, again => planned.Run(again, smallest.Plan));
-        text.Plan = RegressionTest.PlanOf(smallest);
-        return text;
-    }
-
-    /// <summary>Repeats a run to summarize its events. If the violation does not recur, the original one is reported.</summary>
-    private static FailureText Listen(Violation found, ScenarioRequest request, Func<ScenarioRequest, ScenarioOutcome> run)
-    {
-        var summary = new EventSummary();
-        try
-        {
-            Violation? again = run(request with { TraceListener = summary.Add }).Result.Violation;
-            return again?.Name == found.Name ? new FailureText(again) { Summary = summary.Lines() } : new FailureText(found);
-        }
-#pragma warning disable CA1031 // The scenario throws again, as it did in the original run.
-        catch (Exception)
-#pragma warning restore CA1031
-        {
-            return new FailureText(found) { Summary = summary.Lines() };
-        }
-    }
-
-    private ShrinkReport? Shrink(IPlannedScenario planned, ViolationGroup found, ScenarioRequest request)
-    {
-        if (options.ShrinkTime == TimeSpan.Zero || found.First.Class == ViolationClass.Nondeterminism)
-        {
-            return null;
-        }
-
-        var failing = FailingCase.Of(found.FirstSeed, planned.Plan(request));
-        var limits = new ShrinkOptions { Time = options.ShrinkTime, Jobs = options.Jobs };
-        return new Shrinker(planned, failing, limits).Run(CancellationToken.None);
+        // Tests of different classes, and the cases of a theory, can have the same name and seed.
+        string path = TestFiles.PathOf(FormattableString.Invariant($"{test} {group.FirstSeed} {(uint)group.Hash:x8}"));
+        ShownFailure shown = analysis.Show(FoundFailure.Of(group, RepeatCommand.OfSeed(group.FirstSeed, test), path));
+        string plan = shown.Smallest is not { } smallest ? string.Empty
+            : $"\n\nThe plan:\n  {RegressionTest.PlanOf(smallest).Trim().Replace("\n", "\n  ", StringComparison.Ordinal)}";
+        return new SimulationFailedException($"{shown.ToReport()}{plan}", shown.Run.Violation, group.FirstSeed);
     }
 
     private static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");

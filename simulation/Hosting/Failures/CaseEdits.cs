@@ -1,8 +1,10 @@
 using System.Globalization;
+using System.Reflection;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Failures;
@@ -10,7 +12,22 @@ namespace SimGraph.Hosting.Failures;
 /// <summary>Enumerates the simpler variants of a hosted plan. They differ from it only in what a <see cref="HostedCase"/> has.</summary>
 internal static class CaseEdits
 {
+    private const string RateEnding = "PartsPerMillion";
+
     private static readonly TimeSpan[] RoundTimes = [.. ((double[])[0, 0.1, 1, 10]).Select(TimeSpan.FromSeconds)];
+
+    /// <summary>Removes all faults that did not occur in a run, and then only the listed ones among them.</summary>
+    public static IEnumerable<PlanEdit> WithoutUnused(HostedPlan plan, HostedFault[] begun, RunResult run)
+    {
+        HostedPlan listed = begun.Length < plan.Faults!.Count ? plan with { Faults = begun } : plan;
+        bool Occurred(string prefix) => run.Faults.Keys.Any(
+            kind => kind.Replace("-", string.Empty, StringComparison.Ordinal).StartsWith(prefix, StringComparison.OrdinalIgnoreCase));
+        object network = Rates().Where(rate => !Occurred($"network.{rate.Name[..^RateEnding.Length]}"))
+            .Aggregate((object)plan.Network, static (rates, rate) => PlanRecords.With(rates, rate, 0));
+        bool hasClockFaults = plan.HasClockFaults && Occurred("clock.");
+        HostedPlan used = listed with { Network = (NetworkFaultOptions)network, HasClockFaults = hasClockFaults };
+        return Changed(plan, new("occurred", used), new("begun", listed));
+    }
 
     /// <summary>Switches off all groups of options, and then each group.</summary>
     public static IEnumerable<PlanEdit> WithoutGroups(HostedPlan plan) => Changed(
@@ -74,10 +91,12 @@ internal static class CaseEdits
     private static IEnumerable<PlanEdit> Changed(HostedPlan plan, params PlanEdit[] edits) =>
         edits.Where(edit => !plan.Equals(edit.Plan)).DistinctBy(static edit => edit.Plan);
 
+    private static IEnumerable<PropertyInfo> Rates() => PlanRecords.PropertiesOf(typeof(NetworkFaultOptions))
+        .Where(static rate => rate.Name.EndsWith(RateEnding, StringComparison.Ordinal));
+
     private static PlanEdit Rarer(HostedPlan plan, int factor)
     {
-        object network = PlanRecords.PropertiesOf(typeof(NetworkFaultOptions))
-            .Where(static rate => rate.Name.EndsWith("PartsPerMillion", StringComparison.Ordinal))
+        object network = Rates()
             .Aggregate((object)plan.Network, (rates, rate) => PlanRecords.With(rates, rate, (int)rate.GetValue(rates)! / factor));
         return new PlanEdit(string.Create(CultureInfo.InvariantCulture, $"{factor} times rarer"), plan with
         {

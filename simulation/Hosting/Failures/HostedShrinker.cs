@@ -24,6 +24,9 @@ internal sealed class HostedShrinker(IPlannedScenario scenario, FailingCase fail
 
     private static readonly TimeSpan TimeMax = TimeSpan.FromDays(1);
 
+    /// <summary>The most that begun runs may continue after the time limit. One run can take as long as a short search.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
+
     private FailingCase _smallest = failing;
     private ScenarioOutcome? _last;
     private SameFailure? _same;
@@ -32,8 +35,8 @@ internal sealed class HostedShrinker(IPlannedScenario scenario, FailingCase fail
     private long _candidates;
     private long _accepted;
 
-    /// <summary>Called for each smaller case, with its outcome, and the numbers of its faults, tried cases and accepted cases.</summary>
-    public Action<ScenarioOutcome, long, long, long>? Progress { get; init; }
+    /// <summary>Like <see cref="Shrinker.Progress"/>.</summary>
+    public Action<ScenarioOutcome, long, long>? Progress { get; init; }
 
     private HostedPlan Plan => (HostedPlan)_smallest.Plan;
 
@@ -54,11 +57,14 @@ internal sealed class HostedShrinker(IPlannedScenario scenario, FailingCase fail
         }
 
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        stop.CancelAfter(options.Time < TimeMax ? options.Time : TimeMax);
-        (_stop, _same) = (stop.Token, new SameFailure(scenario, wanted, stop.Token));
+        using var abort = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        TimeSpan time = options.Time < TimeMax ? options.Time : TimeMax;
+        stop.CancelAfter(time);
+        abort.CancelAfter(time + (time < Grace ? time : Grace));
+        (_stop, _same) = (stop.Token, new SameFailure(scenario, wanted, abort.Token));
         _stepsMax = Math.Max(StepsMin, first.Result.Steps * StepsFactor);
         HostedFault[] begun = [.. Plan.Faults!.Where(fault => HasBegun(fault, first.Result, logged))];
-        Try(begun.Length < Plan.Faults!.Count ? [("begun", _smallest with { Plan = Plan with { Faults = begun } })] : [], []);
+        Try(CaseEdits.WithoutUnused(Plan, begun, first.Result).Select(edit => (edit.Key, _smallest with { Plan = edit.Plan })), []);
         Search();
         return new ShrinkReport(_smallest, first, _last, _candidates, _accepted, clock.Elapsed, !stop.IsCancellationRequested);
 
@@ -148,7 +154,7 @@ internal sealed class HostedShrinker(IPlannedScenario scenario, FailingCase fail
                 if (outcome is { Result: RunResult result } && RunFaults.Count((HostedPlan)candidate.Plan, result) <= faultsMax)
                 {
                     (_smallest, _last) = (candidate, outcome);
-                    Progress?.Invoke(outcome, Faults, _candidates, ++_accepted);
+                    Progress?.Invoke(outcome, _candidates, ++_accepted);
                     return true;
                 }
             }

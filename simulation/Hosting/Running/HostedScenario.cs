@@ -16,12 +16,13 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Running;
 
 /// <summary>The scenario that runs unmodified .NET programs.</summary>
 /// <param name="plans">The base configurations, of which the seed picks one. The profile of each request sets the faults.</param>
-internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedScenario<HostedPlan>, IPlannedScenario
+internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedScenario<HostedPlan>, IShrinkingScenario
 {
     public const string ScenarioName = "host";
 
@@ -132,8 +133,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
         RunResult result = pool?.Run(wanted, launcher, RunIn, request.Abort) ?? launcher.RunOnce(wanted, RunIn);
         if (result.Violation is { } violation)
         {
-            string message = Print is not null || printed.Lines.Count == 0 ? violation.Message
-                : string.Join('\n', [violation.Message, "The programs printed, at the end:", .. printed.Lines]);
+            string message = Print is null ? OutputTail.Append(violation.Message, printed.Lines) : violation.Message;
             result = result with { Violation = violation with { Message = message, Detail = FailureDetail.Of(violation, plan) } };
         }
 
@@ -160,6 +160,10 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
             printed.Add(line);
         }
     }
+
+    public ShrinkReport? Shrink(
+        FailingCase failing, ShrinkOptions options, Action<ScenarioOutcome, long, long>? progress, CancellationToken cancellation) =>
+        new HostedShrinker(this, failing, options) { Progress = progress }.Run(cancellation);
 
     protected override HostedPlan Draw(PlanChoices choices, string profile)
     {

@@ -68,7 +68,10 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
             "--seeds", $"{turn.Seeds}", "--keep-going", "--jobs", $"{options.Jobs}", "--artifacts", Workspace.Folder, "--summary", summary,
             .. turn.Variant.Method == Variant.Run ? [] : new[] { "--variant", turn.Variant.ToString() },
         ];
-        var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder!, CommandTimeout) { Environment = options.Limits };
+        var command = new ChildCommand(ChildCommand.Dotnet, arguments, _folder!, CommandTimeout)
+        {
+            Environment = new Dictionary<string, string?>(options.Limits) { [ReportOptions.VerdictOnlyName] = "1" },
+        };
         ChildResult ended = await ChildProcess.RunAsync(command, cancellation);
         Problem = ended.Error.LastOrDefault(static line => line.StartsWith("simgraph: ", StringComparison.Ordinal));
         return RunSummary.TryRead(summary);

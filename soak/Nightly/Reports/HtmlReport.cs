@@ -49,7 +49,7 @@ internal static class HtmlReport
 
     // The picture may come from the file of another machine. It inherits the report's policy, which admits only the viewer's script.
     private static XElement Picture(string page) => new(
-        "details", Text("summary", "Picture of the run"),
+        "details", Text("summary", "The whole run"),
         new XElement("iframe", new XAttribute("sandbox", "allow-scripts"), new XAttribute("srcdoc", SoakReport.Printable(page)), ""));
 
     private static XElement Policy() => new(

@@ -76,6 +76,13 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         string command = failure.ToCommand(scenarios) ?? $"there is no scenario {failure.Scenario} any more";
         string schedule = failure.Artifact is { } trace && trace.EndsWith(CoyoteRun.TraceEnding, StringComparison.Ordinal)
             ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}" : "";
+        if (failure.Diagnosis?.Events is { } report && report.StartsWith($"{failure.Class} ", StringComparison.OrdinalIgnoreCase))
+        {
+            // The report of a known failure is that of an earlier session, whose files may be gone.
+            return Printable(failure.Status == FailureStatus.New && report.Contains(command, StringComparison.Ordinal) ? report
+                : $"{report}\n\nThis report is from when the failure was new. Repeat it: {command}");
+        }
+
         string events = failure.Diagnosis is { Events.Length: > 0 }
             ? $"What led to it when it was new:\n{failure.Diagnosis.Events}\n\n" : "";
         return Printable($"{failure.Class}: {failure.Message}\n\n{events}Repeat it: {command}{schedule}");

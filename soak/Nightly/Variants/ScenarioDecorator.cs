@@ -1,9 +1,10 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Nightly.Variants;
 
 /// <summary>A scenario that differs from another one only in how it runs.</summary>
-internal abstract class ScenarioDecorator<T>(T inner) : IScenario
+internal abstract class ScenarioDecorator<T>(T inner) : IScenario, IProtocolSource
     where T : IScenario
 {
     public string Name => inner.Name;
@@ -15,6 +16,8 @@ internal abstract class ScenarioDecorator<T>(T inner) : IScenario
     public long RunsForProbes => inner.RunsForProbes;
 
     public BuildIdentity Build => inner.Build;
+
+    public IReadOnlyList<IProtocol> Protocols => IProtocolSource.Of(inner);
 
     protected T Inner => inner;
 

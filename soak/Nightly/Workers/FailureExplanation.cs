@@ -1,45 +1,47 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Simulation.Trace;
-using SimGraph.Simulation.Trace.Picture;
+using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Variants;
+using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.Nightly.Workers;
 
-/// <summary>Shrinks a failed run, and writes its recording, picture and xunit test.</summary>
+/// <summary>Analyzes the failure of a turn's first seed, and writes its xunit test.</summary>
 internal static class FailureExplanation
 {
     public static Diagnosis Write(IScenario scenario, WorkerRequest work)
     {
         Turn turn = work.Turn;
+        Directory.CreateDirectory(work.Folder);
         string name = FormattableString.Invariant($"{turn.Scenario}-{turn.Profile}-{turn.FromSeed}");
-        string path = Path.Combine(Directory.CreateDirectory(work.Folder).FullName, name);
-        var request = new ScenarioRequest { Seed = turn.FromSeed, Profile = turn.Profile };
-        List<TraceRecord> events = [];
         IScenario varied = turn.Variant.Apply(scenario);
-
-        // The picks of a strategy mean nothing in a smaller run.
-        IPlannedScenario? planned = varied is StrategyRuns ? null : scenario as IPlannedScenario;
-        if (planned is not null)
+        string command = turn.Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, turn.Profile, turn.FromSeed)
+            : ReproduceCommand.For(work.Artifact!, scenario);
+        var found = new FoundFailure(work.Violation!, turn.FromSeed, RunCommands.OfTool(command))
         {
-            object plan = varied is GuidedRuns guided ? guided.PlanOf(turn.FromSeed, turn.Profile) : planned.Plan(request);
-            var target = new FailingTarget(planned, FailingCase.Of(turn.FromSeed, plan), turn.Profile);
-            var silent = Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None);
-            var shrink = new Shrink(target, new ShrinkOptions { Time = turn.Time!.Value, Jobs = work.Jobs }, silent);
-            shrink.Run(work.Folder, $"{path}.cs", summaryFile: null);
-            events = shrink.Events;
-        }
-        else
+            Path = Path.Combine(work.Folder, name),
+            Case = varied is GuidedRuns guided ? FailingCase.Of(turn.FromSeed, guided.PlanOf(turn.FromSeed, turn.Profile)) : null,
+        };
+
+        // A scenario whose runs a strategy schedules has no plans, so it is not shrunk.
+        IScenario runs = varied is StrategyRuns ? varied : scenario;
+        var analysis = new FailureAnalysis(runs, turn.Profile, path => RunCommands.OfTool(ReproduceCommand.For(path, scenario)))
         {
-            varied.Run(request with { TraceListener = events.Add });
+            ShrinkTime = turn.Time!.Value,
+            Jobs = work.Jobs,
+        };
+        ShownFailure shown = analysis.Show(found);
+        if (runs is IPlannedScenario planned && shown.Outcome?.Result.Violation is { } violation
+            && (shown.Smallest ?? analysis.CaseOf(found)) is var failing && RegressionTestFile.Supports(failing))
+        {
+            string test = $"{found.Path}.cs";
+            File.WriteAllText(test, RegressionTestFile.TextOf(planned, failing, violation, test));
+            shown = shown.With("test", test);
         }
 
-        var summary = new EventSummary();
-        events.ForEach(summary.Add);
-        string picture = RunPicture.Draw(events, name, planned is not null ? "The failed run, shrunk" : "The failed run");
-        File.WriteAllText($"{path}.html", picture);
-        return new Diagnosis(string.Join('\n', summary.Lines()), picture);
+        return shown.Outcome is null ? new Diagnosis(string.Empty)
+            : new Diagnosis(shown.ToReport().ToString(), shown.Page is null ? string.Empty : File.ReadAllText(shown.Page));
     }
 }

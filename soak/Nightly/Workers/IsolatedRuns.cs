@@ -20,7 +20,7 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
             Turn rest = turn with { FromSeed = turn.FromSeed + (ulong)result.Runs, Seeds = turn.Seeds - result.Runs };
             try
             {
-                result = result.Plus((await CallAsync(WorkKind.Explore, rest, cancellation)).Result!);
+                result = result.Plus((await CallAsync(RequestOf(WorkKind.Explore, rest), cancellation)).Result!);
             }
             catch (WorkerEndedException ended)
             {
@@ -48,8 +48,12 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
         try
         {
             TimeSpan time = options.Time < ShrinkTimeout ? options.Time : ShrinkTimeout;
-            Turn run = failure.ToTurn() with { Time = time };
-            return (await CallAsync(WorkKind.Explain, run, cancellation)).Diagnosis!;
+            WorkerRequest request = RequestOf(WorkKind.Explain, failure.ToTurn() with { Time = time }) with
+            {
+                Violation = new Violation(failure.Class, failure.Name, failure.Message, 0, TimeSpan.Zero),
+                Artifact = failure.Artifact,
+            };
+            return (await CallAsync(request, cancellation)).Diagnosis!;
         }
         catch (WorkerEndedException ended)
         {
@@ -71,7 +75,8 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
     {
         try
         {
-            WorkerReply reply = await CallAsync(WorkKind.ExploreOneByOne, turn with { Time = turn.Time * options.Jobs * 2 }, cancellation);
+            Turn longer = turn with { Time = turn.Time * options.Jobs * 2 };
+            WorkerReply reply = await CallAsync(RequestOf(WorkKind.ExploreOneByOne, longer), cancellation);
             return reply.Result!.Plus(FailureOf(first, turn.FromSeed, "\nNo single run from this seed on does that again."));
         }
         catch (WorkerEndedException ended) when (ended.Seed is { } seed)
@@ -98,13 +103,15 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
         ],
     };
 
-    private async Task<WorkerReply> CallAsync(WorkKind kind, Turn turn, CancellationToken cancellation)
+    private WorkerRequest RequestOf(WorkKind kind, Turn turn) =>
+        new(kind, turn, options.Jobs, options.RunTimeout, options.Folder, options.Compose);
+
+    private async Task<WorkerReply> CallAsync(WorkerRequest request, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
         _worker ??= new WorkerProcess(options);
         try
         {
-            var request = new WorkerRequest(kind, turn, options.Jobs, options.RunTimeout, options.Folder, options.Compose);
             return await _worker.CallAsync(request, cancellation);
         }
         catch (Exception exception) when (exception is WorkerEndedException or OperationCanceledException)

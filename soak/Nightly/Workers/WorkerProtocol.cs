@@ -1,6 +1,7 @@
 // A session and its worker process exchange lines of JSON over the worker's standard input and output.
 
 using System.Text.Json.Serialization;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.State;
 
 namespace SimGraph.Soak.Nightly.Workers;
@@ -12,11 +13,18 @@ internal enum WorkKind
     /// <summary>Explore with one job, and name each seed before its run.</summary>
     ExploreOneByOne,
 
-    /// <summary>Shrink the failure of the first seed, draw it, and write a test.</summary>
+    /// <summary>Shrink the failure of the first seed, and write its report, its page and a test.</summary>
     Explain,
 }
 
-internal sealed record WorkerRequest(WorkKind Kind, Turn Turn, int Jobs, TimeSpan RunTimeout, string Folder, ComposeSystem? Compose);
+internal sealed record WorkerRequest(WorkKind Kind, Turn Turn, int Jobs, TimeSpan RunTimeout, string Folder, ComposeSystem? Compose)
+{
+    /// <summary>The violation to explain. Its name may be a signature.</summary>
+    public Violation? Violation { get; init; }
+
+    /// <summary>The path of that violation's recording.</summary>
+    public string? Artifact { get; init; }
+}
 
 /// <summary>Has one of its members. A seed is followed by more replies.</summary>
 internal sealed record WorkerReply(ulong? Seed = null, TurnResult? Result = null, Diagnosis? Diagnosis = null);

@@ -1,0 +1,141 @@
+// A report shows one run, and its command must repeat exactly that run. So a shrunk run is shown only after its recording has been saved.
+// Otherwise the original run is shown, and if that does not fail again, only its violation.
+
+using System.Globalization;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Simulation.Reports;
+
+/// <summary>Shrinks a failure of any scenario, runs the result again for its events, and writes its recording and page.</summary>
+/// <param name="scenario">The scenario that has failed.</param>
+/// <param name="profile">The profile of the run.</param>
+/// <param name="replay">Returns the commands that replay the recording with a given path.</param>
+internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<string, RunCommands> replay)
+{
+    public static readonly TimeSpan DefaultShrinkTime = TimeSpan.FromSeconds(5);
+
+    /// <summary>The time limit for shrinking; zero shows the original run.</summary>
+    public TimeSpan ShrinkTime { get; init; }
+
+    /// <summary>The number of candidates that run concurrently.</summary>
+    public int Jobs { get; init; } = Environment.ProcessorCount;
+
+    /// <summary>Like <see cref="Shrinker.Progress"/>.</summary>
+    public Action<ScenarioOutcome, long, long>? Progress { get; init; }
+
+    /// <summary>Ends shrinking early. The smallest run so far is still shown.</summary>
+    public CancellationToken StopShrinking { get; init; }
+
+    /// <summary>Aborts the run that collects the events.</summary>
+    public CancellationToken Abort { get; init; }
+
+    public ShownFailure Show(FoundFailure found) => ShowShrunk(found) ?? ShowOriginal(found);
+
+    public bool CanShrink(FoundFailure found) => scenario is IPlannedScenario && found is { IsRepeatable: true, Path: not null }
+        && found.Schedule is null && ShrinkTime > TimeSpan.Zero && !StopShrinking.IsCancellationRequested;
+
+    /// <summary>Returns null if no smaller run was found, or if its recording cannot be saved.</summary>
+    public ShownFailure? ShowShrunk(FoundFailure found) => !CanShrink(found) ? null : Attempt(() =>
+    {
+        if (Shrink(CaseOf(found)) is not { Accepted: > 0 } report
+            || Record(report.Smallest, $"{found.Path}-shrunk") is not { } shown || !IsSame(shown.Run.Violation, found.Violation))
+        {
+            return null;
+        }
+
+        string sizes = string.Create(
+            CultureInfo.InvariantCulture, $"the run above has {report.Last.Result.Steps:N0} steps, from {report.First.Result.Steps:N0}");
+        return shown.With("shrunk", sizes).With("original", found.Commands.Repeat);
+    });
+
+    public ShownFailure ShowOriginal(FoundFailure found)
+    {
+        if (!found.IsRepeatable)
+        {
+            return ShowViolation(found);
+        }
+
+        var capture = new RunCapture(scenario, RunCapture.TitleOf(scenario, profile, found.Seed));
+        ScenarioRequest request = capture.Attach(RequestOf(found.Seed));
+        ScenarioOutcome? outcome = Attempt(() => found switch
+        {
+            { Schedule: { } schedule } => Replay.Run(scenario, schedule, request).Outcome,
+            { Case: { } given } => ((IPlannedScenario)scenario).Run(request with { Choices = given.CreateChoices() }, given.Plan),
+            _ => scenario.Run(request),
+        });
+        return IsSame(outcome?.Result.Violation, found.Violation) ? Present(capture, outcome!, found.Commands, found.Path)
+            : ShowViolation(found).With("story", Abort.IsCancellationRequested ? "none: interrupted" : "none: the run did not fail again");
+    }
+
+    /// <summary>Shows a failure without running it again.</summary>
+    public ShownFailure ShowViolation(FoundFailure found) =>
+        new(new RunCapture(scenario, RunCapture.TitleOf(scenario, profile, found.Seed)).ToRun(found.Violation, found.Commands));
+
+    /// <summary>Returns the failing case of a scenario with plans.</summary>
+    public FailingCase CaseOf(FoundFailure found) =>
+        found.Case ?? FailingCase.Of(found.Seed, ((IPlannedScenario)scenario).Plan(RequestOf(found.Seed)));
+
+    /// <summary>Searches for a smaller case of a scenario with plans. Returns null if the case does not fail.</summary>
+    public ShrinkReport? Shrink(FailingCase failing)
+    {
+        var options = new ShrinkOptions { Time = ShrinkTime, Jobs = Jobs };
+        return scenario is IShrinkingScenario own ? own.Shrink(failing, options, Progress, StopShrinking)
+            : new Shrinker((IPlannedScenario)scenario, failing, options) { Progress = Progress }.Run(StopShrinking);
+    }
+
+    /// <summary>Runs a shrunk case, and writes its recording and its page. Returns null if it does not fail.</summary>
+    /// <param name="smallest">The case.</param>
+    /// <param name="path">The path of both files, without an extension.</param>
+    /// <exception cref="ArtifactException">The recording cannot be written.</exception>
+    public ShownFailure? Record(FailingCase smallest, string path)
+    {
+        var capture = new RunCapture(scenario, $"{RunCapture.TitleOf(scenario, profile, smallest.Seed)}, shrunk");
+        RunArtifact artifact = RunRecorder.Record(
+            (IPlannedScenario)scenario, smallest, capture.Attach(RequestOf(smallest.Seed)), out ScenarioOutcome outcome);
+        if (artifact.Violation is null)
+        {
+            return null;
+        }
+
+        string recording = artifact.SaveAs(path + RunArtifact.Extension);
+        return Present(capture, outcome, replay(recording), path) with { Smallest = smallest, Recording = recording };
+    }
+
+    /// <summary>Shows a failed run whose events have been collected.</summary>
+    /// <param name="capture">Its events.</param>
+    /// <param name="outcome">Its outcome, with a violation.</param>
+    /// <param name="commands">The commands that repeat it.</param>
+    /// <param name="path">The path of its page, without an extension; null to write none.</param>
+    public static ShownFailure Present(RunCapture capture, ScenarioOutcome outcome, RunCommands commands, string? path)
+    {
+        Violation violation = outcome.Result.Violation!;
+        var shown = new ShownFailure(capture.ToRun(capture.IsTooLong ? violation : OutputTail.Remove(violation), commands))
+        {
+            Outcome = outcome,
+        };
+        return capture.IsTooLong ? shown.With("story", "none: the run has too many events") : shown.WithPage(path);
+    }
+
+    // A soak session stores the signature in place of the name.
+    private static bool IsSame(Violation? again, Violation found) =>
+        again?.Class == found.Class && (again.Name == found.Name || found.Name.StartsWith($"{again.Name} (", StringComparison.Ordinal));
+
+    private static T? Attempt<T>(Func<T?> work)
+        where T : class
+    {
+        try
+        {
+            return work();
+        }
+#pragma warning disable CA1031 // A scenario can throw anything, and the failure that was found must still be reported.
+        catch (Exception)
+#pragma warning restore CA1031
+        {
+            return null;
+        }
+    }
+
+    private ScenarioRequest RequestOf(ulong seed) => new() { Seed = seed, Profile = profile, CaptureStacks = true, Abort = Abort };
+}

@@ -1,0 +1,38 @@
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Simulation.Reports;
+
+/// <summary>Collects the events of one run of a scenario. Of a run that exceeds the limits, it keeps none.</summary>
+internal sealed class RunCapture(IScenario scenario, string title)
+{
+    private const int EventsMax = 2_000_000;
+    private const long PayloadBytesMax = 256L << 20;
+
+    private List<TraceRecord>? _events = [];
+    private long _payloadBytes;
+
+    public bool IsTooLong => _events is null;
+
+    public static string TitleOf(IScenario scenario, string profile, ulong seed) =>
+        FormattableString.Invariant($"{scenario.Name}, profile {profile}, seed {seed}");
+
+    /// <summary>Returns a request that also sends its events here.</summary>
+    public ScenarioRequest Attach(ScenarioRequest request) => request with { TraceListener = request.TraceListener + Add };
+
+    public RecordedRun ToRun(Violation? violation, RunCommands commands) => new(title, _events ?? [], violation)
+    {
+        Repeat = commands.Repeat,
+        Break = commands.Break,
+        Protocols = IProtocolSource.Of(scenario),
+    };
+
+    private void Add(TraceRecord happened)
+    {
+        _payloadBytes += happened.Payload?.Length ?? 0;
+        _events = _events is { Count: < EventsMax } && _payloadBytes <= PayloadBytesMax ? _events : null;
+        _events?.Add(happened);
+    }
+}

@@ -1,0 +1,65 @@
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
+using SimGraph.Soak.Rendering;
+using Spectre.Console;
+
+namespace SimGraph.Soak.Commands;
+
+/// <summary>Analyzes and prints the failures of one search. The later kinds get less work, so that the total time is bounded.</summary>
+internal sealed class FailureReports(IScenario scenario, string profile, ReportOptions options, Terminal terminal)
+{
+    private const int ShrunkMax = 3;
+    private const int StoriesMax = 10;
+    private const int ReportsMax = 20;
+
+    /// <summary>After Ctrl-C, the runs that collect events have this much time in all.</summary>
+    private static readonly TimeSpan InterruptGrace = TimeSpan.FromSeconds(10);
+
+    public int Jobs { get; init; } = Environment.ProcessorCount;
+
+    public void Write(IReadOnlyList<ReportedFailure> failures)
+    {
+        using var abort = new CancellationTokenSource();
+        using CancellationTokenRegistration grace = terminal.Interrupted.Register(() => abort.CancelAfter(InterruptGrace));
+        foreach ((int index, ReportedFailure failure) in failures.Take(ReportsMax).Index())
+        {
+            var analysis = new FailureAnalysis(scenario, profile, path => RunCommands.OfTool(ReproduceCommand.For(path, scenario)))
+            {
+                ShrinkTime = index < ShrunkMax ? options.ShrinkTime : TimeSpan.Zero,
+                Jobs = Jobs,
+                StopShrinking = terminal.Interrupted,
+                Abort = abort.Token,
+            };
+            bool getsStory = index < StoriesMax && !options.IsVerdictOnly && !abort.IsCancellationRequested;
+            terminal.Out.WriteLine();
+            if (getsStory && terminal.IsInteractive && analysis.CanShrink(failure.Found))
+            {
+                terminal.Console.MarkupLine($"[grey]Shrinking for {Quantity.Time(options.ShrinkTime)}. Ctrl-C ends it early.[/]");
+            }
+
+            terminal.Out.Flush();
+            Write(failure, getsStory ? analysis.Show(failure.Found) : analysis.ShowViolation(failure.Found));
+        }
+
+        if (failures.Count > ReportsMax)
+        {
+            terminal.Out.WriteLine($"and {failures.Count - ReportsMax} more kinds");
+        }
+    }
+
+    private void Write(ReportedFailure failure, ShownFailure shown)
+    {
+        shown = shown.With("found by", failure.FoundBy).With("artifact", failure.Artifact ?? $"none: {failure.ArtifactProblem}");
+        if (options.IsVerbose && scenario is IPlannedScenario && failure.Found.Schedule is null
+            && (shown.Recording ?? failure.Artifact) is { } recording)
+        {
+            shown = shown.With("shrink", ReproduceCommand.Shrink(recording, scenario));
+        }
+
+        ReportView.Write(shown, terminal);
+        if (options.IsVerbose)
+        {
+            ReportView.WriteDetails(shown, shown.Outcome?.Options ?? failure.Options, terminal);
+        }
+    }
+}
