@@ -8,9 +8,30 @@ namespace SimGraph.Simulation.Reports.Stories;
 /// <param name="source">The event that delivered the request, or that sent it if it never arrived.</param>
 /// <param name="request">The request.</param>
 internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
-    : StoryItem(source, $"{request.From} → {request.To} {request.Text}", StoryWeights.Background)
+    : StoryItem(source, $"{request.From} → {request.To} {TextOf(request)}", StoryWeights.Background)
 {
+    private const int BriefLengthMax = 48;
+
     public TraceMessage Request => request;
+
+    /// <summary>The text of the request. A long statement is complete here, because it ends with its condition.</summary>
+    public string Asked { get; } = TextOf(request);
+
+    /// <summary>Its position among the messages, which orders the requests that one event has delivered.</summary>
+    public int Position { get; init; }
+
+    /// <summary>Whether only its size is known.</summary>
+    public bool IsOpaque => Size().IsMatch(request.Text);
+
+    public bool BeginsTransaction => Begin().IsMatch(request.Text);
+
+    public bool EndsTransaction => Finish().IsMatch(request.Text);
+
+    /// <summary>Whether it only controls a transaction, and names no data.</summary>
+    public bool IsControl => Control().IsMatch(request.Text);
+
+    /// <summary>The request in a few words, for another line that refers to it.</summary>
+    public string Brief => IsOpaque ? "a message" : Asked.Length <= BriefLengthMax ? Asked : StoryText.Clip(Asked, BriefLengthMax, 1);
 
     public TraceMessage? Answer { get; set; }
 
@@ -31,7 +52,7 @@ internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
 
     public bool IsRead => Read().IsMatch(request.Text);
 
-    public bool IsWrite => ExpectsAnswer && !IsRead && !Control().IsMatch(request.Text);
+    public bool IsWrite => ExpectsAnswer && !IsRead && !IsControl;
 
     /// <summary>The steps, and their steps.</summary>
     public IEnumerable<StoryItem> Descendants =>
@@ -42,9 +63,24 @@ internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
 
     public bool Overlaps(Exchange other) => request.Sent < other.End && other.Request.Sent < End;
 
+    private static string TextOf(TraceMessage request) => request.Protocol != "PostgreSQL" ? request.Text
+        : Spaces().Replace(request.Detail.Length > 0 ? request.Detail : request.Text, " ").Replace("\"", null, StringComparison.Ordinal);
+
+    [GeneratedRegex(@"^(BEGIN|START TRANSACTION|MULTI)\b", RegexOptions.IgnoreCase)]
+    private static partial Regex Begin();
+
+    [GeneratedRegex(@"\b(COMMIT|ROLLBACK|EXEC)( TRANSACTION)?;?$", RegexOptions.IgnoreCase)]
+    private static partial Regex Finish();
+
+    [GeneratedRegex(@"\s+")]
+    private static partial Regex Spaces();
+
+    [GeneratedRegex("^[0-9]+ bytes?$")]
+    private static partial Regex Size();
+
     [GeneratedRegex(@"^(BEGIN[^;]*; *)?(SELECT|SHOW|HEAD|[HM]?GET\w*|EXISTS|READ)\b|/(Get|List|Read)[A-Z]", RegexOptions.IgnoreCase)]
     private static partial Regex Read();
 
-    [GeneratedRegex(@"^(BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|DISCARD|MULTI|WATCH)\b[^;]*;?$", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"^(BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|DISCARD|MULTI|EXEC|WATCH)\b[^;]*;?$", RegexOptions.IgnoreCase)]
     private static partial Regex Control();
 }

@@ -31,7 +31,8 @@ internal static partial class LogItems
 
     private static StoryItem? Describe(TraceRecord happened, string shown)
     {
-        if (happened.Kind is not (TraceKind.Client or TraceKind.Role or TraceKind.Phase or TraceKind.Span or TraceKind.Output or TraceKind.Note))
+        if (happened.Kind is not
+            (TraceKind.Client or TraceKind.Role or TraceKind.Phase or TraceKind.Span or TraceKind.Output or TraceKind.Note))
         {
             return null;
         }
@@ -43,9 +44,8 @@ internal static partial class LogItems
             TraceKind.Role => ($"becomes {text}", happened.First == 1 ? StoryWeights.Fault : StoryWeights.Detail),
             TraceKind.Phase => ($"phase {text}", StoryWeights.Background),
             TraceKind.Span => ($"span {text}", Trouble().IsMatch(text) ? StoryWeights.Notable : StoryWeights.Background),
-            TraceKind.Output when shown.Contains(text.Replace("Unhandled exception. ", null, StringComparison.Ordinal), StringComparison.Ordinal) =>
-                (text, 0),
-            TraceKind.Output => ($"prints: {text}", WeightOf(text)),
+            TraceKind.Output when Preamble().Replace(text, string.Empty) is var printed =>
+                ($"prints: {printed}", shown.Contains(printed, StringComparison.Ordinal) ? 0 : WeightOf(text)),
             _ => OfNote(happened.Machine, text),
         };
         return weight == 0 ? null : new StoryItem(happened, happened.Machine == Harness ? line : $"{happened.Machine} {line}", weight);
@@ -62,6 +62,10 @@ internal static partial class LogItems
     };
 
     private static double WeightOf(string text) => Trouble().IsMatch(text) ? StoryWeights.Notable : StoryWeights.Detail;
+
+    // A story has its own times, and the numbers of a time stamp would match those of the violation.
+    [GeneratedRegex(@"^(Unhandled exception\. |.{0,20}?[0-9]{2}:[0-9]{2}:[0-9]{2}[0-9.,Z\]]*( UTC)?( \[[0-9]+\])? )")]
+    private static partial Regex Preamble();
 
     [GeneratedRegex(@"\b(fail|crit|error|fatal|panic|corrupt|refus)|exception\b", RegexOptions.IgnoreCase)]
     private static partial Regex Trouble();

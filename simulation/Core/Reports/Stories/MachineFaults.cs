@@ -7,6 +7,9 @@ namespace SimGraph.Simulation.Reports.Stories;
 internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, Traffic traffic)
 {
     private const int EffectDistanceMax = 8;
+
+    /// <summary>How long after a request a process may still work on it in the background.</summary>
+    private static readonly TimeSpan Recently = TimeSpan.FromSeconds(2);
     private readonly Dictionary<string, UnflushedFiles> _files = [];
     private readonly Dictionary<string, StoryItem> _outages = [];
     private readonly Dictionary<string, StoryItem> _pauses = [];
@@ -33,6 +36,8 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
 
         return [.. _items, .. _files.Values.SelectMany(static files => files.Items)];
     }
+
+    private static StoryItem Plain(TraceRecord happened, string text, double weight) => new(happened, $"{happened.Machine} {text}", weight);
 
     private static bool IsOfDisk(TraceRecord happened) =>
         happened is { Kind: TraceKind.Fault, Text: { } text } && text.StartsWith("disk.", StringComparison.Ordinal);
@@ -71,7 +76,7 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         TraceKind.Crash => EndProcess(happened, "is killed", StoryWeights.Fault, []),
         TraceKind.PowerLoss => EndProcess(happened, "loses power", StoryWeights.Fault, []),
         TraceKind.DiskLoss => LoseWrites(happened),
-        TraceKind.StopRequested => _outages[happened.Machine] = Plain(happened, "is asked to stop", StoryWeights.Notable),
+        TraceKind.StopRequested => EndProcess(happened, "is asked to stop", StoryWeights.Notable, []),
         TraceKind.Abort => Plain(happened, $"fails: {StoryText.FirstLine(happened.Text ?? string.Empty)}", StoryWeights.Fault),
         TraceKind.Boot when happened.First > 1 =>
             End(_outages, happened, "; it restarts at") ? null : Plain(happened, "restarts", StoryWeights.Detail),
@@ -88,8 +93,6 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         _ => null,
     };
 
-    private static StoryItem Plain(TraceRecord happened, string text, double weight) => new(happened, $"{happened.Machine} {text}", weight);
-
     private static bool End(Dictionary<string, StoryItem> begun, TraceRecord happened, string words)
     {
         if (!begun.Remove(happened.Machine, out StoryItem? fault))
@@ -102,19 +105,21 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
     }
 
     private StoryItem Fault(TraceRecord happened, string text, double weight = StoryWeights.Fault) =>
-        new(happened, $"FAULT {happened.Machine} {text}{PlaceOf(happened)}", weight) { IsFault = true, Affected = [.. OpenAt(happened)] };
+        new(happened, $"FAULT {happened.Machine} {text}{PlaceOf(happened)}", weight)
+        {
+            IsFault = true,
+            Affected = traffic.Handlers.OpenAt(happened),
+        };
 
     private string PlaceOf(TraceRecord effect) =>
         _announcement is { Text: { } text } && _announcement.Step == effect.Step ? Probe().Match(text).Value : string.Empty;
-
-    private IEnumerable<Exchange> OpenAt(TraceRecord happened) =>
-        traffic.ReceivedBefore(happened).Where(request => request.IsHandledAt(happened.Number));
 
     private StoryItem? Announce(TraceRecord happened)
     {
         _announcement = happened;
         string text = happened.Text ?? EventLine.DetailOf(happened);
-        bool hasEffect = events.Skip((int)happened.Number).Take(EffectDistanceMax).Any(next => next.Step == happened.Step && IsEffect(next));
+        bool hasEffect = events.Skip((int)happened.Number).Take(EffectDistanceMax)
+            .Any(next => next.Step == happened.Step && IsEffect(next));
         return hasEffect || PlannedFault().IsMatch(text) ? null
             : new StoryItem(happened, $"FAULT {happened.Machine}: {text}", StoryWeights.Notable) { IsFault = true };
     }
@@ -139,12 +144,22 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         return EndProcess(source, $"loses power, and with it {lost}", StoryWeights.Severe, requests);
     }
 
-    private StoryItem EndProcess(TraceRecord happened, string text, double weight, Exchange[] unflushed) =>
-        _outages[happened.Machine] = new StoryItem(happened, $"FAULT {happened.Machine} {text}{PlaceOf(happened)}", weight)
+    private StoryItem EndProcess(TraceRecord happened, string text, double weight, Exchange[] unflushed)
+    {
+        bool isFault = happened.Kind != TraceKind.StopRequested;
+        string line = $"{(isFault ? "FAULT " : null)}{happened.Machine} {text}{PlaceOf(happened)}";
+        IEnumerable<Exchange> recent = traffic.Handlers.ReceivedBefore(happened)
+            .TakeWhile(request => happened.At - request.Source.At < Recently);
+        return _outages[happened.Machine] = new StoryItem(happened, line, weight)
         {
-            IsFault = true,
-            Affected = [.. OpenAt(happened).Union(unflushed)],
-            Consequence = request => !request.IsHandledAt(happened.Number) ? string.Empty
-                : $" while it handles {StoryText.Clip(request.Request.Text, 40)}{RequestPatterns.MissingStepOf(request, traffic)}",
+            IsFault = isFault,
+            Affected = [.. traffic.Handlers.OpenAt(happened).Union(unflushed).Union(recent)],
+            Consequence = request => (request.IsHandledAt(happened.Number), RequestPatterns.MissingStepOf(request, traffic)) switch
+            {
+                (true, var missing) => $" while it handles {request.Brief}{missing}",
+                (false, [_, ..] missing) => $" after it has answered {request.Brief}{missing}",
+                _ => string.Empty,
+            },
         };
+    }
 }

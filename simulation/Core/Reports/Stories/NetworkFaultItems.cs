@@ -7,7 +7,6 @@ namespace SimGraph.Simulation.Reports.Stories;
 /// <summary>Describes the faults of connections and links, with the messages that they lost or delayed.</summary>
 internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traffic traffic)
 {
-    private const int MessageLengthMax = 40;
     private static readonly TimeSpan DelayMin = TimeSpan.FromMilliseconds(20);
 
     public static bool Includes(TraceRecord happened) =>
@@ -54,7 +53,7 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
         string route = $"{fault.Machine} → {peer}";
         string text = kind switch
         {
-            NetworkFault.ConnectRefused => $"the network refuses a connection {route}, although nothing is wrong with {peer}",
+            NetworkFault.ConnectRefused => $"the simulator refuses a new connection {route}",
             NetworkFault.ConnectHang => $"an attempt to connect {route} gets no answer",
             NetworkFault.Reset or NetworkFault.LostInFlight => $"connection reset {route}",
             NetworkFault.HalfOpen => $"connection {route} breaks, and only one end notices",
@@ -96,21 +95,26 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
         Exchange[] affected = kind == NetworkFault.PartialRead ? [] : [.. traffic.Exchanges.Where(exchange =>
             exchange.Request.Sent < end && exchange.End > fault.Number && Joins(exchange.Request) && ConsequenceFor(exchange).Length > 0)];
         string until = heal is null ? string.Empty : $" until {StoryText.Seconds(heal.At)}";
-        return new StoryItem(fault, $"FAULT {text}{until}", WeightOf(kind))
+        bool isHarmless = affected is [] && traffic.Exchanges.Count > 0 && heal is not null;
+        return new StoryItem(fault, $"FAULT {text}{until}", isHarmless ? StoryWeights.Detail : WeightOf(kind))
         {
             IsFault = true,
             Affected = affected,
-            Consequence = ConsequenceFor,
+
+            // A cut only holds bytes back. They are lost if something else ends the connection.
+            Consequence = exchange => isCut && exchange is { HasFailed: true, IsAnswered: false }
+                ? $": it holds back {(exchange.HasArrived ? "the answer to " : null)}{exchange.Brief}" : ConsequenceFor(exchange),
         };
 
-        bool Joins(TraceMessage message) =>
-            (message.From == machine && message.To == (other ?? message.To)) || (message.To == machine && message.From == (other ?? message.From));
+        bool Joins(TraceMessage message) => Leads(message.From, message.To) || Leads(message.To, message.From);
+
+        bool Leads(string from, string to) => from == machine && to == (other ?? to);
     }
 
     private string ConsequenceFor(Exchange exchange)
     {
         TraceMessage request = exchange.Request;
-        string text = StoryText.Clip(request.Text, MessageLengthMax);
+        string text = exchange.Brief;
         return !exchange.HasArrived ? $": {text} is lost"
             : exchange is { ExpectsAnswer: true, IsAnswered: false } ? $": the answer is lost, but {request.To} has received {text}"
             : DelayOf(request) is { } late ? $": {text} is delayed by {late}"

@@ -10,19 +10,21 @@ internal static class RequestPatterns
     /// <summary>Returns each write whose answer was lost after it had arrived, with the same request that arrived later.</summary>
     public static IEnumerable<(Exchange First, Exchange Second)> Repeats(IEnumerable<Exchange> exchanges)
     {
-        var unanswered = new Dictionary<string, Exchange>(StringComparer.Ordinal);
+        var unanswered = new Dictionary<(string, Exchange?), Exchange>();
         foreach (Exchange exchange in exchanges.Where(static one => one is { HasArrived: true, ExpectsAnswer: true }))
         {
-            if (unanswered.TryGetValue(exchange.Text, out Exchange? first) && first.End <= exchange.Request.Sent)
+            // All commits look alike, so only one for the same request is a repetition.
+            (string, Exchange?) key = (exchange.Text, exchange.IsControl ? exchange.Parent : null);
+            if (unanswered.TryGetValue(key, out Exchange? first) && first.End <= exchange.Request.Sent)
             {
-                unanswered.Remove(exchange.Text);
+                unanswered.Remove(key);
                 exchange.Remark = " (sent again)";
                 yield return (first, exchange);
             }
 
             if (!exchange.IsAnswered && !exchange.IsRead)
             {
-                unanswered[exchange.Text] = exchange;
+                unanswered[key] = exchange;
             }
         }
     }
@@ -46,7 +48,7 @@ internal static class RequestPatterns
                 if (later.Request.To == write.Request.To && later.Shape == write.Shape
                     && laterReads.Any(stale => stale.Event < CommitOf(write) && IsLike(stale, reads[0])))
                 {
-                    later.Remark = Invariant($" (based on a read from before the write on connection {write.Connection})");
+                    later.Remark = Invariant($" (based on a read from before the write on conn {write.Connection} took effect)");
                     yield return (write, later);
                 }
             }
@@ -59,12 +61,19 @@ internal static class RequestPatterns
             && !other.Steps.Exists(static step => step is Exchange { HasFailed: true }))
         .MinBy(other => other.Event < broken.Event ? broken.Event - other.Event : other.Event);
 
-    /// <summary>Names the first request that the receiver usually sends while it handles such a request, and that has not arrived.</summary>
+    /// <summary>Names the first step that the receiver usually takes for such a request, and that has not arrived.</summary>
     public static string MissingStepOf(Exchange broken, Traffic traffic) =>
         ExampleFor(broken, traffic)?.Steps.OfType<Exchange>().FirstOrDefault(usual =>
-            !broken.Steps.Exists(step => step is Exchange { HasArrived: true } && step.Shape == usual.Shape)) is { Request: var missing }
-            ? $", before its usual {StoryText.Clip(StoryText.ShapeOf(missing.Text), 40)} reaches {missing.To}"
+            !broken.Steps.Exists(step => step is Exchange { HasArrived: true } && step.Shape == usual.Shape)) is { } missing
+            ? $", before its usual {StoryText.ShapeOf(missing.Brief)} reaches {missing.Request.To}"
             : string.Empty;
+
+    /// <summary>Returns the steps of the transactions that a server has rejected. They have changed nothing.</summary>
+    public static IEnumerable<StoryItem> RejectedStepsOf(Exchange request) => request.Steps.OfType<Exchange>()
+        .Where(static step => step.Answer is { IsError: true })
+        .SelectMany(error => request.Steps.OfType<Exchange>().Where(step => step.Connection == error.Connection).ToList() is var all
+            && all.FindLastIndex(all.IndexOf(error), static step => step.BeginsTransaction) is >= 0 and var begin
+                ? all.Skip(begin).TakeWhile((step, i) => i == 0 || !step.BeginsTransaction).Except([error]) : []);
 
     private static bool IsLike(Exchange read, Exchange other) =>
         read.Shape == other.Shape && read.Answer!.Text == other.Answer!.Text;
@@ -84,6 +93,10 @@ internal static class RequestPatterns
                 // The server has rejected the attempt, perhaps only at its commit.
                 reads.Clear();
                 updates.RemoveAll(update => update.Write.Parent is not null && update.Write.Connection == exchange.Connection);
+            }
+            else if (exchange is { BeginsTransaction: true, IsControl: true })
+            {
+                reads.Clear();
             }
             else if (exchange is { IsAnswered: true, IsRead: true })
             {

@@ -10,13 +10,15 @@ namespace SimGraph.Simulation.Reports.Stories;
 /// <param name="isCompact">Whether only a fault separates a request that has steps from its answer.</param>
 internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traffic, bool isCompact)
 {
+    public const int LineLengthMax = 260;
     private const int RequestLengthMax = 130;
-    private const int AnswerLengthMax = 70;
-    private const int LineLengthMax = 230;
+    private const int AnswerLengthMax = 90;
 
-    public List<StoryLine> Lines() => [.. chosen.SelectMany(LinesOf).OrderBy(static line => line.Event)];
+    public List<StoryLine> Lines() =>
+        [.. chosen.OrderBy(static item => (item as Exchange)?.Position).SelectMany(LinesOf).OrderBy(static line => line.Event)];
 
-    private static StoryLine Line(TraceRecord source, string text) => new(source.Number, source.At, StoryText.Printable(text, LineLengthMax));
+    private static StoryLine Line(TraceRecord source, string text) =>
+        new(source.Number, source.At, StoryText.Printable(text, LineLengthMax));
 
     private static string Times(StoryItem item) => item.Count > 1 ? Invariant($" ({item.Count} times)") : string.Empty;
 
@@ -37,8 +39,8 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
     private IEnumerable<StoryLine> LinesOf(Exchange exchange)
     {
         TraceMessage request = exchange.Request;
-        string label = IsConcurrent(exchange) ? Invariant($" [connection {exchange.Connection}]") : string.Empty;
-        string asked = $"{IndentOf(exchange)}{request.From} → {request.To}{label} {StoryText.Clip(request.Text, RequestLengthMax)}";
+        string label = IsConcurrent(exchange) ? Invariant($" [conn {exchange.Connection}]") : string.Empty;
+        string asked = $"{IndentOf(exchange)}{request.From} → {request.To}{label} {StoryText.Clip(exchange.Asked, RequestLengthMax)}";
         string remark = exchange.Remark + Times(exchange) + (exchange switch
         {
             { ExpectsAnswer: true, End: long.MaxValue } => $" ({request.From} still waits for the answer at the end)",
@@ -51,10 +53,16 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
             return [Line(exchange.Source, asked + remark)];
         }
 
+        if (exchange is { IsAnswered: true, IsControl: true } && exchange.Asked.StartsWith(answer.Text, StringComparison.Ordinal))
+        {
+            return [Line(exchange.Source, $"{asked}{remark}")];
+        }
+
         string answered = StoryText.Clip(answer.Text, AnswerLengthMax) + (exchange.IsAnswered ? string.Empty : " (never arrives)");
-        bool isOvertaken = IsOvertaken(answer);
+        bool isOvertaken = exchange.IsRead && IsOvertaken(answer);
         if (!isOvertaken && !chosen.Any(other => exchange.Event < other.Event && other.Event < answer.Sent
-            && (!isCompact || other.IsFault || (exchange.Steps.Count == 0 && other.Source.Machine == request.To))))
+            && (!isCompact || other.IsFault || (other is Exchange && exchange.Parent is not null && other.Source.Machine == request.To
+                && other.Connection != exchange.Connection))))
         {
             return [Line(exchange.Source, $"{asked} ⇒ {answered}{remark}")];
         }
@@ -65,15 +73,17 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
             Line(exchange.Source, asked + remark),
             Line(
                 traffic.EventAt(isOvertaken ? answer.Delivered : answer.Sent),
-                $"{IndentOf(exchange)}{answer.From} → {answer.To}{label} {answered} (answer to {StoryText.Clip(request.Text, 30)}{late})"),
+                $"{IndentOf(exchange)}{answer.From} → {answer.To}{label} {answered} (answer to {exchange.Brief}{late})"),
         ];
     }
 
-    private bool IsOvertaken(TraceMessage answer) => chosen.Any(other => other is Exchange { IsAnswered: true, IsWrite: true, Answer: { } newer }
+    private bool IsOvertaken(TraceMessage answer) => chosen.Any(other =>
+        other is Exchange { IsAnswered: true, IsWrite: true, Answer: { } newer }
         && newer.To == answer.To && newer.From == answer.From && other.Event > answer.Sent && newer.Delivered < answer.Delivered);
 
     /// <summary>Whether the sender works on several things at once, over different connections to the same machine.</summary>
     private bool IsConcurrent(Exchange exchange) => exchange.ExpectsAnswer && chosen.OfType<Exchange>().Any(other =>
         other.Connection != exchange.Connection && other.Request.From == exchange.Request.From && other.Request.To == exchange.Request.To
+        && (other.Parent is null || other.Parent != exchange.Parent || other.IsControl)
         && (other.Parent ?? other).Overlaps(exchange.Parent ?? exchange));
 }

@@ -23,33 +23,62 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
             root.Score *= 0.85 + (0.15 * root.Event / last.Number);
         }
 
-        foreach (Exchange affected in items.Where(static item => item.Weight >= StoryWeights.Severe).SelectMany(static item => item.Affected))
-        {
-            affected.Root.Score += StoryWeights.Notable;
-        }
-
-        (Exchange First, Exchange Second)[] pairs = [.. RequestPatterns.Repeats(traffic.Exchanges), .. RequestPatterns.Races(traffic.Exchanges)];
-        foreach (StoryItem root in pairs.SelectMany(static pair => new[] { pair.First.Root, pair.Second.Root }).Distinct())
-        {
-            root.Score += StoryWeights.Pattern;
-        }
-
+        (Exchange First, Exchange Second)[] repeats = [.. RequestPatterns.Repeats(traffic.Exchanges)];
+        (Exchange First, Exchange Second)[] races = [.. RequestPatterns.Races(traffic.Exchanges)];
+        Raise(items.Where(static item => item.Weight >= StoryWeights.Severe).SelectMany(static item => item.Affected), StoryWeights.Notable);
+        Raise(repeats.SelectMany(static pair => new[] { pair.First, pair.Second }), StoryWeights.Notable);
+        Raise(races.SelectMany(static pair => new[] { pair.First, pair.Second }), StoryWeights.Pattern);
         Dampen(roots.OfType<Exchange>());
-        KeepTogether(pairs);
+        KeepTogether([.. repeats, .. races]);
         AddContext([.. roots.OfType<Exchange>()]);
-        foreach (StoryItem step in items.Where(static item => item.Parent is not null))
+        foreach (Exchange root in roots.OfType<Exchange>())
         {
-            bool isNotable = step.Mention > 0.5 || step is Exchange { HasFailed: true } or Exchange { IsWrite: true };
-            step.Score = step.Root.Score * (isNotable ? 0.95 : 0.8);
+            ScoreSteps(root);
         }
 
         AddCauses(last);
         foreach (StoryItem fault in roots.Where(static item => item.Affected.Count > 0))
         {
-            fault.Score += fault.Affected.Max(static affected => affected.Score * (affected.HasFailed ? 0.9 : 0.4));
+            bool endsProcess = fault.Source.Kind is TraceKind.Crash or TraceKind.PowerLoss or TraceKind.StopRequested;
+            fault.Score = fault.Affected.Max(affected => endsProcess || affected is { HasFailed: true, IsAnswered: false }
+                ? Math.Max(affected.Score * 1.03, fault.Score + (0.6 * affected.Score))
+                : fault.Score + (0.2 * affected.Score));
         }
 
         Dampen(roots.Where(static item => item is not Exchange));
+    }
+
+    private static void Raise(IEnumerable<Exchange> requests, double bonus)
+    {
+        foreach (StoryItem root in requests.Select(static request => request.Root).Distinct())
+        {
+            root.Score += bonus;
+        }
+    }
+
+    // If not all steps fit, a reader needs the first read, the writes and the limits of a transaction.
+    private static void ScoreSteps(Exchange request)
+    {
+        HashSet<StoryItem> rejected = [.. RequestPatterns.RejectedStepsOf(request)];
+        StoryItem? firstRead = request.Steps.Find(step => step is Exchange { IsRead: true } && !rejected.Contains(step));
+        foreach (StoryItem step in request.Steps)
+        {
+            step.Score = request.Score * step switch
+            {
+                _ when rejected.Contains(step) => 0.3,
+                Exchange { Answer.IsError: true } => 0.85,
+                Exchange { Remark.Length: > 0 } or Exchange { HasFailed: true } => 0.98,
+                Exchange { IsControl: true } control => control.BeginsTransaction || control.EndsTransaction ? 0.93 : 0,
+                Exchange { IsRead: true } => step == firstRead ? 0.97 : 0.88,
+                Exchange when request.Steps[0] is Exchange first && first.Request.To != step.Source.Machine => 0.9,
+                Exchange => 0.95,
+                _ => request.Parent is null ? 0.95 : 0.5,
+            };
+            if (step is Exchange inner)
+            {
+                ScoreSteps(inner);
+            }
+        }
     }
 
     private static void Dampen(IEnumerable<StoryItem> some)
@@ -68,7 +97,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
     // One half of a pair explains nothing, so the best pair shares its score.
     private static void KeepTogether((Exchange First, Exchange Second)[] pairs)
     {
-        foreach ((Exchange first, Exchange second) in pairs.OrderByDescending(static pair => pair.First.Root.Score + pair.Second.Root.Score).Take(1))
+        if (pairs.Length > 0 && pairs.MaxBy(static pair => Math.Max(pair.First.Root.Score, pair.Second.Root.Score)) is var (first, second))
         {
             first.Root.Score = second.Root.Score = Math.Max(first.Root.Score, second.Root.Score);
         }
@@ -79,7 +108,8 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         StoryItem[] all = [root, .. root.Descendants];
         double score = root.Weight + (StoryWeights.Mention * all.Max(static item => item.Mention));
         bool isAwaited = violation?.Class == ViolationClass.Liveness && root is { ExpectsAnswer: true, End: long.MaxValue };
-        bool hasFailed = all.Any(static item => item is Exchange { HasFailed: true, ExpectsAnswer: true });
+        bool hasFailed = all.Any(static item => item is Exchange { ExpectsAnswer: true, IsAnswered: false })
+            || root.Answer is { IsError: true };
         return score + (isAwaited ? StoryWeights.Pattern : 0) + (hasFailed ? StoryWeights.Detail : 0);
     }
 
@@ -91,7 +121,8 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
             return;
         }
 
-        if (best is { HasArrived: true, Answer: null } && RequestPatterns.ExampleFor(best, traffic) is { } example)
+        if (best.HasArrived && RequestPatterns.MissingStepOf(best, traffic).Length > 0
+            && RequestPatterns.ExampleFor(best, traffic) is { } example)
         {
             example.Score = Math.Max(example.Score, 0.6 * best.Score);
         }
@@ -106,7 +137,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
     /// <summary>Raises the last items of the violation's causal chain, such as the answer that a failed check has examined.</summary>
     private void AddCauses(TraceRecord last)
     {
-        ILookup<long, StoryItem> byEvent = items.Where(static item => item.Parent is null)
+        ILookup<long, StoryItem> byEvent = items.Where(static item => item.Parent is null && item is not Exchange { IsOpaque: true })
             .ToLookup(static item => item is Exchange { IsAnswered: true } exchange ? exchange.End : item.Event);
         ILookup<long, StoryItem> byConnection = items.Where(static item => item is not Exchange && item.Connection > 0)
             .ToLookup(static item => item.Connection);
@@ -121,7 +152,9 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         double bonus = StoryWeights.Cause;
         foreach (StoryItem cause in causes)
         {
-            cause.Score = Math.Max(cause.Score, cause.Weight + bonus + cause.Mention);
+            // Each request of a sequential client is in the chain, whether it matters or not.
+            bool isOrdinary = cause != causes[0] && cause is Exchange { IsWrite: true, HasFailed: false };
+            cause.Score = Math.Max(cause.Score, cause.Weight + (isOrdinary ? bonus / 2 : bonus) + cause.Mention);
             bonus *= CauseFactor;
         }
     }

@@ -8,7 +8,7 @@ internal static class StorySelection
     public const int LinesMax = 15;
 
     /// <summary>Items below this share of the best score are omitted even if there is room, because they would only distract.</summary>
-    private const double ShareMin = 0.25;
+    private const double ShareMin = 0.33;
     private const int CandidatesMax = 60;
 
     public static Story Of(RecordedRun run, int linesMax = LinesMax)
@@ -17,7 +17,7 @@ internal static class StorySelection
         int count = run.Events.TakeWhile(static happened => happened.Kind != TraceKind.Violation).Count();
         TraceRecord[] events = [.. run.Events.Take(run.Conflict is { Event: > 0 } conflict ? (int)conflict.Event : count + 1)];
         StoryLine[] own = [.. run.OwnLines.Concat(ConflictLines.Of(run.Conflict)).TakeLast(linesMax)
-            .Select(static line => line with { Text = StoryText.Printable(line.Text, 230) })];
+            .Select(static line => line with { Text = StoryText.Printable(line.Text, StoryLayout.LineLengthMax) })];
         if (events is [])
         {
             return new Story(own, 0);
@@ -27,7 +27,9 @@ internal static class StorySelection
         List<StoryItem> chosen = Choose(Score(run, events, traffic), traffic, linesMax - own.Length);
         List<StoryLine> lines = new StoryLayout(chosen, traffic, isCompact: false).Lines();
         lines = lines.Count + own.Length <= linesMax ? lines : new StoryLayout(chosen, traffic, isCompact: true).Lines();
-        StoryItem? deciding = chosen.Find(item => item.IsFault && item.Score > 0.6 * chosen[0].Score) ?? chosen.FirstOrDefault();
+        StoryItem? deciding = chosen.Find(item => item.IsFault && item.Score > 0.9 * chosen[0].Score)
+            ?? chosen.Find(static item => item is Exchange { Remark.Length: > 0 })
+            ?? chosen.Find(item => item.IsFault && item.Score > 0.5 * chosen[0].Score) ?? chosen.FirstOrDefault();
         return new Story(
             [.. lines.Concat(own).OrderBy(static line => line.At).ThenBy(static line => line.Event)],
             own is [.., { Event: > 0 } last] ? last.Event : deciding?.Event ?? (run.Violation is null ? 0 : events[^1].Number));
@@ -77,8 +79,9 @@ internal static class StorySelection
     private static List<StoryItem> Choose(List<StoryItem> items, Traffic traffic, int linesMax)
     {
         List<StoryItem> chosen = [];
-        double scoreMin = ShareMin * items.Select(static item => item.Score).DefaultIfEmpty().Max();
-        foreach (StoryItem item in items.Where(item => item.Score >= scoreMin).OrderByDescending(static item => item.Score).Take(CandidatesMax))
+        double scoreMin = Math.Min(StoryWeights.Fault, ShareMin * items.Select(static item => item.Score).DefaultIfEmpty().Max());
+        items.RemoveAll(item => item.Score < scoreMin);
+        foreach (StoryItem item in items.OrderByDescending(static item => item.Score).Take(CandidatesMax))
         {
             if (item.Parent is null || chosen.Contains(item.Root))
             {

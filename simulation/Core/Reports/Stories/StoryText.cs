@@ -11,22 +11,26 @@ internal static partial class StoryText
     public static string Printable(string text, int lengthMax) =>
         Clip(Secrets.Hide(Controls().Replace(text.Replace('\t', ' '), string.Empty)).TrimEnd(), lengthMax);
 
-    /// <summary>Shortens a text in the middle, because a statement ends with its values, and a list with its latest entries.</summary>
-    public static string Clip(string text, int lengthMax)
+    /// <summary>Shortens a text, by default in the middle: a statement ends with its values, and a list with its latest entries.</summary>
+    public static string Clip(string text, int lengthMax, double headShare = 0.5)
     {
         if (text.Length <= lengthMax)
         {
             return text;
         }
 
-        int head = lengthMax / 2;
+        int head = (int)((lengthMax - 1) * headShare);
         int tail = text.Length - (lengthMax - head - 1);
-        return $"{text[..(char.IsLowSurrogate(text[head]) ? head - 1 : head)]}…{text[(char.IsLowSurrogate(text[tail]) ? tail + 1 : tail)..]}";
+        head -= char.IsLowSurrogate(text[head]) ? 1 : 0;
+        tail += char.IsLowSurrogate(text.ElementAtOrDefault(tail)) ? 1 : 0;
+        return $"{text[..head]}…{text[tail..]}";
     }
 
     public static string FirstLine(string text) => text.AsSpan().IndexOfAny('\r', '\n') is >= 0 and var end ? text[..end] : text;
 
     public static string ShapeOf(string text) => Numbers().Replace(text, "…");
+
+    public static IEnumerable<string> NumbersOf(string text) => Numbers().Matches(text).Select(static match => match.Value);
 
     public static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.000} s");
 

@@ -3,17 +3,12 @@ using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Reports.Stories;
 
-/// <summary>Pairs requests with their answers, and determines which request a machine was handling at an event.</summary>
+/// <summary>The requests of a run, paired with their answers.</summary>
 internal sealed class Traffic
 {
-    private const int CausesMax = 40;
-    private const int DepthMax = 6;
-    private const int RecentMax = 64;
     private readonly IReadOnlyList<TraceRecord> _events;
     private readonly Dictionary<long, (string Client, string Server)> _ends = [];
     private readonly Dictionary<(long Connection, string Machine), long> _closes = [];
-    private readonly Dictionary<long, Exchange> _deliveries = [];
-    private readonly Dictionary<string, List<Exchange>> _received = [];
     private readonly ILookup<long, Exchange> _byConnection;
 
     /// <param name="events">The events up to the violation.</param>
@@ -24,26 +19,13 @@ internal sealed class Traffic
         ReadConnections();
         Exchanges = Pair(messages);
         _byConnection = Exchanges.ToLookup(static exchange => exchange.Connection);
-        foreach (Exchange exchange in Exchanges.Where(static exchange => exchange.HasArrived).OrderBy(static exchange => exchange.Event))
-        {
-            _deliveries[exchange.Request.Delivered] = exchange;
-            _deliveries[exchange.Answer?.Delivered ?? 0] = exchange;
-            if (exchange.ExpectsAnswer)
-            {
-                _received.TryAdd(exchange.Request.To, []);
-                _received[exchange.Request.To].Add(exchange);
-            }
-        }
-
-        foreach (Exchange exchange in Exchanges.Where(static exchange => exchange.ExpectsAnswer))
-        {
-            exchange.Parent = HandledAt(EventAt(exchange.Request.Sent));
-            exchange.Parent?.Steps.Add(exchange);
-        }
+        Handlers = new RequestHandlers(this);
     }
 
     /// <summary>In the order in which the requests were sent, without routine ones.</summary>
     public IReadOnlyList<Exchange> Exchanges { get; }
+
+    public RequestHandlers Handlers { get; }
 
     public TraceRecord EventAt(long number) => _events[(int)number - 1];
 
@@ -53,42 +35,6 @@ internal sealed class Traffic
     public string PeerOf(long connection, string machine) =>
         !_ends.TryGetValue(connection, out (string Client, string Server) ends) ? "its peer"
         : ends.Client == machine ? ends.Server : ends.Client;
-
-    /// <summary>Returns the requests that the machine of an event has received before it, the latest first.</summary>
-    public IEnumerable<Exchange> ReceivedBefore(TraceRecord happened)
-    {
-        List<Exchange> received = _received.GetValueOrDefault(happened.Machine, []);
-        int low = 0;
-        for (int high = received.Count; low < high;)
-        {
-            int middle = (low + high) / 2;
-            (low, high) = received[middle].Event < happened.Number ? (middle + 1, high) : (low, middle);
-        }
-
-        return Enumerable.Range(1, Math.Min(low, RecentMax)).Select(back => received[low - back]);
-    }
-
-    /// <summary>Returns the request on whose behalf an event happened. Among several open ones, the causal chain decides.</summary>
-    public Exchange? HandledAt(TraceRecord happened)
-    {
-        Exchange[] open = [.. ReceivedBefore(happened).Where(one => one.IsHandledAt(happened.Number) && DepthOf(one) < DepthMax)];
-        long next = happened.Cause;
-        for (int i = 0; open.Length > 1 && i < CausesMax && next > 0; i++, next = EventAt(next).Cause)
-        {
-            TraceRecord cause = EventAt(next);
-            Exchange? found = _deliveries.GetValueOrDefault(next) is { } known ? open.FirstOrDefault(one => one == known || one == known.Parent)
-                : cause.Kind == TraceKind.Connect ? open.FirstOrDefault(one => one.Connection == cause.First)
-                : null;
-            if (found is not null)
-            {
-                return found;
-            }
-        }
-
-        return open.FirstOrDefault();
-    }
-
-    private static int DepthOf(Exchange exchange) => exchange.Parent is null ? 0 : 1 + DepthOf(exchange.Parent);
 
     private static string VerbOf(TraceMessage message) => $"{message.Protocol} {message.Text.Split(' ', 2)[0]}";
 
@@ -128,7 +74,7 @@ internal sealed class Traffic
             else if (!message.IsRoutine)
             {
                 TraceRecord source = EventAt(message.Delivered > 0 ? message.Delivered : message.Sent);
-                exchanges.Add(byPosition[i] = new Exchange(source, message) { Connection = message.Connection });
+                exchanges.Add(byPosition[i] = new Exchange(source, message) { Connection = message.Connection, Position = i });
             }
         }
 

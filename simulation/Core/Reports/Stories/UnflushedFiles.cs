@@ -66,7 +66,7 @@ internal sealed class UnflushedFiles(Traffic traffic)
 
     private StoryItem? StepOf(TraceRecord write, string path)
     {
-        if (traffic.HandledAt(write) is not { } request)
+        if (traffic.Handlers.HandledAt(write) is not { } request)
         {
             return null;
         }

@@ -67,10 +67,10 @@ internal static partial class ViolationLines
             .Select(line => $"{machine} printed: {line.Trim()}");
     }
 
-    [GeneratedRegex(@"^\s+at [^\s(]+(\(| in |$)")]
+    [GeneratedRegex(@"^\s+(at [^\s(]+(\(| in |$)|in .*:line [0-9]+$)")]
     private static partial Regex Frame();
 
-    [GeneratedRegex(@"^\s+at (SimGraph\.(Simulation|Runtime|Hosting)|System|Microsoft|Interop|Xunit|NUnit)\.|^\s+at (lambda_method|InvokeStub_)")]
+    [GeneratedRegex(@"^\s+at ((SimGraph\.(Simulation|Runtime|Hosting)|System|Microsoft|Interop|Xunit|NUnit)\.|lambda_method|InvokeStub_)")]
     private static partial Regex ForeignFrame();
 
     [GeneratedRegex(@"^\s*(--- End of .*)?$")]

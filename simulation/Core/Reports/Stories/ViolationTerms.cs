@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Reports.Stories;
 
@@ -7,6 +8,7 @@ internal static partial class ViolationTerms
 {
     /// <summary>A term that occurs in at most this many requests or other items is distinctive.</summary>
     private const double RareMax = 4;
+    private const int StemLength = 4;
 
     public static void Rate(IReadOnlyList<StoryItem> items, IEnumerable<string> violation)
     {
@@ -15,8 +17,8 @@ internal static partial class ViolationTerms
         foreach (StoryItem item in items)
         {
             // An answer often lists many values, whereas a request is about the ones that it names.
-            string[] asked = [.. Find(item is Exchange exchange ? exchange.Request.Text : item.Text)];
-            hits.AddRange(asked.Select(term => (item, term, 1.0)));
+            string[] asked = [.. Find(item is not Exchange exchange ? item.Text : exchange.IsOpaque ? string.Empty : exchange.Asked)];
+            hits.AddRange(asked.Select(term => (item, term, item.Source.Kind == TraceKind.Output ? 0.6 : 1)));
             hits.AddRange(Find((item as Exchange)?.Answer?.Text ?? string.Empty).Except(asked).Select(term => (item, term, 0.5)));
         }
 
@@ -45,7 +47,11 @@ internal static partial class ViolationTerms
         foreach (string token in violation.Where(static line => !ViolationLines.IsFrame(line))
             .SelectMany(static line => TokensOf(Boilerplate().Replace(line, " "))))
         {
-            if (token.Any(char.IsDigit))
+            if (token.Contains(' ', StringComparison.Ordinal))
+            {
+                terms.TryAdd(token, next);
+            }
+            else if (token.Any(char.IsDigit))
             {
                 next = terms.TryAdd(token, next) ? 0.5 : next;
             }
@@ -58,11 +64,24 @@ internal static partial class ViolationTerms
         return terms;
     }
 
-    private static IEnumerable<string> TokensOf(string text) => Token().Matches(text).Select(static match => match.Value.ToUpperInvariant());
+    /// <summary>Returns the words, and before each number also the stem that names it, which "account 10" shares with "accountId":10.</summary>
+    private static IEnumerable<string> TokensOf(string text)
+    {
+        string previous = string.Empty;
+        foreach (string token in Token().Matches(text).Select(static match => match.Value.ToUpperInvariant()))
+        {
+            if (char.IsDigit(token[^1]) && previous.Length >= StemLength && char.IsLetter(previous[^1]))
+            {
+                yield return $"{previous[..StemLength]} {token}";
+            }
+
+            yield return previous = token;
+        }
+    }
 
     [GeneratedRegex(@"(?<![\w$.])-?[0-9]+(\.[0-9]+)*(?!\w)|(?<!\$)\w+")]
     private static partial Regex Token();
 
-    [GeneratedRegex(@"exit code [0-9]+|[0-9.]+ (virtual )?(s|ms|minutes|times)\b|\(`--ignore.*?\)|the program of \S+ failed")]
+    [GeneratedRegex(@"exit code [0-9]+|[0-9.]+ (virtual )?(s|ms|minutes|times)\b|\(`--ignore.*?\)|the program of \S+ failed|^The run was .*")]
     private static partial Regex Boilerplate();
 }

@@ -1,0 +1,126 @@
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Simulation.Reports.Stories;
+
+/// <summary>
+/// Determines on behalf of which request a machine has acted. The trace does not record that, so among several open requests the shared
+/// numbers decide, and then the causal chain.
+/// </summary>
+internal sealed class RequestHandlers
+{
+    private const int CausesMax = 40;
+    private const int DepthMax = 6;
+    private const int RecentMax = 64;
+    private const int BackgroundMax = 8;
+    private readonly Traffic _traffic;
+    private readonly Dictionary<long, Exchange> _deliveries = [];
+    private readonly Dictionary<string, List<Exchange>> _received = [];
+
+    /// <summary>Sets the <see cref="StoryItem.Parent"/> of each request.</summary>
+    public RequestHandlers(Traffic traffic)
+    {
+        _traffic = traffic;
+        Exchange[] requests = [.. traffic.Exchanges.Where(static exchange => exchange.ExpectsAnswer)];
+        foreach (Exchange request in requests.Where(static request => request.HasArrived).OrderBy(static request => request.Event))
+        {
+            _deliveries[request.Request.Delivered] = request;
+            _deliveries[request.Answer?.Delivered ?? 0] = request;
+            _received.TryAdd(request.Request.To, []);
+            _received[request.Request.To].Add(request);
+        }
+
+        foreach (List<Exchange> unit in UnitsOf(requests))
+        {
+            TraceRecord start = traffic.EventAt(unit[0].Request.Sent);
+            Exchange? parent = Choose(start, Likeliest(OpenAt(start), unit)) ?? AnsweredBefore(start, unit[0]);
+            unit.ForEach(step => step.Parent = parent);
+        }
+
+        foreach (Exchange step in requests)
+        {
+            step.Parent?.Steps.Add(step);
+        }
+    }
+
+    /// <summary>Returns the latest requests that the machine of an event has received before it, the last one first.</summary>
+    public IEnumerable<Exchange> ReceivedBefore(TraceRecord happened)
+    {
+        List<Exchange> received = _received.GetValueOrDefault(happened.Machine, []);
+        int low = 0;
+        for (int high = received.Count; low < high;)
+        {
+            int middle = (low + high) / 2;
+            (low, high) = received[middle].Event < happened.Number ? (middle + 1, high) : (low, middle);
+        }
+
+        return Enumerable.Range(1, Math.Min(low, RecentMax)).Select(back => received[low - back]);
+    }
+
+    /// <summary>Returns the requests that the machine of an event has received and not yet answered, the last one first.</summary>
+    public Exchange[] OpenAt(TraceRecord happened) => [.. ReceivedBefore(happened).Where(one => one.IsHandledAt(happened.Number))];
+
+    /// <summary>Returns the request on whose behalf an event happened.</summary>
+    public Exchange? HandledAt(TraceRecord happened) => Choose(happened, OpenAt(happened));
+
+    private static int DepthOf(Exchange exchange) => exchange.Parent is null ? 0 : 1 + DepthOf(exchange.Parent);
+
+    /// <summary>Groups the statements of each transaction. Any other request is alone.</summary>
+    private static List<List<Exchange>> UnitsOf(Exchange[] requests)
+    {
+        List<List<Exchange>> units = [];
+        var transactions = new Dictionary<long, List<Exchange>>();
+        foreach (Exchange request in requests)
+        {
+            if (request.BeginsTransaction || !transactions.Remove(request.Connection, out List<Exchange>? unit))
+            {
+                units.Add(unit = []);
+            }
+
+            unit.Add(request);
+            if (unit[0].BeginsTransaction && !request.EndsTransaction)
+            {
+                transactions[request.Connection] = unit;
+            }
+        }
+
+        return units;
+    }
+
+    private static Exchange[] Likeliest(Exchange[] open, List<Exchange> unit)
+    {
+        if (open.Length < 2)
+        {
+            return open;
+        }
+
+        HashSet<string> numbers = [.. unit.SelectMany(static step => StoryText.NumbersOf(step.Asked))];
+        IEnumerable<IGrouping<(bool, int), Exchange>> groups = open.GroupBy(one =>
+            (one.IsHandledAt(unit[^1].Request.Sent), StoryText.NumbersOf(one.Asked).Distinct().Count(numbers.Contains)));
+        return [.. groups.MaxBy(static group => group.Key)!];
+    }
+
+    private Exchange? Choose(TraceRecord happened, Exchange[] candidates)
+    {
+        Exchange[] open = Array.FindAll(candidates, static one => DepthOf(one) < DepthMax);
+        long next = happened.Cause;
+        for (int i = 0; open.Length > 1 && i < CausesMax && next > 0; i++, next = _traffic.EventAt(next).Cause)
+        {
+            TraceRecord cause = _traffic.EventAt(next);
+            Exchange? known = _deliveries.GetValueOrDefault(next);
+            Exchange? found = known is not null ? Array.Find(open, one => one == known || one == known.Parent)
+                : cause.Kind == TraceKind.Connect ? Array.Find(open, one => one.Connection == cause.First)
+                : null;
+            if (found is not null)
+            {
+                return found;
+            }
+        }
+
+        return open.FirstOrDefault();
+    }
+
+    /// <summary>Finds the request that has left work to the background. The later request then contains the same numbers.</summary>
+    private Exchange? AnsweredBefore(TraceRecord start, Exchange later) => ReceivedBefore(start).Take(BackgroundMax).FirstOrDefault(one =>
+        one.IsWrite && DepthOf(one) < DepthMax && one.Request.From != later.Request.To
+        && StoryText.NumbersOf(one.Asked).ToArray() is [_, ..] numbers && !numbers.Except(StoryText.NumbersOf(later.Asked)).Any());
+}
