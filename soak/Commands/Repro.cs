@@ -5,6 +5,7 @@ using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
 
@@ -178,6 +179,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         using (var log = EventLog.Open(options.Output, terminal))
         {
             outcome = run(request with { TraceListener = request.TraceListener + log.Add });
+            log.AddMessages(IProtocolSource.Of(scenario));
             problem = log.Problem;
         }
 

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Rendering;
 
@@ -9,10 +10,14 @@ namespace SimGraph.Soak.Rendering;
 internal sealed class EventLog : IDisposable
 {
     private const int BufferedCharsMax = 1 << 16;
+    private const int KeptBytesMax = 128 << 20;
+    private const int EventBytes = 128;
+    private readonly SortedList<long, TraceRecord> _traffic = [];
     private readonly TextWriter _output;
     private readonly bool _ownsOutput;
     private readonly bool _isWatched;
     private readonly StringWriter _buffer = new();
+    private long _keptBytes;
 
     private EventLog(TextWriter output, bool ownsOutput, bool isWatched)
     {
@@ -44,7 +49,33 @@ internal sealed class EventLog : IDisposable
         }
     }
 
-    public void Add(TraceRecord record) => Line(EventLine.Format(record));
+    public void Add(TraceRecord record)
+    {
+        Line(EventLine.Format(record));
+        if (MessageReader.Needs(record) && _keptBytes < KeptBytesMax)
+        {
+            _traffic[record.Number] = record;
+            _keptBytes += EventBytes + (sizeof(char) * (record.Payload?.Length ?? 0));
+        }
+    }
+
+    /// <summary>Appends what the sends mean. That is known only after the run, whereas the events must not wait for its end.</summary>
+    public void AddMessages(IReadOnlyList<IProtocol> protocols)
+    {
+        TraceMessage[] messages = [.. MessageReader.Read(_traffic.Values, protocols).Where(message => !message.IsRoutine)];
+        if (messages.Length > 0)
+        {
+            Line(string.Empty);
+            Line(_keptBytes < KeptBytesMax ? "Messages:" : $"Messages, as far as they were known at event #{_traffic.Keys[^1]}:");
+        }
+
+        foreach (TraceMessage message in messages)
+        {
+            Line(EventLine.Format(message, _traffic[message.Sent]));
+        }
+
+        Flush();
+    }
 
     public void Dispose()
     {

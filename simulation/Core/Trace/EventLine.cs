@@ -2,6 +2,7 @@
 
 using System.Globalization;
 using System.Text;
+using SimGraph.Simulation.Trace.Messages;
 using static System.FormattableString;
 
 namespace SimGraph.Simulation.Trace;
@@ -19,19 +20,9 @@ public static class EventLine
     /// <summary>Formats an event as one line.</summary>
     public static string Format(TraceRecord record)
     {
-        var line = new StringBuilder(128);
-        line.Append(record.At.TotalSeconds.ToString("0.000000", CultureInfo.InvariantCulture).PadLeft(13)).Append("  ");
-        Column(line, record.Machine, MachineWidth);
-        Column(line, NameOf(record.Kind), KindWidth);
-        string reference = Invariant($"#{record.Number}");
-        Column(line, record.Cause > 0 ? Invariant($"{reference} <-{record.Cause}") : reference, ReferenceWidth);
-        line.Append(' ').Append(DetailOf(record));
-        if (record.Task is not null)
-        {
-            line.Append("  [").Append(record.Task).Append(']');
-        }
-
-        return line.ToString().TrimEnd();
+        string reference = record.Cause > 0 ? Invariant($"#{record.Number} <-{record.Cause}") : Invariant($"#{record.Number}");
+        string task = record.Task is null ? string.Empty : $"  [{record.Task}]";
+        return Format(record, NameOf(record.Kind), reference, DetailOf(record) + task);
     }
 
     /// <summary>Returns the printed name of an event kind.</summary>
@@ -48,11 +39,27 @@ public static class EventLine
         _ => kind.ToString().ToLowerInvariant(),
     };
 
-    /// <summary>Formats an event's details as one line.</summary>
+    /// <summary>Formats an event's details as one line, without secrets and control characters.</summary>
     public static string DetailOf(TraceRecord record)
     {
         string numbers = NumbersOf(record);
-        return OneLine(record.Text is null ? numbers : numbers.Length == 0 ? record.Text : $"{numbers}: {record.Text}");
+        string? text = record.Text is null ? null : OneLine(Secrets.Hide(record.Text));
+        return text is null ? numbers : numbers.Length == 0 ? text : $"{numbers}: {text}";
+    }
+
+    /// <summary>Formats a message in the columns of the event that sent it.</summary>
+    internal static string Format(TraceMessage message, TraceRecord send) => Format(
+        send, "message", Invariant($"#{send.Number}"),
+        Invariant($"c{message.Connection} to {message.To}{(message.Delivered == 0 ? ", never arrived" : null)}: {message.Text}"));
+
+    private static string Format(TraceRecord record, string kind, string reference, string detail)
+    {
+        var line = new StringBuilder(128);
+        line.Append(record.At.TotalSeconds.ToString("0.000000", CultureInfo.InvariantCulture).PadLeft(13)).Append("  ");
+        Column(line, record.Machine, MachineWidth);
+        Column(line, kind, KindWidth);
+        Column(line, reference, ReferenceWidth);
+        return line.Append(' ').Append(detail).ToString().TrimEnd();
     }
 
     private static string NumbersOf(TraceRecord record) => record.Kind switch
@@ -66,7 +73,10 @@ public static class EventLine
         TraceKind.Connect => Invariant($"c{record.First} to port {record.Second}"),
         TraceKind.Connected or TraceKind.ConnectFailed or TraceKind.Reset => Invariant($"c{record.First}"),
         TraceKind.Close => Invariant($"c{record.First} {EndOf(record.Second)}"),
-        TraceKind.Send or TraceKind.Deliver => Invariant($"c{record.First} {record.Second} bytes"),
+        TraceKind.Span when record.At.Ticks > record.First =>
+            Invariant($"{(record.At - new TimeSpan(record.First)).TotalSeconds:0.000000} s"),
+        TraceKind.Span or TraceKind.Role => string.Empty,
+        TraceKind.Send or TraceKind.Deliver or TraceKind.Encrypt => Invariant($"c{record.First} {record.Second} bytes"),
         TraceKind.Listen => Invariant($"port {record.First} {(record.Second == 1 ? "opened" : "closed")}"),
         TraceKind.Partition when record is { First: 0, Second: 0 } => "all healed",
         TraceKind.Partition => record.Second == 1 ? "reconnected to all" : Invariant($"healed with machine {record.First}"),
@@ -92,5 +102,7 @@ public static class EventLine
     private static void Column(StringBuilder line, string text, int width) =>
         line.Append(text.Length > width ? string.Concat(text.AsSpan(0, width - 1), "~") : text.PadRight(width)).Append(' ');
 
-    private static string OneLine(string text) => text.AsSpan().ContainsAny('\r', '\n') ? text.ReplaceLineEndings(" | ") : text;
+    private static string OneLine(string text) => text.Any(char.IsControl)
+        ? string.Concat(text.ReplaceLineEndings(" | ").Select(c => char.IsControl(c) && c != '\t' ? '?' : c))
+        : text;
 }

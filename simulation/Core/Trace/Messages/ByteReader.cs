@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Trace.Messages;
 
-/// <summary>Reads fields from bytes that may end anywhere. A read past the end returns what is left, and sets <see cref="IsCut"/>.</summary>
+/// <summary>Reads fields from bytes that may end anywhere. A read past the end returns the rest, and sets <see cref="IsCut"/>.</summary>
 internal ref struct ByteReader(ReadOnlySpan<byte> bytes)
 {
     private readonly ReadOnlySpan<byte> _bytes = bytes;

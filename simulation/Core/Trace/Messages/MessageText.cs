@@ -33,13 +33,12 @@ internal static class MessageText
         return text.Any(c => c == '\uFFFD' || (char.IsControl(c) && c is not ('\r' or '\n' or '\t'))) ? null : text;
     }
 
-    /// <summary>Returns a short form of a value: JSON as it is, other text in quotes, and the size of anything else.</summary>
-    public static string Value(ReadOnlySpan<byte> bytes, long length) => Printable(bytes) switch
-    {
-        null => $"({Count(length, "byte")})",
-        ['{' or '[' or '"', ..] json => Line(json, ValueMax),
-        string text => $"\"{Line(text, ValueMax)}\"",
-    };
+    /// <summary>Returns a short form of a value if it is text, and otherwise its length.</summary>
+    public static string Value(ReadOnlySpan<byte> bytes, long length) =>
+        Printable(bytes) is { } text ? Value(text) : $"({Count(length, "byte")})";
+
+    /// <summary>Returns a short form of a value: JSON as it is, and other text in quotes.</summary>
+    public static string Value(string text) => text is ['{' or '[' or '"', ..] ? Line(text, ValueMax) : $"\"{Line(text, ValueMax)}\"";
 
     /// <summary>Returns text such as <c>1 row</c> or <c>2 rows</c>.</summary>
     public static string Count(long count, string noun) => Invariant($"{count} {noun}{(count == 1 ? string.Empty : "s")}");

@@ -140,10 +140,10 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
     [GeneratedRegex(@"'(?:[^'\\]|''|\\.)*'?")]
     private static partial Regex Literal();
 
-    // What drivers send by themselves: to load types, to reset a pooled connection, and to check that it is alive.
+    // What drivers send by themselves: to load types, to reset or check a pooled connection, and the savepoints of Entity Framework.
     [GeneratedRegex(
         @"^(?>[\s;]*)(?:$|(?:DISCARD|RESET|DEALLOCATE|UNLISTEN|CLOSE ALL|SET SESSION AUTHORIZATION DEFAULT)\b|SELECT 1;?$"
-            + @"|SELECT (?:version|pg_advisory_unlock_all)\(\))|\b(?:FROM|JOIN) (?:pg_catalog\.)?pg_(?:type|enum)\b",
+            + @"|SELECT (?:version|pg_advisory_unlock_all)\(\))|\b(?:FROM|JOIN) (?:pg_catalog\.)?pg_(?:type|enum)\b|__EFSavePoint",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Housekeeping();
 

@@ -162,7 +162,7 @@ internal sealed partial class RedisProtocol : IProtocol
             { Type: '_' } => "nil",
             { Text: null } => $"({MessageText.Count(value.Length, "byte")})",
             { Type: '#' } => value.Text == "t" ? "true" : "false",
-            { Type: '$' or '=' } => isSecret ? Secrets.Mask : $"\"{MessageText.Line(value.Text, MessageText.ValueMax)}\"",
+            { Type: '$' or '=' } => isSecret ? Secrets.Mask : MessageText.Value(value.Text),
 
             // The error for an unknown command quotes its arguments.
             { Type: '-' or '!' } when isSecret => value.Text.Split('\'', '`')[0],

@@ -18,7 +18,7 @@ internal static partial class Secrets
     private const string Assignment = @"(?:\\?[""'])?[ \t]{0,8}[:=][ \t]{0,8}";
     private const string Quoted = @"""(?:[^""\\]|\\.)*""?|\\""(?:(?!\\"").)*(?:\\"")?|'(?:[^']|'')*'?";
     private const string Word = @"(?:(?!&[\w.%-]{1,40}=|[""'](?:[\s,})\]]|$))[^\s;])+";
-    private const string Value = "(?<secret>" + Quoted + @"|\{[^}]*\}?|\[[^\]]*\]?|[^;&\r\n""'=]{1,100}(?=;)|" + Word + ")";
+    private const string Value = "(?<secret>" + Quoted + @"|\{[^}]*\}?|\[[^\]]*\]?|[^;\r\n""'=]{1,100}(?=;)|" + Word + ")";
 
     private const string Header = "(?:authorization|cookie)" + Assignment + "(?<secret>" + Quoted + @"|(?:=""[^""\r\n]*""|[^\r\n""'])+)";
     private const string Setting = "(?:" + Name + Assignment + "|" + ShortName + @"(?:=|\\?""[ ]?:[ ]?))" + Value;

@@ -22,7 +22,7 @@ internal static class UnknownProtocol
             hidden = isText && IsNearSecret(sent.Bytes, start) ? SendsAfterMention + 1 : Math.Max(0, hidden - 1);
             bool isShown = isText && hidden == 0 && MessageText.Printable(sent.Bytes[start..end]) is not null;
             string text = isShown ? MessageText.Value(sent.Bytes[start..end], end - start) : MessageText.Count(end - start, "byte");
-            messages.Add(new ProtocolMessage(isFromClient, end, text));
+            messages.Add(new ProtocolMessage(isFromClient, end, text) { IsRoutine = text is "\"PING\"" or "\"PONG\"" or "\"+PONG\"" });
         }
 
         return messages;
