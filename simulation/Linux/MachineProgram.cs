@@ -37,6 +37,8 @@ internal abstract class MachineProgram(Machine machine, IPlatform platform, Shar
     /// <summary>Bound Unix sockets, by inode or abstract name.</summary>
     public Dictionary<object, UnixSocket> UnixSockets { get; } = [];
 
+    public TlsRecords Tls { get; } = new(machine);
+
     public bool HasListened { get; private set; }
 
     /// <summary>Whether the program is expected to run until it is told to stop.</summary>
@@ -46,6 +48,15 @@ internal abstract class MachineProgram(Machine machine, IPlatform platform, Shar
     public bool HasRecentError => machine.World.Now - _lastError <= RecentTime;
 
     public void OnError() => _lastError = machine.World.Now;
+
+    /// <summary>Explains in the trace why a call for the network fails.</summary>
+    public void Explain(string reason)
+    {
+        if (machine.World.Trace.IsRecording)
+        {
+            machine.World.Trace.Note(machine, "network", reason);
+        }
+    }
 
     /// <summary>Called on the thread that listens.</summary>
     public virtual void OnListen() => HasListened = true;

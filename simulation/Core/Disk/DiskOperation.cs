@@ -37,6 +37,9 @@ internal abstract class DiskOperation(SimulatedDisk disk, string path) : Schedul
     /// <summary>Whether the scenario has requested that this call fail.</summary>
     internal bool MustFail { get; set; }
 
+    /// <summary>The frames that began the call, if events carry stacks.</summary>
+    internal string? Stack { get; set; }
+
     /// <summary>Used only in messages.</summary>
     internal string Path { get; } = path;
 

@@ -32,7 +32,7 @@ internal sealed class FlushDirectoryOperation(SimulatedDisk disk, string path) :
             directory.Flush(_mark);
         }
 
-        Disk.Emit(TraceKind.Flush, 0, 0, Path);
+        Disk.Emit(TraceKind.Flush, 0, 0, Path, Stack);
         return true;
     }
 }

@@ -33,7 +33,7 @@ internal sealed class FlushOperation(SimulatedDisk disk, DiskInode inode, string
             inode.Flush(_mark);
         }
 
-        Disk.Emit(TraceKind.Flush, inode.Id, _mark, Path);
+        Disk.Emit(TraceKind.Flush, inode.Id, _mark, Path, Stack);
         return true;
     }
 }

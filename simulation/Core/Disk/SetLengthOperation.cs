@@ -25,7 +25,7 @@ internal sealed class SetLengthOperation(SimulatedDisk disk, DiskInode inode, st
             }
 
             Disk.Image.SetLength(inode, Path, length);
-            Disk.Emit(TraceKind.Write, length, -1, Path);
+            Disk.Emit(TraceKind.Write, length, -1, Path, Stack);
             return true;
         }
         finally

@@ -225,6 +225,7 @@ public sealed partial class SimulatedDisk : MachineDevice
 
         Invariant.Check(process.IsAlive, "a process that has ended uses no disk");
         operation.Process = process;
+        operation.Stack = operation.OnlyReads ? null : _world.Trace.StackOfCaller();
         operation.Owner = _world.Scheduler.Current;
         operation.OwnerContinuations = operation.Owner?.ContinuationCount ?? 0;
         CheckChangesAreAwaited(operation);
@@ -276,14 +277,14 @@ public sealed partial class SimulatedDisk : MachineDevice
     internal void CheckStopToken(string path, CancellationToken cancellationToken) =>
         _machine.CheckStopToken("read", path, cancellationToken);
 
-    internal void Emit(TraceKind kind, long first, long second, string path) =>
-        _world.Trace.Emit(kind, _machine, first, second, _world.Trace.IsRecording ? path : null);
+    internal void Emit(TraceKind kind, long first, long second, string path, string? stack = null) =>
+        _world.Trace.EmitEnd(kind, _machine, first, second, _world.Trace.IsRecording ? Shown(path) : null, stack);
 
-    internal void EmitWrite(long offset, ReadOnlySpan<byte> bytes, string path)
+    internal void EmitWrite(long offset, ReadOnlySpan<byte> bytes, string path, string? stack = null)
     {
         // The written bytes are part of the run's hash, so that a difference in content is detected where it arises.
         _world.Scheduler.Fold(XxHash3.HashToUInt64(bytes));
-        Emit(TraceKind.Write, offset, bytes.Length, path);
+        Emit(TraceKind.Write, offset, bytes.Length, path, stack);
     }
 
     /// <inheritdoc/>
@@ -355,7 +356,7 @@ public sealed partial class SimulatedDisk : MachineDevice
         CountIf(loss.Names > 0, "disk.lost-names");
         CountIf(loss.Changes > 0, "disk.lost-writes");
         CountIf(loss.Torn > 0, "disk.torn-write");
-        Emit(TraceKind.DiskLoss, loss.Changes + loss.Torn, loss.Names, "power loss");
+        _world.Trace.Emit(TraceKind.DiskLoss, _machine, loss.Changes + loss.Torn, loss.Names, "power loss");
     }
 
     private void CountIf(bool happened, string fault)
@@ -369,8 +370,12 @@ public sealed partial class SimulatedDisk : MachineDevice
     private void Report(DiskFaultKind kind, string path)
     {
         _world.CountFault(FaultNames[(int)kind]);
-        _world.Trace.Emit(TraceKind.Fault, _machine, (long)kind, 0, _world.Trace.IsRecording ? $"{FaultNames[(int)kind]} {path}" : null);
+        string? text = _world.Trace.IsRecording ? $"{FaultNames[(int)kind]} {Shown(path)}" : null;
+        _world.Trace.Emit(TraceKind.Fault, _machine, (long)kind, 0, text);
     }
+
+    // For a hosted program, the disk is the root of the file system.
+    private string Shown(string path) => _world.Options.HostsPrograms ? $"/{path}" : path;
 
     private long Duration(DiskLatency latency, string path)
     {

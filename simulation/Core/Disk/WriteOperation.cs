@@ -37,7 +37,7 @@ internal sealed class WriteOperation(SimulatedDisk disk, DiskInode inode, string
                 Disk.Image.Write(inode, Path, offset, buffer.Span);
             }
 
-            Disk.EmitWrite(offset, buffer.Span, Path);
+            Disk.EmitWrite(offset, buffer.Span, Path, Stack);
             return true;
         }
         finally

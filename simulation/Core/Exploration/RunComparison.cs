@@ -80,7 +80,7 @@ public static class RunComparison
         for (int i = 0; i < AttemptsMax && first is not null; i++)
         {
             TraceComparison again = Compare(scenario, request, expected[..position]);
-            if (again.Position == position && again.Instead is { } same && same with { Text = null } == first with { Text = null })
+            if (again.Position == position && again.Instead is { } same && same.WithoutDetails() == first.WithoutDetails())
             {
                 return again.Stack.Length > 0 ? $"{text}\n  the first came from\n{again.Stack}" : text;
             }

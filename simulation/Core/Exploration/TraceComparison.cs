@@ -42,6 +42,5 @@ internal sealed class TraceComparison(IReadOnlyList<TraceRecord> expected, Cance
         }
     }
 
-    // The text is only for display, and may contain data that is not part of the run.
-    private static bool IsSame(TraceRecord left, TraceRecord right) => left with { Text = null } == right with { Text = null };
+    private static bool IsSame(TraceRecord left, TraceRecord right) => left.WithoutDetails() == right.WithoutDetails();
 }

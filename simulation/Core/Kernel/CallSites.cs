@@ -11,14 +11,16 @@ internal static class CallSites
 
     /// <summary>Returns one line per frame, innermost first, excluding the caller's frame.</summary>
     public static string Capture() => string.Join('\n', new StackTrace(2, fNeedFileInfo: true).GetFrames()
-        .Where(static frame => frame.GetMethod()?.DeclaringType?.FullName is { } type
-            && !type.StartsWith("System.", StringComparison.Ordinal)
-            && !type.StartsWith("SimGraph.Simulation.", StringComparison.Ordinal)
-            && !type.StartsWith("SimGraph.Hosting.", StringComparison.Ordinal))
+        .Where(static frame => IsOwn(frame.GetMethod()?.DeclaringType))
         .Take(FramesMax)
         .Select(static frame => string.Create(
             CultureInfo.InvariantCulture,
             $"    {NameOf(frame.GetMethod()!)} ({Path.GetFileName(frame.GetFileName())}:{frame.GetFileLineNumber()})")));
+
+    public static bool IsOwn(Type? type) => type?.FullName is { } name
+        && !name.StartsWith("System.", StringComparison.Ordinal)
+        && !name.StartsWith("SimGraph.Simulation.", StringComparison.Ordinal)
+        && !name.StartsWith("SimGraph.Hosting.", StringComparison.Ordinal);
 
     // Recovers the source method's name from the compiler's names for async methods, lambdas and local functions, such as
     // Type+<MethodAsync>d__1 and <Method>b__2.

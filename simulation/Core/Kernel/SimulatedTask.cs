@@ -39,6 +39,9 @@ public sealed class SimulatedTask : SynchronizationContext
 
     internal uint ContinuationCount { get; set; }
 
+    /// <summary>The stack of the hosted program whose system call this task executes, if events carry stacks.</summary>
+    internal string? Origin { get; set; }
+
     /// <summary>True once the body has ended. A continuation that arrives later is orphaned work.</summary>
     internal bool HasEnded { get; set; }
 

@@ -31,7 +31,12 @@ internal sealed class SimulatedTaskHost(Incarnation process) : ITaskHost
             _entry = process.Ledger.Add(LedgerKind.Task, task.Path);
             _entry.Body = body;
             _entry.Stopping = task.Stopping;
-            if (process.World.Trace.IsRecording)
+            if (process.World.Options.HostsPrograms)
+            {
+                // These tasks belong to the simulator, so their starts explain nothing.
+                _task.Origin = process.World.Trace.StackOfCaller();
+            }
+            else if (process.World.Trace.IsRecording)
             {
                 process.World.Trace.Note(process.Machine, "task started", task.ToString());
             }

@@ -23,7 +23,7 @@ public sealed record WorldOptions
     /// <summary>Whether chance points in the code (<c>Buggify</c>) fire. Default true.</summary>
     public bool ChancePoints { get; init; } = true;
 
-    /// <summary>Whether the ledger keeps the stack that created each entry, for reports. This is slow.</summary>
+    /// <summary>Whether ledger entries and trace events keep the stacks that created them, for reports. This is slow.</summary>
     public bool CaptureStacks { get; init; }
 
     /// <summary>Receives every trace event. Event text is formatted only if a listener is set.</summary>

@@ -186,8 +186,12 @@ internal sealed class ConnectAttempt : ScheduledEvent
         _client.Remove(this);
         _process.Ledger.Remove(_entry);
         _clientEnd?.Abort();
-        _network.World.Trace.Emit(
-            TraceKind.ConnectFailed, _client.Machine, _id, text: _network.World.Trace.IsRecording ? failure.Message : null);
+
+        // The caller cannot distinguish an injected refusal from a port without a listener, but the reader of the trace must.
+        bool isInjected = _fault == NetworkFault.ConnectRefused && failure is NetworkException { Error: NetworkError.Refused };
+        string? reason = !_network.World.Trace.IsRecording ? null
+            : isInjected ? $"connect to {_remote}: refused by an injected fault" : failure.Message;
+        _network.World.Trace.Emit(TraceKind.ConnectFailed, _client.Machine, _id, text: reason);
         _connecting.Fail(failure);
     }
 

@@ -23,6 +23,7 @@ public sealed class TraceRecorder
         _world = world;
         _listener = listener;
         _coverage = world.Options.Coverage;
+        Stacks = listener is not null && world.Options.CaptureStacks ? new StackCapture().Capture : null;
     }
 
     /// <summary>True when events are handed to a listener, so that text is worth formatting.</summary>
@@ -38,6 +39,9 @@ public sealed class TraceRecorder
     internal long LastNumber => _number;
 
     internal ITraceObserver? Observer { get; set; }
+
+    /// <summary>Captures the frames of the tested code on the current thread; null if events carry no stacks.</summary>
+    internal Func<string?>? Stacks { get; set; }
 
     /// <summary>Records an event. Format <paramref name="text"/> only if <see cref="IsRecording"/>.</summary>
     public void Emit(TraceKind kind, Machine? machine, long first = 0, long second = 0, string? text = null) =>
@@ -59,9 +63,21 @@ public sealed class TraceRecorder
         }
     }
 
+    /// <summary>Records the end of a call that began earlier, with the <see cref="StackOfCaller"/> of that moment.</summary>
+    internal void EmitEnd(TraceKind kind, Machine machine, long first, long second, string? text, string? stack) =>
+        Emit(kind, machine, first, second, text, payload: null, stack: stack);
+
+    /// <summary>Records an event without passing it to the listener, because the caller presents it with <see cref="Annotate"/>.</summary>
+    internal void EmitUnlisted(TraceKind kind, Machine machine, long first) =>
+        Emit(kind, machine, first, 0, null, payload: null, isListed: false);
+
     /// <summary>Adds an event that is not part of the hash. Call it only if <see cref="IsRecording"/>.</summary>
-    internal void Annotate(TraceKind kind, Machine? machine, long first, string? text, ReadOnlySpan<byte> bytes = default) =>
-        Publish(kind, machine, first, bytes.Length, text, bytes.IsEmpty ? null : Encoding.Latin1.GetString(bytes));
+    internal void Annotate(
+        TraceKind kind, Machine? machine, long first, string? text, ReadOnlySpan<byte> bytes = default, string? stack = null) =>
+        Publish(kind, machine, first, bytes.Length, text, bytes.IsEmpty ? null : Encoding.Latin1.GetString(bytes), stack: stack);
+
+    /// <summary>Returns the frames of the tested code for which the current task works, if events carry stacks.</summary>
+    internal string? StackOfCaller() => Stacks is null ? null : _world.Scheduler.Current?.Origin ?? Stacks();
 
     internal void AddCheckpoint(long step, ulong hash)
     {
@@ -78,13 +94,19 @@ public sealed class TraceRecorder
         }
     }
 
-    private void Emit(TraceKind kind, Machine? machine, long first, long second, string? text, string? payload, bool isFromServer = false)
+    private void Emit(
+        TraceKind kind, Machine? machine, long first, long second, string? text, string? payload, bool isFromServer = false,
+        string? stack = null, bool isListed = true)
     {
         Scheduler scheduler = _world.Scheduler;
         scheduler.Fold(((ulong)kind << 48) ^ ((ulong)(uint)(machine?.Index ?? 0) << 40) ^ (ulong)scheduler.NowTicks);
         scheduler.Fold((ulong)first ^ ((ulong)second << 32));
         _coverage?.Visit(machine?.Index ?? 0, CoveragePlace.Event, (int)kind);
-        Publish(kind, machine, first, second, text, payload, isFromServer);
+        if (isListed)
+        {
+            Publish(kind, machine, first, second, text, payload, isFromServer, stack);
+        }
+
         Observer?.OnEvent(kind, machine);
         if (Triggers.IsArmed && machine is not null)
         {
@@ -93,13 +115,19 @@ public sealed class TraceRecorder
     }
 
     private void Publish(
-        TraceKind kind, Machine? machine, long first, long second, string? text, string? payload = null, bool isFromServer = false)
+        TraceKind kind, Machine? machine, long first, long second, string? text, string? payload = null, bool isFromServer = false,
+        string? stack = null)
     {
+        if (Stacks is not null && kind is TraceKind.Connect or TraceKind.Send or TraceKind.File or TraceKind.Output or TraceKind.Span)
+        {
+            stack ??= StackOfCaller();
+        }
+
         Scheduler scheduler = _world.Scheduler;
         long number = ++_number;
         _listener?.Invoke(new TraceRecord(
             number, scheduler.CurrentCause, _world.Now, scheduler.Steps, machine?.Name ?? "world", scheduler.Current?.Path, kind, first,
-            second, text) { Payload = payload, IsFromServer = isFromServer });
+            second, text) { Payload = payload, IsFromServer = isFromServer, Stack = stack });
         scheduler.CurrentCause = number;
     }
 }

@@ -19,17 +19,20 @@ internal static class FrameworkPatcher
         missing = [.. missing, .. new CoreStateStubs(core, hook).Apply(), .. process.Apply()];
         ModuleDefinition concurrent = framework.Read(HashSeedStubs.ConcurrentFile);
         missing = [.. missing, .. new HashSeedStubs(core).Apply(concurrent)];
+        ModuleDefinition activities = framework.Read(ActivityStubs.File);
+        missing = [.. missing, .. new ActivityStubs(activities, hook).Apply()];
         List<string> problems = [.. missing.Select(static member => $"{member} is missing in this version")];
         var stubs = new SystemCallStubs(hook);
         var unused = handlers.Names.ToHashSet();
-        var changed = new Dictionary<string, ModuleDefinition> { [HashSeedStubs.ConcurrentFile] = concurrent };
+        Dictionary<string, ModuleDefinition> changed =
+            new() { [HashSeedStubs.ConcurrentFile] = concurrent, [ActivityStubs.File] = activities };
         foreach (string file in framework.Assemblies)
         {
             cancellation.ThrowIfCancellationRequested();
-            ModuleDefinition? module = file == CoreFile ? core : ReadCaller(framework, file);
+            ModuleDefinition? module = file == CoreFile ? core : changed.GetValueOrDefault(file) ?? ReadCaller(framework, file);
             if (module is not null && (PatchCalls(module, handlers, stubs, process, unused, problems) || module == core))
             {
-                changed.Add(file, module);
+                changed[file] = module;
             }
         }
 

@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Patching;
 
-/// <summary>The calls that <see cref="ProcessStubs"/> inserts, and their arguments.</summary>
+/// <summary>The calls that <see cref="ProcessStubs"/> and <see cref="ActivityStubs"/> insert, and their arguments.</summary>
 internal enum ProcessCall
 {
     /// <summary>Instead of reading an environment variable: its name.</summary>
@@ -47,4 +47,10 @@ internal enum ProcessCall
 
     /// <summary>Before a native library is loaded by its path, which the result replaces.</summary>
     LibraryPath,
+
+    /// <summary>After an activity has ended: its source and the activity.</summary>
+    StopActivity,
+
+    /// <summary>Before <c>StartActivity</c> returns null: the source and the name.</summary>
+    SkipActivity,
 }

@@ -2,6 +2,7 @@ using System.Collections;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Events;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Patching;
 
@@ -52,6 +53,8 @@ internal static class ProcessCalls
                 var path => path,
             },
             ProcessCall.LibraryPath => (first is string path ? process?.Assemblies.Sqlite.PathOfCopy(path) : null) ?? first,
+            ProcessCall.StopActivity => ProgramSpans.OnStop(process, second!),
+            ProcessCall.SkipActivity => ProgramSpans.OnSkip(process, first!, (string?)second),
             _ => Unanswered,
         };
     }

@@ -66,5 +66,5 @@ internal static class FirstDifference
     }
 
     private static bool IsSame(TraceRecord left, TraceRecord right) =>
-        left with { Number = 0, Cause = 0, Text = null } == right with { Number = 0, Cause = 0, Text = null };
+        left.WithoutDetails() with { Number = 0, Cause = 0 } == right.WithoutDetails() with { Number = 0, Cause = 0 };
 }

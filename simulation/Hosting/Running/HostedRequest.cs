@@ -16,6 +16,9 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
 
     public bool SendsEvents { get; init; }
 
+    /// <summary>Whether the events carry the frames of the programs' own code.</summary>
+    public bool CapturesStacks { get; init; }
+
     /// <summary>The number of the event whose text is replaced by the stack of the program; 0 for none.</summary>
     public long StackAtEvent { get; init; }
 

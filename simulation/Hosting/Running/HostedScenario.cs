@@ -118,6 +118,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
             BreakAtStep = request.BreakAtStep,
             Variation = request.Variation,
             SendsEvents = request.TraceListener is not null,
+            CapturesStacks = request.TraceListener is not null && request.CaptureStacks,
             AsksForChoices = ForwardsChoices && request.Choices is not null,
         };
         bool isOfCampaign = Print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);

@@ -10,6 +10,7 @@ namespace SimGraph.Hosting.Verdicts;
 internal sealed class ProcessActivity
 {
     private const int CompactionMin = 1024;
+    private const int LatestMax = 32;
 
     // The task of an async method, once for each time that it ran, in that order.
     private List<(Task Method, TimeSpan At)> _runs = [];
@@ -51,6 +52,9 @@ internal sealed class ProcessActivity
         Resumptions++;
         _runs.Add((method, now));
     }
+
+    /// <summary>Returns the tasks of the last few async methods that have run, latest first.</summary>
+    public IEnumerable<Task> Latest() => _runs.TakeLast(LatestMax).Reverse().Select(static run => run.Method);
 
     public void OnRethrow(Exception exception)
     {

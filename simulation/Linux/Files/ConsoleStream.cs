@@ -12,6 +12,7 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
     private const int PendingBytesMax = 1 << 20;
 
     private readonly ArrayBufferWriter<byte> _pending = new();
+    private readonly LogEntry _entry = new(machine);
 
     public void Write(ReadOnlySpan<byte> text)
     {
@@ -19,7 +20,7 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
         if (end >= 0)
         {
             _pending.Write(text[..end].TrimEnd((byte)'\r'));
-            Emit();
+            Emit(endsEntry: end == text.Length - 1);
         }
 
         _pending.Write(text[(end + 1)..]);
@@ -40,13 +41,19 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
         }
     }
 
-    private void Emit()
+    // The console logger writes a long entry in blocks, which rarely end with a line.
+    private void Emit(bool endsEntry = true)
     {
         string text = Encoding.UTF8.GetString(_pending.WrittenSpan);
         _pending.ResetWrittenCount();
         foreach (string line in text.Split('\n'))
         {
             Trace(line);
+        }
+
+        if (endsEntry)
+        {
+            _entry.End();
         }
 
         output.Write(machine.World.Now, machine.Name, isError, text);
@@ -58,13 +65,20 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
         TraceRecorder trace = machine.World.Trace;
         int frames = line.IndexOf("   at ", StringComparison.Ordinal);
         string stable = frames < 0 ? line : line[..frames].TrimEnd();
-        if (frames < 0 || stable.Length > 0)
+        bool isHashed = frames < 0 || stable.Length > 0;
+        string? shown = trace.IsRecording ? LogEntry.WithoutColors(line) : null;
+        bool isOfEntry = shown is not null && _entry.TryAdd(shown);
+        if (isHashed && isOfEntry)
         {
-            trace.Emit(TraceKind.Output, machine, (long)StableHash.Of(stable), 0, line);
+            trace.EmitUnlisted(TraceKind.Output, machine, (long)StableHash.Of(stable));
         }
-        else if (trace.IsRecording)
+        else if (isHashed)
         {
-            trace.Note(machine, "stack", line.TrimStart());
+            trace.Emit(TraceKind.Output, machine, (long)StableHash.Of(stable), 0, shown);
+        }
+        else if (shown is not null && !isOfEntry)
+        {
+            trace.Note(machine, "stack", shown.TrimStart());
         }
     }
 }

@@ -39,6 +39,7 @@ internal static class NameServer
         if (addresses is null or [])
         {
             program.OnError();
+            program.Explain($"the host name {name} {(addresses is null ? "is not resolved, because of an injected fault" : "is unknown")}");
         }
 
         return addresses;

@@ -15,7 +15,7 @@ internal sealed partial class TcpSocket
         (uint host, int port) = SocketAddress.Read(address);
         int error = !MachineAddresses.CanBind(Process.Machine, host) ? ErrorNumber.AddressNotAvailable
             : LocalPort != 0 ? ErrorNumber.InvalidArgument
-            : Process.Ports.IsInUse(this, host, port) ? ErrorNumber.AddressInUse
+            : Process.Ports.IsInUse(this, host, port) ? Refuse(ErrorNumber.AddressInUse, $"port {port} is already in use")
             : 0;
         if (error == 0)
         {
@@ -67,7 +67,9 @@ internal sealed partial class TcpSocket
             : 0;
         if (error != 0 || MachineAddresses.Find(Process.Machine, host, port) is not { } target)
         {
-            return error != 0 ? error : ErrorNumber.HostUnreachable;
+            return error != 0 ? error : Refuse(
+                ErrorNumber.HostUnreachable,
+                $"no simulated machine has the address {host >> 24}.{(byte)(host >> 16)}.{(byte)(host >> 8)}.{(byte)host}");
         }
 
         Autobind();
@@ -125,6 +127,12 @@ internal sealed partial class TcpSocket
         _backlog.TryDequeue(out TcpSocket? next);
         next?._isInBacklog = false;
         return (accepted = next) is not null;
+    }
+
+    private int Refuse(int error, string reason)
+    {
+        Process.Explain(reason);
+        return error;
     }
 
     // The simulated network cannot assign a port to a socket that binds to port 0 before it listens, so the port is allocated here.

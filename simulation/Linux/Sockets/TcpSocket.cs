@@ -22,6 +22,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
     private RestArrival? _rest;
     private KeepAlive? _keepAlive;
     private Action? _cancelConnect;
+    private byte[] _sentTail = [];
     private int? _backlogLimit;
     private bool _isInBacklog;
     private bool _isBlocked;
@@ -167,7 +168,13 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
         }
 
         using var spared = new SparedFaults(this);
+        if (!Process.Tls.IsEmpty)
+        {
+            Process.Tls.OnSending(_connection!.Id, [.. _sentTail, .. bytes]);
+        }
+
         int sent = _connection!.Send(bytes);
+        _sentTail = Process.Tls.IsEmpty ? [] : TlsRecords.TailOf(_sentTail, bytes[..sent]);
         if (sent > 0)
         {
             _keepAlive!.OnTraffic();

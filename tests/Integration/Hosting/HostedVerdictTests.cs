@@ -5,6 +5,8 @@ using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace;
 using SimGraph.Tests.Soak;
 using Xunit;
 
@@ -37,6 +39,34 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
             "1 NotSupportedException in SimGraph.HostedServices.FailingHub.Fail (FailingHub.cs) on web, ignored",
         ];
         Assert.Equal(expected, world.ToleratedExceptions.Select(static one => $"{one.Value} {Regex.Replace(one.Key, ":[0-9]+", "")}"));
+    }
+
+    [Fact]
+    public void A_listener_sees_plaintext_spans_log_entries_and_stacks_without_changing_the_run()
+    {
+        const string Shop = "SimGraph.HostedServices.TracedShop";
+        List<TraceRecord> events = [];
+        RunResult silent = Run(Plan("me=traced")), recorded = Run(Plan("me=traced"), events.Add);
+        Assert.Equal((null, silent.Hash, silent.Steps), (recorded.Violation, recorded.Hash, recorded.Steps));
+
+        var run = new RecordedRun("traced", events, violation: null);
+        Assert.Equal(["GET /apples", "200"], run.Messages.TakeLast(2).Select(static message => message.Text.Split(" OK")[0]));
+        Assert.StartsWith($"{Shop}.BuyAsync (TracedShop.cs:", events[(int)run.Messages[^2].Sent - 1].Stack, StringComparison.Ordinal);
+        AssertEvent(TraceKind.Span, "buy", $"{Shop}.BuyAsync", $"{Shop}.RunAsync");
+        AssertEvent(TraceKind.Span, "sell, error: sold out (count=3)", $"{Shop}.SellAsync");
+        AssertEvent(TraceKind.Write, "/tmp/traced-shop.txt", $"{Shop}.SellAsync");
+        AssertEvent(TraceKind.Note, "network: the host name nowhere is unknown");
+        AssertEvent(
+            TraceKind.Output,
+            $"fail: SimGraph.HostedServices[7] no apples are left\nSystem.InvalidOperationException: {new string('x', 300)}",
+            $"{Shop}.SellAsync");
+
+        void AssertEvent(TraceKind kind, string text, params string[] methods)
+        {
+            TraceRecord? found = events.FindLast(happened => happened.Kind == kind && happened.Text == text);
+            Assert.True(found is not null, text);
+            Assert.Equal(methods, (found.Stack?.Split('\n') ?? []).Take(methods.Length).Select(static frame => frame.Split(' ')[0]));
+        }
     }
 
     [Fact]
@@ -218,6 +248,10 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         Assert.All(parts, part => Assert.True(message.Contains(part, StringComparison.Ordinal), message));
     }
 
-    private RunResult Run(HostedPlan plan) => new HostedScenario(plan) { Runtime = fixture.Runtime, Print = static _ => { } }
-        .Run(new ScenarioRequest { Seed = 1, Abort = TestContext.Current.CancellationToken }, plan).Result;
+    private RunResult Run(HostedPlan plan, Action<TraceRecord>? listener = null)
+    {
+        CancellationToken abort = TestContext.Current.CancellationToken;
+        var request = new ScenarioRequest { Seed = 1, TraceListener = listener, CaptureStacks = true, Abort = abort };
+        return new HostedScenario(plan) { Runtime = fixture.Runtime, Print = static _ => { } }.Run(request, plan).Result;
+    }
 }

@@ -5,6 +5,7 @@ await (args[0] switch
     "web" => WebServer.RunAsync(args[1], args[2..]),
     "call" => Client.CallAsync(args[1..]),
     "download" => Client.DownloadAsync(),
+    "traced" => TracedShop.RunAsync(),
     "leak" => Client.LeakAsync(),
     "worker" => Hosts.RunFailingWorkerAsync(),
     "slow-start" => Hosts.StartSlowlyAsync(),

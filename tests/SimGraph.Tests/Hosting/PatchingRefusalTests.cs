@@ -17,6 +17,7 @@ public sealed class PatchingRefusalTests : IDisposable
         string file = Path.Join(_folder, CoreFile);
         File.Copy(typeof(object).Assembly.Location, file);
         File.Copy(typeof(ConcurrentDictionary<,>).Assembly.Location, Path.Join(_folder, HashSeedStubs.ConcurrentFile));
+        File.Copy(typeof(System.Diagnostics.Activity).Assembly.Location, Path.Join(_folder, ActivityStubs.File));
         byte[] before = File.ReadAllBytes(file);
         using HandlerList handlers = HandlerList.Read(typeof(UnfitHandlers), _folder);
 

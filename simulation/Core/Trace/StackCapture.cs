@@ -1,0 +1,90 @@
+// Walking a stack is fast compared with finding its source lines. So each call site is formatted once, and equal stacks share one string.
+
+using System.Diagnostics;
+using System.Globalization;
+using System.Reflection;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Simulation.Trace;
+
+/// <summary>Captures the frames of the tested code for the events of one run. Frames without a source line are omitted.</summary>
+/// <param name="isOwn">Whether a method belongs to the tested code.</param>
+internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
+{
+    private const int FramesMax = 12;
+
+    private readonly Dictionary<(nint Method, int Offset), string?> _sites = [];
+    private readonly HashSet<string> _stacks = new(StringComparer.Ordinal);
+
+    /// <summary>Creates the capture for code that runs in the process of the simulator.</summary>
+    public StackCapture()
+        : this(static method => CallSites.IsOwn(method.DeclaringType))
+    {
+    }
+
+    /// <summary>Formats a frame as <c>Type.Method (File.cs:12)</c>.</summary>
+    public static string Format(MethodBase method, string file, int line)
+    {
+        // A local function is called <Outer>g__Name|0_1, and its state machine has that name in brackets.
+        string generated = method.Name == "MoveNext" ? method.DeclaringType!.Name : method.Name;
+        string local = generated.Split(">g__") is [_, .., var rest] ? $".{rest.Split('|')[0]}" : string.Empty;
+        return string.Create(CultureInfo.InvariantCulture, $"{CallSites.NameOf(method)}{local} ({Path.GetFileName(file)}:{line})");
+    }
+
+    /// <summary>Returns one frame on each line, innermost first; null if there is none.</summary>
+    public string? Capture() => Join(Frames(out _));
+
+    /// <summary>
+    /// Returns the frames down to the async method that has resumed. The frames below it belong to the code that has completed its await.
+    /// </summary>
+    /// <param name="resumed">The <c>MoveNext</c> of that method, in any assembly; null if none has resumed.</param>
+    public List<string> Frames(out MethodBase? resumed) =>
+        Frames(new StackTrace(fNeedFileInfo: false), hasLines: false, out resumed)
+        ?? Frames(new StackTrace(fNeedFileInfo: true), hasLines: true, out resumed)!;
+
+    public string? Join(List<string> frames)
+    {
+        string stack = string.Join('\n', frames.Take(FramesMax));
+        return stack.Length == 0 ? null : _stacks.TryGetValue(stack, out string? known) || !_stacks.Add(stack) ? known : stack;
+    }
+
+    // Returns null if it needs a source line that the stack does not have.
+    private List<string>? Frames(StackTrace stack, bool hasLines, out MethodBase? resumed)
+    {
+        List<string> frames = [];
+        MethodBase? stateMachine = resumed = null;
+        foreach (StackFrame frame in stack.GetFrames())
+        {
+            if (frame.GetMethod() is not { DeclaringType: { } type } method)
+            {
+                continue;
+            }
+
+            if (type == typeof(Scheduler) || type.Name.Contains("StateMachineBox", StringComparison.Ordinal))
+            {
+                resumed = type == typeof(Scheduler) ? null : stateMachine;
+                break;
+            }
+
+            stateMachine = method.Name == "MoveNext" ? method : stateMachine;
+            (nint, int) site = (method.MethodHandle.Value, frame.GetILOffset());
+            if (!_sites.TryGetValue(site, out string? text))
+            {
+                bool isWanted = isOwn(method);
+                if (isWanted && !hasLines)
+                {
+                    return null;
+                }
+
+                _sites[site] = text = isWanted && frame.GetFileName() is { } file ? Format(method, file, frame.GetFileLineNumber()) : null;
+            }
+
+            if (text is not null)
+            {
+                frames.Add(text);
+            }
+        }
+
+        return frames;
+    }
+}
