@@ -50,7 +50,8 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         Assert.Equal((null, silent.Hash, silent.Steps), (recorded.Violation, recorded.Hash, recorded.Steps));
 
         var run = new RecordedRun("traced", events, violation: null);
-        Assert.Equal(["GET /apples", "200"], run.Messages.TakeLast(2).Select(static message => message.Text.Split(" OK")[0]));
+        Assert.Equal("GET /apples", run.Messages[^2].Text);
+        Assert.StartsWith("200 \"aaaa", run.Messages[^1].Text, StringComparison.Ordinal);
         Assert.StartsWith($"{Shop}.BuyAsync (TracedShop.cs:", events[(int)run.Messages[^2].Sent - 1].Stack, StringComparison.Ordinal);
         AssertEvent(TraceKind.Span, "buy", $"{Shop}.BuyAsync", $"{Shop}.RunAsync");
         AssertEvent(TraceKind.Span, "sell, error: sold out (count=3)", $"{Shop}.SellAsync");
