@@ -2,6 +2,7 @@ using System.Globalization;
 using SimGraph.Hosting.Reuse;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Systems;
+using SimGraph.Properties.Tracing;
 using SimGraph.Shipped;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;
@@ -29,6 +30,7 @@ internal static class ShippedScenario
                 Label = ShippedName,
                 Arguments = runTimeout == DefaultRunTimeout ? "--shipped"
                     : string.Create(CultureInfo.InvariantCulture, $"--shipped --run-limit {runTimeout.TotalSeconds:0}s"),
+                Protocols = DatabaseProtocols.All,
                 Print = print,
                 Warm = warm,
             };

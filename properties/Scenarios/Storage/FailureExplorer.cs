@@ -165,6 +165,6 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
             WorldSetting.Recovery(workload, moment, survivor, faultsBefore),
             () => $"{kind} was injected at eligible operation {nth}, and {moment.Number} operations later "
                 + $"{(survivor.LosesPower ? "power loss" : "a crash")} followed; "
-                + $"survivor: {survivor}\n{workload.Describe()}");
+                + $"survivor: {survivor.Pattern}\n{workload.Describe()}");
     }
 }

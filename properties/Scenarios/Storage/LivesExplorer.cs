@@ -45,7 +45,7 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
             _past.Add($"life {life}: {plan}");
             ulong drawn = Seeds.Derive(seed, (ulong)life);
             Survivor survivor = Survive(end.Disk, plan.End, drawn);
-            _past[^1] += $"; survivor: {survivor}";
+            _past[^1] += $"; survivor: {survivor.Pattern}";
             if (!Check(plan, workload, survivor, end, life))
             {
                 return;
@@ -95,7 +95,7 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
         worlds.Count("storage.recoveries");
         return worlds.Run(
             WorldSetting.Recovery(workload, end, survivor, _faults),
-            () => Describe(plan, life, $"after its end at operation {end.Number} by {plan.End}; survivor: {survivor}"));
+            () => Describe(plan, life, $"after its end at operation {end.Number} by {plan.End}; survivor: {survivor.Pattern}"));
     }
 
     private string Describe(LifePlan plan, int life, string when)

@@ -118,7 +118,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
             worlds.Count("storage.recoveries");
             if (!worlds.Run(
                 WorldSetting.Recovery(workload, end, survivor, _faultsBefore + 2),
-                () => $"stopped {How(hangs)}, at operation {nth}; survivor: {survivor}\n{workload.Describe()}"))
+                () => $"stopped {How(hangs)}, at operation {nth}; survivor: {survivor.Pattern}\n{workload.Describe()}"))
             {
                 return false;
             }

@@ -17,12 +17,14 @@ using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Running;
 
 /// <summary>The scenario that runs unmodified .NET programs.</summary>
 /// <param name="plans">The base configurations, of which the seed picks one. The profile of each request sets the faults.</param>
-internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : PlannedScenario<HostedPlan>, IShrinkingScenario
+internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
+    : PlannedScenario<HostedPlan>, IShrinkingScenario, IProtocolSource
 {
     public const string ScenarioName = "host";
 
@@ -42,6 +44,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans) : P
 
     /// <summary>The arguments of <c>simgraph host</c> that select these plans, if they come neither from files nor from machines.</summary>
     public string? Arguments { get; init; }
+
+    public IReadOnlyList<IProtocol> Protocols { get; init; } = [];
 
     /// <summary>An existing private runtime; null to find or create one.</summary>
     public PrivateRuntime? Runtime { get; init; }

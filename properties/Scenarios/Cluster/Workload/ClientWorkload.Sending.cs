@@ -88,8 +88,11 @@ internal sealed partial class ClientWorkload
 
             if (!outcome.IsApplied)
             {
+                string request = GraphText.Request(_client!.LastWrite.Session, _client.LastWrite.Request);
                 world.Fail(
-                    ViolationClass.Safety, "history.unexpected-error", $"{machine.Name}: '{GraphText.Of(command)}' ended with {outcome}");
+                    ViolationClass.Safety, "history.unexpected-error",
+                    $"{machine.Name}: {GraphText.Of(command)} {request} must succeed, but ended with {outcome}"
+                        + history.Clients.RepeatsOf(request));
             }
 
             Acknowledged++;

@@ -56,6 +56,9 @@ public sealed class CrashScenarioTests
 
         Assert.StartsWith("toy.", outcome.Result.Violation?.Name, StringComparison.Ordinal);
         Assert.Contains(texts, record => record.Kind == TraceKind.Violation);
+        Assert.Equal(Enumerable.Range(1, texts.Count), texts.Select(static record => (int)record.Number));
+        Assert.Contains(texts, record => record.Kind == TraceKind.PowerLoss);
+        Assert.Contains(texts, record => record.Text?.EndsWith("not flushed", StringComparison.Ordinal) == true);
         Assert.Contains(outcome.Options, option => option.Value.Contains("toy with NoFlush", StringComparison.Ordinal));
     }
 
