@@ -61,5 +61,9 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
         {
             ReportView.WriteDetails(shown, shown.Outcome?.Options ?? failure.Options, terminal);
         }
+        else if (shown.Run.Events.Count == 0)
+        {
+            ReportView.WriteOutput(shown, terminal);
+        }
     }
 }

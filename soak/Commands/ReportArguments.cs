@@ -18,7 +18,7 @@ internal sealed class ReportArguments
 
     public static Option<bool> VerboseOption() => new("--verbose")
     {
-        Description = "Also print the details: counters, faults, probes, tolerated exceptions, and the options of a failed run.",
+        Description = "Also print the details: counters, faults, probes, tolerated exceptions, options, and whole messages.",
     };
 
     public void AddTo(Command command)

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Reports.Stories;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
@@ -25,9 +26,18 @@ internal static class ReportView
     {
         ViolationView.WritePlace(shown.Run.Violation!, terminal);
         ViolationView.WriteOptions(options, terminal);
-        foreach (string line in shown.Outcome?.Result.Violation is { } complete ? OutputTail.Of(complete) : [])
+        WriteText(["The whole message:", .. shown.Run.Violation!.Message.ReplaceLineEndings("\n").Split('\n')], terminal);
+    }
+
+    /// <summary>Prints the last output of the programs, which replaces the story of a run without events.</summary>
+    public static void WriteOutput(ShownFailure shown, Terminal terminal) =>
+        WriteText(OutputTail.Of(shown.Run.Violation!.Message), terminal);
+
+    private static void WriteText(IEnumerable<string> lines, Terminal terminal)
+    {
+        foreach (string line in lines)
         {
-            terminal.Out.WriteLine($"  {line}");
+            terminal.Out.WriteLine($"  {StoryText.Printable(line, int.MaxValue)}");
         }
     }
 }

@@ -110,11 +110,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     /// <param name="path">The path of its page, without an extension; null to write none.</param>
     public static ShownFailure Present(RunCapture capture, ScenarioOutcome outcome, RunCommands commands, string? path)
     {
-        Violation violation = outcome.Result.Violation!;
-        var shown = new ShownFailure(capture.ToRun(capture.IsTooLong ? violation : OutputTail.Remove(violation), commands))
-        {
-            Outcome = outcome,
-        };
+        var shown = new ShownFailure(capture.ToRun(outcome.Result.Violation, commands)) { Outcome = outcome };
         return capture.IsTooLong ? shown.With("story", "none: the run has too many events") : shown.WithPage(path);
     }
 

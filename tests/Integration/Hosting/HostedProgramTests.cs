@@ -181,12 +181,12 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [Fact]
     public async Task The_violation_exception_includes_a_repro_command()
     {
-        HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }
+        HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout, ShrinkTime = TimeSpan.Zero }
             .Add("m", new HostedProgram(Programs, "exit", "3"));
         HostedViolationException violation = await Assert.ThrowsAsync<HostedViolationException>(
             () => world.ExploreAsync(seeds: 3, fromSeed: Seed, TestContext.Current.CancellationToken));
         Assert.Equal("hosted.exit-code", violation.Violation);
-        Assert.Contains("What happened:", violation.Message, StringComparison.Ordinal);
+        Assert.Matches(@"(?s)^SAFETY hosted\.exit-code\n.*\n  page +\S.*\.html", violation.Message);
         string again = $"simgraph host --seed {violation.Seed} --profile swarm --machine \"m={Programs} exit 3\"";
         Assert.Contains(again, violation.Message, StringComparison.Ordinal);
         world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }

@@ -13,11 +13,13 @@ public sealed class GuideCommandTests
     public void A_failure_of_a_variant_is_recorded_reproduced_and_shrunk()
     {
         using var folder = new TemporaryFolder();
-        CommandRun guided = CommandRun.Of(Scenarios, "guide", "--scenario", "stairs", "--runs", "2000", "--artifacts", folder.Path);
+        CommandRun guided = CommandRun.Of(
+            Scenarios, "guide", "--scenario", "stairs", "--runs", "2000", "--artifacts", folder.Path, "--shrink-time", "0");
         Assert.Equal((2, string.Empty), (guided.ExitCode, guided.Error));
         Assert.Contains("a variant", guided.Out, StringComparison.Ordinal);
 
         string artifact = Assert.Single(Directory.GetFiles(folder.Path, "*-guided.simgraph"));
+        Assert.True(File.Exists(Path.ChangeExtension(artifact, ".html")));
         Assert.Contains("Came back: stairs.top", CommandRun.Of(Scenarios, "repro", artifact, "--no-events").Out, StringComparison.Ordinal);
         CommandRun shrunk = CommandRun.Of(Scenarios, "shrink", artifact, "--artifacts", folder.Path, "--time", RealTime.NoLimitArgument);
         Assert.Equal(0, shrunk.ExitCode);

@@ -51,6 +51,20 @@ public sealed class HostedShrinkerTests
         Assert.Equal(1, RunFaults.Count((HostedPlan)report.Smallest.Plan, report.Last.Result));
     }
 
+    [Fact]
+    public void The_first_candidate_has_only_the_faults_that_occurred()
+    {
+        List<HostedPlan> plans = [];
+        Shrink(1, (_, plan) =>
+        {
+            plans.Add(plan);
+            return true;
+        });
+        Assert.Equal(Events, plans[1].Faults!.Count);
+        Assert.Equal(
+            (Drawn.Network.ResetPartsPerMillion, 0), (plans[1].Network.ResetPartsPerMillion, plans[1].Network.StallPartsPerMillion));
+    }
+
     private static HostedFault Crash(int skip, int seconds) =>
         new(MachineFaultKind.Crash, "db", TimeSpan.FromSeconds(seconds)) { Event = "flush", Skip = skip };
 

@@ -25,7 +25,7 @@ public sealed class ShrinkCommandTests
         Assert.Equal((0, string.Empty), (shrunk.ExitCode, shrunk.Error));
         Assert.Contains("nothing smaller is left to try", shrunk.Out, StringComparison.Ordinal);
         Assert.Contains("new Errand(TimeSpan.Zero, ErrandKind.Fragile, 0)", shrunk.Out, StringComparison.Ordinal);
-        Assert.Contains("VIOLATION", shrunk.Out, StringComparison.Ordinal);
+        Assert.Contains("SAFETY errand.broken", shrunk.Out, StringComparison.Ordinal);
         Assert.Contains("public sealed class Bug_1", File.ReadAllText(test), StringComparison.Ordinal);
 
         CommandRun repro = CommandRun.Of(Scenarios, "repro", artifact, "--no-events", "--twice");

@@ -92,9 +92,9 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public void A_passing_campaign_prints_its_summary()
+    public void A_verbose_campaign_prints_its_tables()
     {
-        CommandRun run = CommandRun.Of(Scenarios, "run", "--scenario", "sound", "--seeds", "300", "--jobs", "2");
+        CommandRun run = CommandRun.Of(Scenarios, "run", "--scenario", "sound", "--seeds", "300", "--jobs", "2", "--verbose");
         Assert.Equal((0, string.Empty), (run.ExitCode, run.Error));
         foreach (string expected in (string[])["seeds from 1", "300", "run twice", "commits", "test.small", "test.impossible",
             "Violations: none"])

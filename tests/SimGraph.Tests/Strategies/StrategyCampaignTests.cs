@@ -84,7 +84,8 @@ public sealed class StrategyCampaignTests
             "explore", "--strategy", strategy, "--scenario", "interleavings-lost-wake-up", "--seeds", "5000", "--artifacts", folder.Path);
         Assert.Equal(2, explored.ExitCode);
         Assert.Contains($"found by   {strategy}", explored.Out, StringComparison.Ordinal);
-        string artifact = Assert.Single(Directory.GetFiles(Path.Combine(folder.Path, strategy)));
+        string artifact = Assert.Single(Directory.GetFiles(Path.Combine(folder.Path, strategy), "*.simgraph"));
+        Assert.True(File.Exists(Path.ChangeExtension(artifact, ".html")));
         Assert.Contains($"repro {artifact}", explored.Out, StringComparison.Ordinal);
         Assert.Equal(strategy == StrategyCatalog.BasicPos ? 1 : 2, File.ReadAllBytes(artifact)[VersionOffset]);
         CommandRun replayed = CommandRun.Of(InterleavingScenarios.Broken, "repro", artifact, "--twice", "--no-events");

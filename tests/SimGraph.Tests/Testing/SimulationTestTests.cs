@@ -24,9 +24,10 @@ public sealed class SimulationTestTests
         Assert.Equal(1ul, failure.Seed);
         Assert.Equal((ViolationClass.Safety, "scenario.EqualException"), (failure.Violation!.Class, failure.Violation.Name));
         string[] lines = failure.Message.Split('\n');
-        Assert.Equal(["scenario.EqualException: Assert.Equal() Failure: Values differ", "Expected: 1", "Actual:   2"], lines[..3]);
-        Assert.Matches("^ +at .*SimulationTestTests.cs:line [0-9]+$", lines[3]);
-        Assert.Equal(["", "What happened:"], lines[4..6]);
+        Assert.Equal(
+            ["SAFETY scenario.EqualException", "  Assert.Equal() Failure: Values differ", "  Expected: 1", "  Actual:   2"], lines[..4]);
+        Assert.Matches("^ +at .*SimulationTestTests.cs:line [0-9]+$", lines[4]);
+        Assert.DoesNotMatch("^ +at ", lines[5]);
     }
 
     [Fact]
@@ -54,12 +55,7 @@ public sealed class SimulationTestTests
             server.PowerLoss();
             await server.Boot(async (platform, stop) => Assert.True(await platform.Disk.ExistsAsync("greeting", stop))).Exited;
         }));
-        string[] summary = SummaryOf(failure.Message);
-        Assert.Collection(
-            summary,
-            line => Assert.EndsWith("server  loses power, and with it what was not flushed: 1 file name", line, StringComparison.Ordinal),
-            line => Assert.EndsWith("server  starts again, as process 2", line, StringComparison.Ordinal),
-            line => Assert.Contains("VIOLATION unhandled.TrueException", line, StringComparison.Ordinal));
+        Assert.Matches("server loses power.*greeting", string.Join(' ', SummaryOf(failure.Message)));
     }
 
     [Fact]
@@ -68,20 +64,25 @@ public sealed class SimulationTestTests
         SimulationFailedException failure = Fail(() => SimulationTest.Run(new LockScenario(fencing: false), Time));
         Assert.InRange(SummaryOf(failure.Message).Length, 5, 15);
         string[] lines = failure.Message.Split('\n');
-        Assert.StartsWith("lock.lost-increment: two clients ", lines[0], StringComparison.Ordinal);
-        Assert.StartsWith($"Seed {failure.Seed}. ", lines[^2], StringComparison.Ordinal);
-        Assert.Contains($"SIMGRAPH_SEED={failure.Seed}", lines[^1], StringComparison.Ordinal);
-        Assert.Contains(nameof(A_message_has_the_violation_the_summary_and_the_command), lines[^1], StringComparison.Ordinal);
+        Assert.Equal("SAFETY lock.lost-increment", lines[0]);
+        Assert.StartsWith("  two clients ", lines[1], StringComparison.Ordinal);
+        Assert.Matches($"^  reproduce .*SIMGRAPH_SEED='?{failure.Seed}", lines[^2]);
+        Assert.Contains(nameof(A_message_has_the_violation_the_summary_and_the_command), lines[^2], StringComparison.Ordinal);
+        Assert.True(File.Exists(Regex.Match(lines[^1], "^  page +(.*)").Groups[1].Value));
     }
 
     [Fact]
-    public void A_plan_is_shrunk_and_printed()
+    public void A_plan_is_shrunk_and_printed_and_its_recording_replays()
     {
         var options = new SimulationTestOptions { Jobs = 2, ShrinkTime = Time };
         SimulationFailedException failure = Fail(() => SimulationTest.Run(new Bakery.Scenario<int>(), Time, options));
-        Assert.Contains("with the smallest plan that still fails:\n", failure.Message, StringComparison.Ordinal);
         Assert.Contains("\nThe plan:\n  new global::Bakery.Plan(", failure.Message, StringComparison.Ordinal);
         Assert.Single(Regex.Matches(failure.Message, "\"rye\""));
+        Assert.Matches($"\n  original .*SIMGRAPH_SEED='?{failure.Seed}", failure.Message);
+
+        string recording = Regex.Match(failure.Message, @"\n  reproduce .*SIMGRAPH_REPLAY=['""]?(.*\.simgraph)").Groups[1].Value;
+        var alone = new SeedTest(new Bakery.Scenario<int>(), options, "Any_test");
+        Assert.Equal(failure.Violation, Fail(() => alone.RunRecording(recording, breakAtStep: null)).Violation);
     }
 
     [Fact]
@@ -92,7 +93,7 @@ public sealed class SimulationTestTests
         var alone = new SeedTest(scenario, new SimulationTestOptions(), "Any_test");
         SimulationFailedException failure = Fail(() => alone.Run(seed, breakAtStep: null));
         Assert.Equal(("lock.lost-increment", seed), (failure.Violation!.Name, failure.Seed));
-        string path = Regex.Match(failure.Message, "\nAll events of the run: (.*)\n").Groups[1].Value;
+        string path = Regex.Match(failure.Message, "\n  events +(.*)").Groups[1].Value;
         string violation = Assert.Single(File.ReadLines(path), static line => line.Contains(" VIOLATION ", StringComparison.Ordinal));
         Assert.Contains("lock.lost-increment", violation, StringComparison.Ordinal);
         Assert.Contains("<canvas ", File.ReadAllText(Path.ChangeExtension(path, ".html")), StringComparison.Ordinal);
@@ -128,5 +129,5 @@ public sealed class SimulationTestTests
     private static SimulationFailedException Fail(Action test) => Assert.Throws<SimulationFailedException>(test);
 
     private static string[] SummaryOf(string message) =>
-        Regex.Match(message, "\nWhat happened[^\n]*:\n(.*?)\n\n", RegexOptions.Singleline).Groups[1].Value.Split('\n');
+        [.. message.Split('\n').Where(static line => Regex.IsMatch(line, @"^ *[0-9]+\.[0-9]{3} s  "))];
 }

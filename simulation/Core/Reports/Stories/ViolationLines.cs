@@ -10,14 +10,13 @@ internal static partial class ViolationLines
     private const int LineLengthMax = 400;
     private const int FramesMax = 3;
     private const int PrintedMax = 3;
-    private const string OutputHeading = "The programs printed, at the end:";
 
     public static IReadOnlyList<string> Of(RecordedRun run)
     {
         string[] all = run.Violation?.Message.ReplaceLineEndings("\n").Split('\n') ?? [];
         List<string> lines = [];
         List<string> frames = [];
-        foreach (string line in all.TakeWhile(static line => line != OutputHeading).Where(static line => !Separator().IsMatch(line)))
+        foreach (string line in all.TakeWhile(static line => line != OutputTail.Heading).Where(static line => !Separator().IsMatch(line)))
         {
             if (IsFrame(line))
             {
@@ -61,7 +60,7 @@ internal static partial class ViolationLines
             ? run.Events.TakeWhile(static happened => happened.Kind != TraceKind.Violation)
                 .Where(happened => happened.Kind == TraceKind.Output && happened.Machine == machine)
                 .Select(static happened => happened.Text ?? string.Empty)
-            : message.SkipWhile(static line => line != OutputHeading).Select(line => line.Split($" {machine} | ", 2))
+            : message.SkipWhile(static line => line != OutputTail.Heading).Select(line => line.Split($" {machine} | ", 2))
                 .Where(static parts => parts.Length == 2).Select(static parts => parts[1]);
         return printed.Where(static line => !IsFrame(line) && !Separator().IsMatch(line)).TakeLast(PrintedMax)
             .Select(line => $"{machine} printed: {line.Trim()}");
