@@ -101,8 +101,7 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
     private string Describe(LifePlan plan, int life, string when)
     {
         const int PastMax = 5;
-        string past = string.Join("\n", _past.TakeLast(PastMax));
-        return string.Create(
-            CultureInfo.InvariantCulture, $"in life {life}, {when}\n{plan}\nthe most recent of {_past.Count} earlier lives:\n{past}");
+        string past = string.Concat(_past.Take(life).TakeLast(PastMax).Select(static line => $"\nearlier, {line}"));
+        return string.Create(CultureInfo.InvariantCulture, $"in life {life}, {when}\n{plan}{past}");
     }
 }

@@ -35,6 +35,9 @@ internal static class GraphText
         : outcome.Results.All(static result => result.Kind == OperationResultKind.None) ? "applied"
         : $"applied, result {List(outcome.Results, Of, ", ")}";
 
+    public static string Of(GraphOutcome outcome, GraphCommand command) =>
+        outcome.IsApplied && command.Operations is [IncrementNodeProperty add] ? $"applied, {add.Key} = {outcome.Results[0]}" : Of(outcome);
+
     public static string Of(GraphQuery query) => query switch
     {
         GetNode get => $"read #{get.Node}",

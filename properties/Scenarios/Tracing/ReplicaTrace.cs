@@ -54,7 +54,12 @@ internal sealed class ReplicaTrace(Machine machine, IReplicaObserver inner) : IR
 
     public void Committed(LogEntry entry)
     {
-        Decide($"commits {RaftText.Of([entry])}: {RaftText.ContentOf(entry)}");
+        // Followers only repeat the decision, and the leader's messages carry it.
+        if (_shown?.Role == ConsensusRole.Leader)
+        {
+            Decide($"commits {RaftText.Of([entry])}: {RaftText.ContentOf(entry)}");
+        }
+
         inner.Committed(entry);
     }
 

@@ -313,7 +313,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
 
     private void Note(GraphCommand command, GraphOutcome? outcome, string otherwise = "") => Note(!world.Trace.IsRecording ? null
         : $"{GraphText.Of(command)} {GraphText.Request(_client!.LastWrite.Session, _client.LastWrite.Request)}: "
-            + (outcome is null ? otherwise : GraphText.Of(outcome)));
+            + (outcome is null ? otherwise : GraphText.Of(outcome, command)));
 
     private void Note(string? text) => world.Trace.Emit(TraceKind.Client, machine, Acknowledged, 0, text);
 }

@@ -30,12 +30,14 @@ internal sealed class CounterHistory(World world, Func<string> property, ClientH
         _acknowledged++;
         if (value <= floor.Value)
         {
-            Fail("history.increment-went-back", $"an increment by {client.Name} returned {value}, although {floor}, before it began");
+            Fail(
+                "history.increment-went-back",
+                $"an increment returned {property()} = {value} to {client.Name}, although {floor.Describe(property())}, before it began");
         }
 
         if (!_returned.Add(value))
         {
-            Fail("history.increment-twice", $"an increment by {client.Name} returned {value}, as an earlier increment did");
+            Fail("history.increment-twice", $"a second increment returned {property()} = {value}, now to {client.Name}");
         }
 
         Saw(client, value);
@@ -45,7 +47,9 @@ internal sealed class CounterHistory(World world, Func<string> property, ClientH
     {
         if (value < floor.Value)
         {
-            Fail("history.read-went-back", $"a read by {client.Name} returned {value}, although {floor}, before the read began");
+            Fail(
+                "history.read-went-back",
+                $"a read returned {property()} = {value} to {client.Name}, although {floor.Describe(property())}, before the read began");
         }
 
         Saw(client, value);
@@ -58,12 +62,13 @@ internal sealed class CounterHistory(World world, Func<string> property, ClientH
         {
             Fail(
                 "history.acknowledged-write-lost",
-                $"it ends at {value}, but {_acknowledged} increments were acknowledged and {_seen}");
+                $"the run ends with {property()} = {value}, but {_acknowledged} increments were acknowledged, and "
+                    + _seen.Describe(property()));
         }
 
         if (value > _possible)
         {
-            FailAsTooHigh($"it ends at {value}");
+            FailAsTooHigh($"the run ends with {property()} = {value}");
         }
     }
 
@@ -71,7 +76,7 @@ internal sealed class CounterHistory(World world, Func<string> property, ClientH
     {
         if (value > _possible)
         {
-            FailAsTooHigh($"{client.Name} received {value}");
+            FailAsTooHigh($"{property()} = {value} was returned to {client.Name}");
         }
 
         _seen = value > _seen.Value ? new Sighting(value, client, world.Now) : _seen;
@@ -81,5 +86,5 @@ internal sealed class CounterHistory(World world, Func<string> property, ClientH
         "history.applied-twice",
         $"{what}, but clients have requested only {_possible} increments that can have been applied{clients.RepeatsOf(property())}");
 
-    private void Fail(string check, string message) => world.Fail(ViolationClass.Safety, check, $"{property()}: {message}");
+    private void Fail(string check, string message) => world.Fail(ViolationClass.Safety, check, message);
 }

@@ -22,8 +22,8 @@ internal sealed class RegisterHistory(World world, Func<string> property)
         {
             world.Fail(
                 ViolationClass.Safety, "history.register-went-back",
-                $"{property()}: {(client is null ? "the final read" : $"a read by {client.Name}")} returned {value}, although "
-                    + (value > _sent ? $"{_sent} is the last value that was sent" : $"{floor}, before the read began"));
+                $"a read returned {property()} = {value} {(client is null ? "at the end" : $"to {client.Name}")}, although "
+                    + (value > _sent ? $"{_sent} is the last value sent" : $"{floor.Describe(property())}, before the read began"));
         }
 
         _seen = value > _seen.Value ? new Sighting(value, client, world.Now) : _seen;

@@ -6,6 +6,6 @@ namespace SimGraph.Properties.Cluster.Workload;
 /// <summary>A value, with the client that first received it and the time of that.</summary>
 internal readonly record struct Sighting(long Value, Machine? Client, TimeSpan At)
 {
-    public override string ToString() =>
-        Client is null ? "it was created with 0" : Invariant($"{Client.Name} had already received {Value} at {At.TotalSeconds:0.000}");
+    public string Describe(string property) => Client is null ? $"{property} began with 0"
+        : Invariant($"{Client.Name} had already seen {property} = {Value} at {At.TotalSeconds:0.000} s");
 }

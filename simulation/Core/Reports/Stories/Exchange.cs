@@ -40,6 +40,9 @@ internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
     /// <summary>The event at which the sender stopped waiting; <see cref="long.MaxValue"/> if it still waits at the end.</summary>
     public long End { get; set; }
 
+    /// <summary>The event at which the receiver starts another process, which does not know the request.</summary>
+    public long ReceiverRestart { get; set; } = long.MaxValue;
+
     /// <summary>The requests and file writes of the receiver while it handled this request.</summary>
     public List<StoryItem> Steps { get; } = [];
 
@@ -59,7 +62,8 @@ internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
         Steps.SelectMany(static step => step is Exchange inner ? inner.Descendants.Prepend(inner) : [step]);
 
     /// <summary>Whether the receiver has the request at an event, and has not yet answered.</summary>
-    public bool IsHandledAt(long number) => ExpectsAnswer && HasArrived && request.Delivered < number && number < (Answer?.Sent ?? End);
+    public bool IsHandledAt(long number) =>
+        ExpectsAnswer && HasArrived && request.Delivered < number && number < (Answer?.Sent ?? Math.Min(End, ReceiverRestart));
 
     public bool Overlaps(Exchange other) => request.Sent < other.End && other.Request.Sent < End;
 

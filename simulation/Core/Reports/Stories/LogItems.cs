@@ -21,13 +21,19 @@ internal static partial class LogItems
                 // The console logger writes the level and the category on one line, and indents the message below it.
                 entry.Text += $" {more.Trim()}";
             }
-            else if (Describe(happened, shown) is { } item)
+            else if (!AnnouncesRole(happened, events) && Describe(happened, shown) is { } item)
             {
                 entry = happened.Kind == TraceKind.Output ? item : entry;
                 yield return item;
             }
         }
     }
+
+    // A node usually logs the role that the next event states.
+    private static bool AnnouncesRole(TraceRecord happened, IReadOnlyList<TraceRecord> events) => happened.Kind == TraceKind.Note
+        && happened.Text?.Contains(": ", StringComparison.Ordinal) == true
+        && events.ElementAtOrDefault((int)happened.Number) is { Kind: TraceKind.Role } role && role.Step == happened.Step
+        && happened.Text.Contains(role.Text?.Split(',', '-')[0] ?? string.Empty, StringComparison.OrdinalIgnoreCase);
 
     private static StoryItem? Describe(TraceRecord happened, string shown)
     {

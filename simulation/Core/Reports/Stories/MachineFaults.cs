@@ -68,7 +68,7 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         RegexOptions.IgnoreCase)]
     private static partial Regex PlannedFault();
 
-    [GeneratedRegex(@" at '\w+[.-][^']*'")]
+    [GeneratedRegex(@" at '(?!rare-)\w+[.-][^']*'")]
     private static partial Regex Probe();
 
     private StoryItem? Describe(TraceRecord happened) => happened.Kind switch

@@ -46,6 +46,21 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         }
 
         Dampen(roots.Where(static item => item is not Exchange));
+        AddElections(roots);
+    }
+
+    /// <summary>Raises the last two elections, and the fault that ended the earlier leadership.</summary>
+    private static void AddElections(StoryItem[] roots)
+    {
+        StoryItem[] elections = [.. roots.Where(static item => item.Source is { Kind: TraceKind.Role, First: 1 }).TakeLast(2)];
+        StoryItem? fault = elections is not [var former, var latest] ? null : roots
+            .Where(item => item is { IsFault: true, Weight: >= StoryWeights.Fault } && former.Event < item.Event
+                && item.Event < latest.Event && item.Text.Split(' ').Contains(former.Source.Machine))
+            .MaxBy(static item => item.Event);
+        foreach (StoryItem item in elections.Append(fault).OfType<StoryItem>())
+        {
+            item.Score = Math.Max(item.Score, StoryWeights.Severe);
+        }
     }
 
     private static void Raise(IEnumerable<Exchange> requests, double bonus)

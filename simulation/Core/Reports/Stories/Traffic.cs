@@ -78,6 +78,8 @@ internal sealed class Traffic
             }
         }
 
+        ILookup<string, long> boots = _events.Where(static happened => happened is { Kind: TraceKind.Boot, First: > 1 })
+            .ToLookup(static boot => boot.Machine, static boot => boot.Number);
         foreach (Exchange exchange in exchanges)
         {
             TraceMessage request = exchange.Request;
@@ -86,6 +88,7 @@ internal sealed class Traffic
             exchange.End = exchange.IsAnswered ? exchange.Answer!.Delivered
                 : exchange is { ExpectsAnswer: false, HasArrived: true } ? request.Delivered
                 : _closes.GetValueOrDefault((request.Connection, request.From), long.MaxValue);
+            exchange.ReceiverRestart = boots[request.To].FirstOrDefault(boot => boot > request.Delivered, long.MaxValue);
         }
 
         return exchanges;

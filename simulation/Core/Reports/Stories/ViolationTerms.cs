@@ -8,6 +8,9 @@ internal static partial class ViolationTerms
 {
     /// <summary>A term that occurs in at most this many requests or other items is distinctive.</summary>
     private const double RareMax = 4;
+
+    /// <summary>A term that occurs more often fades faster, so that several common ones do not add up to a distinctive one.</summary>
+    private const double CommonMin = 24;
     private const int StemLength = 4;
 
     public static void Rate(IReadOnlyList<StoryItem> items, IEnumerable<string> violation)
@@ -24,7 +27,8 @@ internal static partial class ViolationTerms
 
         foreach (IGrouping<string, (StoryItem Item, string Term, double Share)> term in hits.GroupBy(static hit => hit.Term))
         {
-            double rarity = Math.Min(1, Math.Sqrt(RareMax / term.DistinctBy(static hit => hit.Item.Root).Count()));
+            int count = term.DistinctBy(static hit => hit.Item.Root).Count();
+            double rarity = Math.Min(1, Math.Sqrt(RareMax / count)) * Math.Min(1, Math.Sqrt(CommonMin / count));
             foreach ((StoryItem item, _, double share) in term)
             {
                 item.Mention += terms[term.Key] * rarity * share;
