@@ -7,7 +7,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Trace;
 
-/// <summary>Captures the frames of the tested code for the events of one run. Frames without a source line are omitted.</summary>
+/// <summary>Captures the frames of the tested code for the events of one run.</summary>
 /// <param name="isOwn">Whether a method belongs to the tested code.</param>
 internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
 {
@@ -23,12 +23,13 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
     }
 
     /// <summary>Formats a frame as <c>Type.Method (File.cs:12)</c>.</summary>
-    public static string Format(MethodBase method, string file, int line)
+    public static string Format(MethodBase method, string? file, int line)
     {
         // A local function is called <Outer>g__Name|0_1, and its state machine has that name in brackets.
         string generated = method.Name == "MoveNext" ? method.DeclaringType!.Name : method.Name;
         string local = generated.Split(">g__") is [_, .., var rest] ? $".{rest.Split('|')[0]}" : string.Empty;
-        return string.Create(CultureInfo.InvariantCulture, $"{CallSites.NameOf(method)}{local} ({Path.GetFileName(file)}:{line})");
+        string place = file is null ? string.Empty : string.Create(CultureInfo.InvariantCulture, $" ({Path.GetFileName(file)}:{line})");
+        return $"{CallSites.NameOf(method)}{local}{place}";
     }
 
     /// <summary>Returns one frame on each line, innermost first; null if there is none.</summary>
@@ -76,7 +77,9 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
                     return null;
                 }
 
-                _sites[site] = text = isWanted && frame.GetFileName() is { } file ? Format(method, file, frame.GetFileLineNumber()) : null;
+                // Methods without a line are generated wrappers, but an async method also has none while it leaves a using block.
+                isWanted = isWanted && (frame.GetFileName() is not null || method == stateMachine);
+                _sites[site] = text = isWanted ? Format(method, frame.GetFileName(), frame.GetFileLineNumber()) : null;
             }
 
             if (text is not null)
