@@ -1,0 +1,50 @@
+using System.Text;
+using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Tests.Messages;
+
+/// <summary>Builds the events of one connection from <c>me</c> to <c>server</c>. Each character of a payload is one byte.</summary>
+internal sealed class Conversation
+{
+    public Conversation() => Add("me", TraceKind.Connect, 0, null);
+
+    public List<TraceRecord> Events { get; } = [];
+
+    public IReadOnlyList<TraceMessage> Messages => MessageReader.Read(Events, []);
+
+    /// <summary>The messages that are not routine. An answer follows the text of its request.</summary>
+    public string[] Lines
+    {
+        get
+        {
+            IReadOnlyList<TraceMessage> all = Messages;
+            return [.. all.Where(m => !m.IsRoutine).Select(m => m.Request < 0 ? m.Text : $"{all[m.Request].Text} => {m.Text}")];
+        }
+    }
+
+    public static string Hex(string digits) =>
+        Encoding.Latin1.GetString(Convert.FromHexString(digits.Replace(" ", string.Empty, StringComparison.Ordinal)));
+
+    /// <summary>Returns a big-endian number.</summary>
+    public static string Number(long value, int size) =>
+        string.Concat(Enumerable.Range(1, size).Select(i => (char)(byte)(value >> (8 * (size - i)))));
+
+    public Conversation Client(string payload) => Send("me", "server", payload);
+
+    public Conversation Server(string payload) => Send("server", "me", payload);
+
+    public Conversation Encrypt(string machine, string plaintext) => Add(machine, TraceKind.Encrypt, 0, plaintext);
+
+    private Conversation Send(string from, string to, string payload) =>
+        Add(from, TraceKind.Send, 0, payload).Add(to, TraceKind.Deliver, Events.Count, null);
+
+    private Conversation Add(string machine, TraceKind kind, long cause, string? payload)
+    {
+        Events.Add(new TraceRecord(Events.Count + 1, cause, TimeSpan.Zero, 0, machine, null, kind, 1, payload?.Length ?? 0, null)
+        {
+            Payload = payload,
+        });
+        return this;
+    }
+}

@@ -1,0 +1,38 @@
+using SimGraph.Simulation.Trace.Messages;
+using Xunit;
+
+namespace SimGraph.Tests.Messages;
+
+public sealed class SecretsTests
+{
+    [Theory]
+    [InlineData("Proxy-Authorization: Digest user=\"a\", response=\"b\"\r\nHost: x", "Proxy-Authorization: ***\r\nHost: x")]
+    [InlineData("curl -H 'Cookie: a=1; b=2' http://x/", "curl -H 'Cookie: ***' http://x/")]
+    [InlineData("X-Api-Key: abc", "X-Api-Key: ***")]
+    [InlineData("GET /a?access_token=abc&n=1&sig=x%2F", "GET /a?access_token=***&n=1&sig=***")]
+    [InlineData("postgres://me:p@ss@db:5432/x and redis://:abc@cache", "postgres://me:***@db:5432/x and redis://:***@cache")]
+    [InlineData("""{"clientSecret": "a\"b", "n": 1}""", """{"clientSecret": "***", "n": 1}""")]
+    [InlineData("""body "{\"password\":\"a b\",\"n\":1}" sent""", """body "{\"password\":\"***\",\"n\":1}" sent""")]
+    [InlineData("""{"password":"cut of""", "{\"password\":\"***\"")]
+    [InlineData("Host=db;Password=two words;Timeout=2", "Host=db;Password=***;Timeout=2")]
+    [InlineData("Host=db;Password=a&b c;Timeout=2", "Host=db;Password=***;Timeout=2")]
+    [InlineData("--machine 'api=Api.dll PGPASSWORD=abc' --seed 3", "--machine 'api=Api.dll PGPASSWORD=***' --seed 3")]
+    [InlineData("server --db-password abc --requirepass def --port 1", "server --db-password *** --requirepass *** --port 1")]
+    [InlineData("CREATE USER a WITH PASSWORD 'it''s' LOGIN", "CREATE USER a WITH PASSWORD '***' LOGIN")]
+    [InlineData("HELLO 3 AUTH me abc", "HELLO 3 AUTH ***")]
+    [InlineData("got eyJhbGciOiJIUzI1NiJ9.e30.abc from Bearer abcdefgh1", "got *** from Bearer ***")]
+    [InlineData("<Password>abc</Password>", "<Password>***</Password>")]
+    public void A_secret_is_hidden(string text, string expected)
+    {
+        Assert.Equal(expected, Secrets.Hide(text));
+        Assert.Equal(expected, Secrets.Hide(expected));
+    }
+
+    [Theory]
+    [InlineData("GET http://store:8080/value?key=a")]
+    [InlineData("fencing token=33, Idempotency-Key: 17")]
+    [InlineData("password authentication failed for user \"me\"")]
+    [InlineData("at Store.AddAsync(Int32 id, CancellationToken token) in Store.cs:line 3")]
+    [InlineData("PASS: 3 tests passed")]
+    public void Other_text_stays(string text) => Assert.Equal(text, Secrets.Hide(text));
+}
