@@ -49,8 +49,8 @@ public sealed class MessageReaderTests
     public void Plaintext_belongs_to_the_send_that_completes_its_record()
     {
         string record = Record(23, Request.Length + 17);
-        Conversation tls = new Conversation().Client(Record(22, 50)).Server(Record(22, 50) + Record(23, 70)).Client(Record(23, 30))
-            .Encrypt("me", Request).Client(record[..^3]).Client(record[^3..]);
+        Conversation tls = new Conversation().Client(Record(22, 50)).Server(Record(22, 50) + Record(23, 70) + Record(23, 90))
+            .Client(Record(23, 30)).Encrypt("me", Request).Client(record[..^3]).Client(record[^3..]);
         long delivered = tls.Events.Count;
         tls.Encrypt("server", Answer).Server(Record(23, Answer.Length + 17)).Encrypt("me", Request);
         Assert.Equal(["POST /add/17", "POST /add/17 => 200 \"4\"", "POST /add/17"], tls.Lines);

@@ -114,6 +114,10 @@ internal sealed class MessageReader
             SentBytes bytes = message.IsFromClient ? client : server;
             long sent = bytes.Events[bytes.IndexAt(message.End)];
             (string from, string to) = message.IsFromClient ? (connection.Client, serverName) : (serverName, connection.Client);
+
+            // The encrypted part of a server's handshake looks like data, but it is sent together with the readable part.
+            bool isHandshake = protocol == Tls.Name && !message.IsFromClient && _messages is [.., { IsRoutine: true } previous]
+                && previous.Sent == sent;
             _messages.Add(new TraceMessage(sent, from, to, connection.Number, message.Text)
             {
                 Protocol = protocol,
@@ -121,7 +125,7 @@ internal sealed class MessageReader
                 IsAnswer = message.IsAnswer,
                 Request = message.Request < 0 ? -1 : first + message.Request,
                 IsError = message.IsError,
-                IsRoutine = message.IsRoutine,
+                IsRoutine = message.IsRoutine || isHandshake,
                 Detail = message.Detail,
             });
         }

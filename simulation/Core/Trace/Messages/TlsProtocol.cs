@@ -35,7 +35,7 @@ internal sealed class TlsProtocol : IProtocol
         }
 
         // TLS 1.3 disguises the end of its handshake as data: the client's first such record, and the server's first flight. It has no
-        // handshake record after the change of cipher. The length of that flight is unknown, so only its first record is recognized.
+        // handshake record after the change of cipher. Only the first record of that flight can be recognized here.
         List<(byte Type, int End)> answers = RecordsOf(server);
         int change = answers.FindIndex(record => record.Type != Handshake);
         bool isDisguised = change >= 0 && answers.Skip(change).All(record => record.Type != Handshake);
