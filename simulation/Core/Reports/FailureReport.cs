@@ -15,7 +15,8 @@ internal sealed class FailureReport(RecordedRun run)
         StoryText.Printable($"{run.Violation!.Class.ToString().ToUpperInvariant()} {run.Violation.Name}", int.MaxValue),
         .. ViolationLines.Of(run).Select(static line => $"  {line}"),
         .. run.Story.Lines.Count > 0 ? ["  What happened:"] : Array.Empty<string>(),
-        .. run.Story.Lines.Select(static line => string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,9:0.000} s  {line.Text}")),
+        .. run.Story.Lines.Select(static line =>
+            string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,9:0.000} s  {line.Text}")),
         .. More.Prepend(new("reproduce", run.Repeat)).Where(static line => line.Value.Length > 0)
             .Select(static line => $"  {line.Key,-10} {line.Value}"),
     ];

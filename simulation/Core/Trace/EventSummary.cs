@@ -33,7 +33,8 @@ public sealed class EventSummary
         if (_events is [.., { Kind: TraceKind.Violation } last])
         {
             violation = new Violation((ViolationClass)last.First, string.Empty, last.Text ?? string.Empty, last.Step, last.At);
-            end = [new(last.Number, last.At, StoryText.Printable($"VIOLATION {StoryText.FirstLine(violation.Message)}", ViolationLengthMax))];
+            string text = StoryText.Printable($"VIOLATION {StoryText.FirstLine(violation.Message)}", ViolationLengthMax);
+            end = [new(last.Number, last.At, text)];
         }
 
         return

@@ -46,6 +46,9 @@ internal sealed partial class Exchange(TraceRecord source, TraceMessage request)
     /// <summary>The requests and file writes of the receiver while it handled this request.</summary>
     public List<StoryItem> Steps { get; } = [];
 
+    /// <summary>The statements of its transaction, or else the reads on which a write is based.</summary>
+    public IReadOnlyList<Exchange> Companions { get; set; } = [];
+
     public bool HasArrived => request.Delivered > 0;
 
     public bool IsAnswered => Answer is { Delivered: > 0 };

@@ -4,8 +4,13 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Simulation.Reports.Stories;
 
 /// <summary>Describes the faults of processes, clocks and disks. A fault and its end share one item.</summary>
-internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, Traffic traffic)
+/// <param name="events">The events up to the violation.</param>
+/// <param name="traffic">Their requests.</param>
+/// <param name="isHang">Whether the violation is a wait that never ends.</param>
+internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, Traffic traffic, bool isHang)
 {
+    private const int Vanished = 6;
+    private const int RecentMax = 4;
     private const int EffectDistanceMax = 8;
 
     /// <summary>How long after a request a process may still work on it in the background.</summary>
@@ -13,6 +18,7 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
     private readonly Dictionary<string, UnflushedFiles> _files = [];
     private readonly Dictionary<string, StoryItem> _outages = [];
     private readonly Dictionary<string, StoryItem> _pauses = [];
+    private readonly Dictionary<string, long> _boots = [];
     private readonly List<StoryItem> _items = [];
     private TraceRecord? _announcement;
 
@@ -28,6 +34,11 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         foreach (TraceRecord happened in events)
         {
             _files.GetValueOrDefault(happened.Machine)?.Add(happened);
+            if (happened.Kind == TraceKind.Boot)
+            {
+                _boots[happened.Machine] = happened.Number;
+            }
+
             if (Describe(happened) is { } item)
             {
                 _items.Add(item);
@@ -76,10 +87,10 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         TraceKind.Crash => EndProcess(happened, "is killed", StoryWeights.Fault, []),
         TraceKind.PowerLoss => EndProcess(happened, "loses power", StoryWeights.Fault, []),
         TraceKind.DiskLoss => LoseWrites(happened),
-        TraceKind.StopRequested => EndProcess(happened, "is asked to stop", StoryWeights.Notable, []),
+        TraceKind.StopRequested => EndProcess(happened, "is asked to stop", StoryWeights.Detail, []),
         TraceKind.Abort => Plain(happened, $"fails: {StoryText.FirstLine(happened.Text ?? string.Empty)}", StoryWeights.Fault),
         TraceKind.Boot when happened.First > 1 =>
-            End(_outages, happened, "; it restarts at") ? null : Plain(happened, "restarts", StoryWeights.Detail),
+            End(_outages, happened, $"; {happened.Machine} restarts at") ? null : Plain(happened, "restarts", StoryWeights.Detail),
         TraceKind.Pause => _pauses[happened.Machine] = Fault(happened, happened.First == 1 ? "is suspended" : "is paused"),
         TraceKind.Resume => End(_pauses, happened, " until") ? null : Plain(happened, "resumes", StoryWeights.Background),
         TraceKind.Wipe => Fault(happened, "gets an empty disk", StoryWeights.Severe),
@@ -100,7 +111,7 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
             return false;
         }
 
-        fault.Remark = $"{words} {StoryText.Seconds(happened.At)}";
+        fault.Remark += $"{words} {StoryText.Seconds(happened.At)}";
         return true;
     }
 
@@ -144,15 +155,35 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         return EndProcess(source, $"loses power, and with it {lost}", StoryWeights.Severe, requests);
     }
 
+    /// <summary>Names a peer that never learns of a power loss, because the loss closes no connection.</summary>
+    private string SilenceAfter(TraceRecord loss)
+    {
+        foreach (TraceRecord close in events.Skip((int)loss.Number).TakeWhile(next => next.Step == loss.Step)
+            .Where(next => next is { Kind: TraceKind.Close, Second: Vanished } && next.Machine == loss.Machine))
+        {
+            string peer = traffic.PeerOf(close.First, loss.Machine);
+            if (traffic.StaysOpen(close.First, peer))
+            {
+                string request = traffic.On(close.First).LastOrDefault() is { } last ? $" for {last.Brief}" : string.Empty;
+                return $"; {peer} is not notified, and its connection{request} stays open and silent";
+            }
+        }
+
+        return string.Empty;
+    }
+
     private StoryItem EndProcess(TraceRecord happened, string text, double weight, Exchange[] unflushed)
     {
         bool isFault = happened.Kind != TraceKind.StopRequested;
         string line = $"{(isFault ? "FAULT " : null)}{happened.Machine} {text}{PlaceOf(happened)}";
-        IEnumerable<Exchange> recent = traffic.Handlers.ReceivedBefore(happened)
-            .TakeWhile(request => happened.At - request.Source.At < Recently);
-        return _outages[happened.Machine] = new StoryItem(happened, line, weight)
+        Exchange[] recent = [.. traffic.Handlers.ReceivedBefore(happened)
+            .TakeWhile(request => happened.At - request.Source.At < Recently && request.Event > _boots.GetValueOrDefault(happened.Machine))
+            .Take(RecentMax).Where(request => isFault || RequestPatterns.MissingStepOf(request, traffic).Length > 0)];
+        string silence = isHang ? SilenceAfter(happened) : string.Empty;
+        return _outages[happened.Machine] = new StoryItem(happened, line, silence.Length > 0 ? StoryWeights.Severe : weight)
         {
             IsFault = isFault,
+            Remark = silence,
             Affected = [.. traffic.Handlers.OpenAt(happened).Union(unflushed).Union(recent)],
             Consequence = request => (request.IsHandledAt(happened.Number), RequestPatterns.MissingStepOf(request, traffic)) switch
             {

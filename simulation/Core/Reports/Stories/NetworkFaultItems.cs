@@ -8,6 +8,7 @@ namespace SimGraph.Simulation.Reports.Stories;
 internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traffic traffic)
 {
     private static readonly TimeSpan DelayMin = TimeSpan.FromMilliseconds(20);
+    private readonly TraceRecord[] _roles = [.. events.Where(static happened => happened.Kind == TraceKind.Role)];
 
     public static bool Includes(TraceRecord happened) =>
         happened is { Kind: TraceKind.Fault, First: > 0, Text: { } text } && text.StartsWith("network.", StringComparison.Ordinal);
@@ -95,7 +96,8 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
         Exchange[] affected = kind == NetworkFault.PartialRead ? [] : [.. traffic.Exchanges.Where(exchange =>
             exchange.Request.Sent < end && exchange.End > fault.Number && Joins(exchange.Request) && ConsequenceFor(exchange).Length > 0)];
         string until = heal is null ? string.Empty : $" until {StoryText.Seconds(heal.At)}";
-        bool isHarmless = affected is [] && traffic.Exchanges.Count > 0 && heal is not null;
+        bool isHarmless = heal is not null && traffic.Exchanges.Count > 0 && Array.TrueForAll(affected, static one => one.IsAnswered)
+            && !Array.Exists(_roles, role => role.Number > fault.Number && role.Number < end);
         return new StoryItem(fault, $"FAULT {text}{until}", isHarmless ? StoryWeights.Detail : WeightOf(kind))
         {
             IsFault = true,

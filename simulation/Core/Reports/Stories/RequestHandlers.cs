@@ -32,8 +32,9 @@ internal sealed class RequestHandlers
         foreach (List<Exchange> unit in UnitsOf(requests))
         {
             TraceRecord start = traffic.EventAt(unit[0].Request.Sent);
-            Exchange? parent = Choose(start, Likeliest(OpenAt(start), unit)) ?? AnsweredBefore(start, unit[0]);
-            unit.ForEach(step => step.Parent = parent);
+            Exchange? parent = Choose(start, Likeliest(OpenAt(start), unit));
+            parent = WithNumbersOf(unit[0], start) is { } match && (parent is null || parent.Shape == match.Shape) ? match : parent;
+            unit.ForEach(step => (step.Parent, step.Companions) = (parent, unit.Count > 1 ? unit : []));
         }
 
         foreach (Exchange step in requests)
@@ -119,8 +120,8 @@ internal sealed class RequestHandlers
         return open.FirstOrDefault();
     }
 
-    /// <summary>Finds the request that has left work to the background. The later request then contains the same numbers.</summary>
-    private Exchange? AnsweredBefore(TraceRecord start, Exchange later) => ReceivedBefore(start).Take(BackgroundMax).FirstOrDefault(one =>
+    /// <summary>Finds a recent request whose numbers a later one repeats, even if it has been answered and left work behind.</summary>
+    private Exchange? WithNumbersOf(Exchange later, TraceRecord start) => ReceivedBefore(start).Take(BackgroundMax).FirstOrDefault(one =>
         one.IsWrite && DepthOf(one) < DepthMax && one.Request.From != later.Request.To
         && StoryText.NumbersOf(one.Asked).ToArray() is [_, ..] numbers && !numbers.Except(StoryText.NumbersOf(later.Asked)).Any());
 }

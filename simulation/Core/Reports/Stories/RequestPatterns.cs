@@ -78,9 +78,9 @@ internal static class RequestPatterns
     private static bool IsLike(Exchange read, Exchange other) =>
         read.Shape == other.Shape && read.Answer!.Text == other.Answer!.Text;
 
-    // A write in a transaction becomes visible with the last request of its sequence.
+    // A write in a transaction becomes visible with the commit.
     private static long CommitOf(Exchange write) =>
-        write.Parent?.Steps.FindLast(step => step.Connection == write.Connection)?.Event ?? write.Event;
+        write.Companions is [.., { EndsTransaction: true } commit] ? commit.Event : write.Event;
 
     private static List<(Exchange[] Reads, Exchange Write)> UpdatesOf(Exchange[] sequence)
     {
@@ -92,7 +92,7 @@ internal static class RequestPatterns
             {
                 // The server has rejected the attempt, perhaps only at its commit.
                 reads.Clear();
-                updates.RemoveAll(update => update.Write.Parent is not null && update.Write.Connection == exchange.Connection);
+                updates.RemoveAll(update => update.Write.Companions.Contains(exchange));
             }
             else if (exchange is { BeginsTransaction: true, IsControl: true })
             {
@@ -105,6 +105,7 @@ internal static class RequestPatterns
             else if (exchange.HasArrived && reads.Count > 0 && exchange.IsWrite)
             {
                 Exchange[] sources = [.. reads.Where(read => read.Request.To == exchange.Request.To).TakeLast(NeighborsMax)];
+                exchange.Companions = exchange.Companions is [] ? sources : exchange.Companions;
                 updates.AddRange(sources is [] ? [] : [(sources, exchange)]);
                 reads.Clear();
             }

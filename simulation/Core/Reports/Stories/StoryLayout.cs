@@ -43,7 +43,7 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
         string asked = $"{IndentOf(exchange)}{request.From} → {request.To}{label} {StoryText.Clip(exchange.Asked, RequestLengthMax)}";
         string remark = exchange.Remark + Times(exchange) + (exchange switch
         {
-            { ExpectsAnswer: true, End: long.MaxValue } => $" ({request.From} still waits for the answer at the end)",
+            { ExpectsAnswer: true, End: long.MaxValue } => " (no answer until the end of the run)",
             { HasArrived: false } => " (never arrives)",
             { ExpectsAnswer: true, Answer: null } => " (no answer)",
             _ => string.Empty,
@@ -67,7 +67,7 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
             return [Line(exchange.Source, $"{asked} ⇒ {answered}{remark}")];
         }
 
-        string late = isOvertaken ? ", which arrives after a newer answer" : string.Empty;
+        string late = isOvertaken ? ": read before the write above, but delivered after it" : string.Empty;
         return
         [
             Line(exchange.Source, asked + remark),
@@ -85,5 +85,11 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
     private bool IsConcurrent(Exchange exchange) => exchange.ExpectsAnswer && chosen.OfType<Exchange>().Any(other =>
         other.Connection != exchange.Connection && other.Request.From == exchange.Request.From && other.Request.To == exchange.Request.To
         && (other.Parent is null || other.Parent != exchange.Parent || other.IsControl)
-        && (other.Parent ?? other).Overlaps(exchange.Parent ?? exchange));
+        && ((other.Parent ?? other).Overlaps(exchange.Parent ?? exchange)
+            || (exchange.Parent is null && Precedes(other, exchange) && Precedes(exchange, other))));
+
+    /// <summary>Whether any chosen request on the connection of one comes before any on that of the other.</summary>
+    private bool Precedes(Exchange one, Exchange other) => chosen.OfType<Exchange>().Any(first =>
+        first.Connection == one.Connection
+        && chosen.OfType<Exchange>().Any(later => later.Connection == other.Connection && first.Event < later.Event));
 }

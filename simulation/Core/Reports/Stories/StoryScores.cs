@@ -1,4 +1,3 @@
-using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Reports.Stories;
@@ -7,7 +6,7 @@ namespace SimGraph.Simulation.Reports.Stories;
 /// Scores items by their links to the violation. A request and the steps that handle it are scored together, and a fault gains from the
 /// requests that it affected. Each further item of the same shape counts less, so that one kind cannot fill the story.
 /// </summary>
-internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffic, Violation? violation)
+internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffic, bool isHang)
 {
     private const double RepetitionFactor = 0.6;
     private const double CauseFactor = 0.65;
@@ -25,12 +24,13 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
 
         (Exchange First, Exchange Second)[] repeats = [.. RequestPatterns.Repeats(traffic.Exchanges)];
         (Exchange First, Exchange Second)[] races = [.. RequestPatterns.Races(traffic.Exchanges)];
-        Raise(items.Where(static item => item.Weight >= StoryWeights.Severe).SelectMany(static item => item.Affected), StoryWeights.Notable);
+        Raise(roots.SelectMany(static item => item.Weight >= StoryWeights.Severe ? item.Affected : []), StoryWeights.Notable);
         Raise(repeats.SelectMany(static pair => new[] { pair.First, pair.Second }), StoryWeights.Notable);
         Raise(races.SelectMany(static pair => new[] { pair.First, pair.Second }), StoryWeights.Pattern);
         Dampen(roots.OfType<Exchange>());
         KeepTogether([.. repeats, .. races]);
         AddContext([.. roots.OfType<Exchange>()]);
+        AddCompanions(roots.OfType<Exchange>());
         foreach (Exchange root in roots.OfType<Exchange>())
         {
             ScoreSteps(root);
@@ -109,6 +109,19 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         }
     }
 
+    // A program that uses a database directly has no outer request that would hold its transaction together.
+    private static void AddCompanions(IEnumerable<Exchange> roots)
+    {
+        foreach (Exchange best in roots.OrderByDescending(static root => root.Score).Take(2)
+            .Where(static root => root.Steps is []).ToArray())
+        {
+            foreach (Exchange other in best.Companions.Where(static one => !one.IsControl || one.BeginsTransaction || one.EndsTransaction))
+            {
+                other.Score = Math.Max(other.Score, 0.9 * best.Score);
+            }
+        }
+    }
+
     // One half of a pair explains nothing, so the best pair shares its score.
     private static void KeepTogether((Exchange First, Exchange Second)[] pairs)
     {
@@ -121,8 +134,8 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
     private double ScoreOf(Exchange root)
     {
         StoryItem[] all = [root, .. root.Descendants];
-        double score = root.Weight + (StoryWeights.Mention * all.Max(static item => item.Mention));
-        bool isAwaited = violation?.Class == ViolationClass.Liveness && root is { ExpectsAnswer: true, End: long.MaxValue };
+        double score = (root.IsOpaque ? 0 : root.Weight) + (StoryWeights.Mention * all.Max(static item => item.Mention));
+        bool isAwaited = isHang && root is { ExpectsAnswer: true, End: long.MaxValue };
         bool hasFailed = all.Any(static item => item is Exchange { ExpectsAnswer: true, IsAnswered: false })
             || root.Answer is { IsError: true };
         return score + (isAwaited ? StoryWeights.Pattern : 0) + (hasFailed ? StoryWeights.Detail : 0);
@@ -153,6 +166,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
     private void AddCauses(TraceRecord last)
     {
         ILookup<long, StoryItem> byEvent = items.Where(static item => item.Parent is null && item is not Exchange { IsOpaque: true })
+            .Where(static item => item.Source.Kind is not (TraceKind.StopRequested or TraceKind.Phase))
             .ToLookup(static item => item is Exchange { IsAnswered: true } exchange ? exchange.End : item.Event);
         ILookup<long, StoryItem> byConnection = items.Where(static item => item is not Exchange && item.Connection > 0)
             .ToLookup(static item => item.Connection);

@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Reports.Stories;
@@ -38,14 +39,15 @@ internal static class StorySelection
     private static List<StoryItem> Score(RecordedRun run, TraceRecord[] events, Traffic traffic)
     {
         IReadOnlyList<string> violation = ViolationLines.Of(run);
+        bool isHang = run.Violation?.Class == ViolationClass.Liveness;
         List<StoryItem> items =
         [
-            .. traffic.Exchanges, .. new MachineFaults(events, traffic).Read(), .. new NetworkFaultItems(events, traffic).Read(),
+            .. traffic.Exchanges, .. new MachineFaults(events, traffic, isHang).Read(), .. new NetworkFaultItems(events, traffic).Read(),
             .. LogItems.Read(events, string.Join('\n', violation)),
         ];
         ViolationTerms.Rate(items, violation);
         items = Collapse(items.OrderBy(static item => item.Event));
-        new StoryScores(items, traffic, run.Violation).Assign(events[^1]);
+        new StoryScores(items, traffic, isHang).Assign(events[^1]);
         return items;
     }
 
@@ -58,7 +60,7 @@ internal static class StorySelection
             if (merged is [.., var last] && AreAlike(last, item))
             {
                 last.Count++;
-                last.Remark = last.Text == item.Text ? last.Remark : $" … {item.Text}";
+                last.Remark = last.Text == item.Text ? last.Remark : $" … {WithoutMachine(item)}";
             }
             else
             {
@@ -68,6 +70,9 @@ internal static class StorySelection
 
         return merged;
     }
+
+    private static string WithoutMachine(StoryItem item) => item.Text.StartsWith($"{item.Source.Machine} ", StringComparison.Ordinal)
+        ? item.Text[(item.Source.Machine.Length + 1)..] : item.Text;
 
     private static bool AreAlike(StoryItem one, StoryItem next) => one.Source.Machine == next.Source.Machine && one.Parent == next.Parent
         && (one is Exchange first && next is Exchange second
@@ -80,7 +85,7 @@ internal static class StorySelection
     {
         List<StoryItem> chosen = [];
         double scoreMin = Math.Min(StoryWeights.Fault, ShareMin * items.Select(static item => item.Score).DefaultIfEmpty().Max());
-        items.RemoveAll(item => item.Score < scoreMin);
+        items.RemoveAll(item => item.Score <= scoreMin);
         foreach (StoryItem item in items.OrderByDescending(static item => item.Score).Take(CandidatesMax))
         {
             if (item.Parent is null || chosen.Contains(item.Root))

@@ -31,6 +31,9 @@ internal sealed class Traffic
 
     public IEnumerable<Exchange> On(long connection) => _byConnection[connection];
 
+    /// <summary>Whether a machine has neither closed a connection, nor learned of a reset, by the end of the run.</summary>
+    public bool StaysOpen(long connection, string machine) => !_closes.ContainsKey((connection, machine));
+
     /// <summary>Returns the machine at the other end of a connection.</summary>
     public string PeerOf(long connection, string machine) =>
         !_ends.TryGetValue(connection, out (string Client, string Server) ends) ? "its peer"

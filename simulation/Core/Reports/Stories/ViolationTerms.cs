@@ -13,14 +13,20 @@ internal static partial class ViolationTerms
     private const double CommonMin = 24;
     private const int StemLength = 4;
 
-    public static void Rate(IReadOnlyList<StoryItem> items, IEnumerable<string> violation)
+    public static void Rate(IReadOnlyList<StoryItem> items, IReadOnlyList<string> violation)
     {
+        string message = string.Join('\n', violation);
         Dictionary<string, double> terms = TermsOf(violation);
         List<(StoryItem Item, string Term, double Share)> hits = [];
         foreach (StoryItem item in items)
         {
+            // The number of a replica, as in "shop-2", is not a value.
+            string text = item is Exchange exchange ? exchange.Asked
+                : message.Contains(item.Source.Machine, StringComparison.Ordinal) ? item.Text
+                : item.Text.Replace(item.Source.Machine, null, StringComparison.Ordinal);
+
             // An answer often lists many values, whereas a request is about the ones that it names.
-            string[] asked = [.. Find(item is not Exchange exchange ? item.Text : exchange.IsOpaque ? string.Empty : exchange.Asked)];
+            string[] asked = [.. Find(Boilerplate().Replace(text, " "))];
             hits.AddRange(asked.Select(term => (item, term, item.Source.Kind == TraceKind.Output ? 0.6 : 1)));
             hits.AddRange(Find((item as Exchange)?.Answer?.Text ?? string.Empty).Except(asked).Select(term => (item, term, 0.5)));
         }
@@ -68,7 +74,7 @@ internal static partial class ViolationTerms
         return terms;
     }
 
-    /// <summary>Returns the words, and before each number also the stem that names it, which "account 10" shares with "accountId":10.</summary>
+    /// <summary>Returns the words, and each number also with the stem before it: "account 10" then matches "accountId":10.</summary>
     private static IEnumerable<string> TokensOf(string text)
     {
         string previous = string.Empty;
@@ -86,6 +92,7 @@ internal static partial class ViolationTerms
     [GeneratedRegex(@"(?<![\w$.])-?[0-9]+(\.[0-9]+)*(?!\w)|(?<!\$)\w+")]
     private static partial Regex Token();
 
-    [GeneratedRegex(@"exit code [0-9]+|[0-9.]+ (virtual )?(s|ms|minutes|times)\b|\(`--ignore.*?\)|the program of \S+ failed|^The run was .*")]
+    [GeneratedRegex(
+        @"exit code [0-9]+|\b[0-9.]+ (virtual )?(s|ms|minutes|times|bytes?)\b|\(`--ignore.*?\)|the program of \S+ failed|^The run was .*")]
     private static partial Regex Boilerplate();
 }
