@@ -29,7 +29,7 @@ public sealed record ScenarioRequest
     /// <summary>Receives the client history, line by line, after the run. A scenario without clients never calls it.</summary>
     public Action<string>? HistoryListener { get; init; }
 
-    /// <summary>Whether leak reports show where the leaked resource was created. This is slow.</summary>
+    /// <summary>Whether leak reports show where the leaked resource was created, and events where they arose. This is slow.</summary>
     public bool CaptureStacks { get; init; }
 
     /// <summary>Stops the run before this step.</summary>
@@ -44,6 +44,9 @@ public sealed record ScenarioRequest
     /// <summary>How the run differs from the one that the seed, the profile and the choices determine; null for not at all.</summary>
     internal RunVariation? Variation { get; init; }
 
+    /// <summary>See <see cref="WorldOptions.StacksFromStep"/>.</summary>
+    internal long StacksFromStep { get; init; }
+
     /// <summary>Creates the world options for this request. A scenario adds its own limits with a <c>with</c> expression.</summary>
     public WorldOptions ToWorldOptions() => new()
     {
@@ -53,6 +56,7 @@ public sealed record ScenarioRequest
         InputListener = InputListener,
         Coverage = Coverage,
         CaptureStacks = CaptureStacks,
+        StacksFromStep = StacksFromStep,
         StopAtStep = StopAtStep,
         BreakAtStep = BreakAtStep,
         Abort = Abort,

@@ -49,7 +49,8 @@ public sealed class Ledger
         entry.Name = name;
         entry.CreatedBy = _world.Scheduler.Current?.Path ?? "the harness";
         entry.CreatedAt = _world.Now;
-        entry.CreationStack = _world.Options.CaptureStacks ? CallSites.Capture() : null;
+        bool keepsStack = _world.Options.CaptureStacks && _world.Scheduler.Steps >= _world.Options.StacksFromStep;
+        entry.CreationStack = keepsStack ? CallSites.Capture() : null;
         entry.Previous = _head.Previous;
         entry.Next = _head;
         _head.Previous!.Next = entry;

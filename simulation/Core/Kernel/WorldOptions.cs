@@ -53,6 +53,9 @@ public sealed record WorldOptions
     /// <summary>Whether the world hosts unmodified programs, whose threads and timers are simulated below the base library.</summary>
     internal bool HostsPrograms { get; init; }
 
+    /// <summary>The first step in which <see cref="CaptureStacks"/> applies.</summary>
+    internal long StacksFromStep { get; init; }
+
     /// <summary>The wall time at which the run starts.</summary>
     internal DateTimeOffset Start { get; init; } = World.Epoch;
 

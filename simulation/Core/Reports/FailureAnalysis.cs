@@ -16,6 +16,8 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
 {
     public static readonly TimeSpan DefaultShrinkTime = TimeSpan.FromSeconds(5);
 
+    private const long StepsWithStacks = 20_000;
+
     /// <summary>The time limit for shrinking; zero shows the original run.</summary>
     public TimeSpan ShrinkTime { get; init; }
 
@@ -40,7 +42,8 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     public ShownFailure? ShowShrunk(FoundFailure found) => !CanShrink(found) ? null : Attempt(() =>
     {
         if (Shrink(CaseOf(found)) is not { Accepted: > 0 } report
-            || Record(report.Smallest, $"{found.Path}-shrunk") is not { } shown || !IsSame(shown.Run.Violation, found.Violation))
+            || Record(report.Smallest, $"{found.Path}-shrunk", report.Last.Result.Violation) is not { } shown
+            || !IsSame(shown.Run.Violation, found.Violation))
         {
             return null;
         }
@@ -58,7 +61,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
         }
 
         var capture = new RunCapture(scenario, RunCapture.TitleOf(scenario, profile, found.Seed));
-        ScenarioRequest request = capture.Attach(RequestOf(found.Seed));
+        ScenarioRequest request = capture.Attach(RequestOf(found.Seed, found.Violation));
         ScenarioOutcome? outcome = Attempt(() => found switch
         {
             { Schedule: { } schedule } => Replay.Run(scenario, schedule, request).Outcome,
@@ -88,12 +91,13 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     /// <summary>Runs a shrunk case, and writes its recording and its page. Returns null if it does not fail.</summary>
     /// <param name="smallest">The case.</param>
     /// <param name="path">The path of both files, without an extension.</param>
+    /// <param name="expected">The violation of the case, if it is known.</param>
     /// <exception cref="ArtifactException">The recording cannot be written.</exception>
-    public ShownFailure? Record(FailingCase smallest, string path)
+    public ShownFailure? Record(FailingCase smallest, string path, Violation? expected = null)
     {
         var capture = new RunCapture(scenario, $"{RunCapture.TitleOf(scenario, profile, smallest.Seed)}, shrunk");
         RunArtifact artifact = RunRecorder.Record(
-            (IPlannedScenario)scenario, smallest, capture.Attach(RequestOf(smallest.Seed)), out ScenarioOutcome outcome);
+            (IPlannedScenario)scenario, smallest, capture.Attach(RequestOf(smallest.Seed, expected)), out ScenarioOutcome outcome);
         if (artifact.Violation is null)
         {
             return null;
@@ -133,5 +137,13 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
         }
     }
 
-    private ScenarioRequest RequestOf(ulong seed) => new() { Seed = seed, Profile = profile, CaptureStacks = true, Abort = Abort };
+    // Stacks make a run many times slower, so only its end has them. A leaked resource may be from any step.
+    private ScenarioRequest RequestOf(ulong seed, Violation? expected = null) => new()
+    {
+        Seed = seed,
+        Profile = profile,
+        CaptureStacks = true,
+        StacksFromStep = expected is null or { Class: ViolationClass.Leak } ? 0 : expected.Step - StepsWithStacks,
+        Abort = Abort,
+    };
 }

@@ -77,7 +77,8 @@ public sealed class TraceRecorder
         Publish(kind, machine, first, bytes.Length, text, bytes.IsEmpty ? null : Encoding.Latin1.GetString(bytes), stack: stack);
 
     /// <summary>Returns the frames of the tested code for which the current task works, if events carry stacks.</summary>
-    internal string? StackOfCaller() => Stacks is null ? null : _world.Scheduler.Current?.Origin ?? Stacks();
+    internal string? StackOfCaller() =>
+        Stacks is null || _world.Scheduler.Steps < _world.Options.StacksFromStep ? null : _world.Scheduler.Current?.Origin ?? Stacks();
 
     internal void AddCheckpoint(long step, ulong hash)
     {
@@ -120,7 +121,8 @@ public sealed class TraceRecorder
     {
         if (Stacks is not null && kind is TraceKind.Connect or TraceKind.Send or TraceKind.File or TraceKind.Output or TraceKind.Span)
         {
-            stack ??= StackOfCaller();
+            // A file event follows an await, so the real stack no longer has the caller.
+            stack ??= kind == TraceKind.File ? _world.Scheduler.Current?.Origin : StackOfCaller();
         }
 
         Scheduler scheduler = _world.Scheduler;
