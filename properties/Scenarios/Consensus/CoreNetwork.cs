@@ -99,7 +99,11 @@ internal sealed class CoreNetwork(Random random, CoreNode[] nodes, ProtocolCheck
     /// <summary>Restores every link and delivers the messages that cut links have held.</summary>
     public void Heal()
     {
-        trace?.Add(TraceKind.Partition, node: null, text: null);
+        if (trace is not null && _cut.Cast<bool>().Contains(true))
+        {
+            trace.Add(TraceKind.Partition, node: null, text: null);
+        }
+
         Array.Clear(_cut);
         _held.ForEach(Deliver);
         _held.Clear();

@@ -1,3 +1,4 @@
+using System.Text;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Tracing;
 using SimGraph.Replication.Wire;
@@ -14,6 +15,7 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
     private readonly Dictionary<ConsensusMessage, TraceRecord> _sends = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<(NodeId Node, string Aspect), string> _shown = [];
     private readonly Dictionary<NodeId, int> _boots = [];
+    private readonly Dictionary<string, long> _latest = [];
     private readonly FrameWriter _frame = new();
     private long _number;
     private long _step;
@@ -23,7 +25,7 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
     {
         _step = record.Step;
         _number++;
-        listener(record with { Number = _number, Cause = 0, At = TimeSpan.FromMilliseconds(_number) });
+        listener(record with { Number = _number, Cause = _number - 1, At = TimeSpan.FromMilliseconds(_number) });
     }
 
     public TraceRecord Add(TraceKind kind, NodeId? node, string? text, long first = 0)
@@ -70,7 +72,7 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
         listener(_sends[message] = Next(TraceKind.Send, message.From, connection) with
         {
             Second = _frame.Length,
-            Payload = System.Text.Encoding.Latin1.GetString(_frame.Written.Span),
+            Payload = Encoding.Latin1.GetString(_frame.Written.Span),
         });
     }
 
@@ -89,6 +91,12 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
     private string? Changed(CoreNode node, string aspect, string text) =>
         _shown.GetValueOrDefault((node.Id, aspect)) == text ? null : _shown[(node.Id, aspect)] = text;
 
-    private TraceRecord Next(TraceKind kind, NodeId? node, long first) => new(
-        ++_number, _number - 1, TimeSpan.FromMilliseconds(_number), _step, node is null ? "world" : $"n{node}", null, kind, first, 0, null);
+    /// <summary>The cause of an event is the previous one on its machine.</summary>
+    private TraceRecord Next(TraceKind kind, NodeId? node, long first)
+    {
+        string machine = node is null ? "world" : $"n{node}";
+        long cause = _latest.GetValueOrDefault(machine);
+        _latest[machine] = ++_number;
+        return new TraceRecord(_number, cause, TimeSpan.FromMilliseconds(_number), _step, machine, null, kind, first, 0, null);
+    }
 }

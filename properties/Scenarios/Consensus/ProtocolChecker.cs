@@ -280,7 +280,8 @@ internal sealed class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace = null)
 
     private static void Fail(CoreNode node, string what, string detail) => throw new ProtocolViolationException(
         ViolationClass.Safety, what, node.Core is not { } core ? detail
-            : $"{detail}\nn{node.Id} is {RaftText.Of(core.Role, core.Term)}, with {RaftText.Of(core.Membership)}");
+            : $"{detail}\nn{node.Id} is {RaftText.Of(core.Role, core.Term)}, with {RaftText.Of(core.Membership)}, "
+                + $"and its log ends at {RaftText.Of(core.Last)}");
 
     private string DescribeCommitted(ulong index) => $"{RaftText.Of([Committed(index)])}, "
         + $"which n{_leaders.GetValueOrDefault(_commitTerms[(int)index - 1])} has committed in term {_commitTerms[(int)index - 1]}";

@@ -61,9 +61,9 @@ internal static class RaftText
         string round = message.ReadContext == 0 ? string.Empty : Invariant($", read round {message.ReadContext}");
         return message.Kind switch
         {
-            MessageKind.PreVoteRequest => $"request pre-vote, {term}, log ends at {Of(message.Previous)}",
+            MessageKind.PreVoteRequest => $"pre-vote request, {term}, log ends at {Of(message.Previous)}",
             MessageKind.PreVoteResponse => $"pre-vote {verdict}, {term}",
-            MessageKind.VoteRequest => $"request vote, {term}, log ends at {Of(message.Previous)}",
+            MessageKind.VoteRequest => $"vote request, {term}, log ends at {Of(message.Previous)}",
             MessageKind.VoteResponse => $"vote {verdict}, {term}",
             MessageKind.AppendRequest => Invariant($"append {term}, {Appended(message)}, commit {message.Commit}"),
             MessageKind.AppendResponse when message.Rejected => Invariant($"append after entry {message.Previous.Index} refused, {term}"),

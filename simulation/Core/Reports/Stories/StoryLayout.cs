@@ -44,6 +44,7 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
         string remark = exchange.Remark + Times(exchange) + (exchange switch
         {
             { ExpectsAnswer: true, End: long.MaxValue } => " (no answer until the end of the run)",
+            { HasArrived: false, End: long.MaxValue } => " (has not arrived at the end)",
             { HasArrived: false } => " (never arrives)",
             { ExpectsAnswer: true, Answer: null } => " (no answer)",
             _ => string.Empty,

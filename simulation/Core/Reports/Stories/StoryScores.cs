@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Reports.Stories;
 
@@ -49,7 +50,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         AddElections(roots);
     }
 
-    /// <summary>Raises the last two elections, and the fault that ended the earlier leadership.</summary>
+    /// <summary>Raises the last two elections, the fault that ended the earlier leadership, and the vote that began the later.</summary>
     private static void AddElections(StoryItem[] roots)
     {
         StoryItem[] elections = [.. roots.Where(static item => item.Source is { Kind: TraceKind.Role, First: 1 }).TakeLast(2)];
@@ -61,6 +62,18 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         {
             item.Score = Math.Max(item.Score, StoryWeights.Severe);
         }
+
+        // The last message to the winner is the deciding vote, and answers the winner's last message to that voter.
+        Exchange? vote = elections is [.., var won] ? LastBefore(won, message => message.To == won.Source.Machine) : null;
+        Exchange? request = vote is null ? null
+            : LastBefore(vote, message => (message.From, message.To) == (vote.Request.To, vote.Request.From));
+        foreach (Exchange exchange in new[] { vote, request }.OfType<Exchange>())
+        {
+            exchange.Score = Math.Max(exchange.Score, StoryWeights.Mention);
+        }
+
+        Exchange? LastBefore(StoryItem item, Func<TraceMessage, bool> fits) => roots.OfType<Exchange>().LastOrDefault(exchange =>
+            exchange is { HasArrived: true, ExpectsAnswer: false } && exchange.Event < item.Event && fits(exchange.Request));
     }
 
     private static void Raise(IEnumerable<Exchange> requests, double bonus)
