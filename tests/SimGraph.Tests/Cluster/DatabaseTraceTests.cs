@@ -6,6 +6,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
+using Xunit;
 
 namespace SimGraph.Tests.Cluster;
 
