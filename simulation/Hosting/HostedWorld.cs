@@ -199,8 +199,10 @@ public sealed class HostedWorld
             // The exception has the output of the original run, also if its message shows a smaller one.
             (string output, ShownFailure? original) = await ObserveAsync(first.FirstSeed, given: null, hasFailed: true, cancellationToken);
             var found = FoundFailure.Of(first, CommandsOf(scenario, first.FirstSeed), PathOf(first.FirstSeed, first.Hash));
-            ShownFailure? shrunk = await Task.Run(() => analysis.ShowShrunk(found), CancellationToken.None);
-            throw new HostedViolationException(shrunk ?? original ?? analysis.ShowViolation(found), first.FirstSeed, output);
+            ShownFailure shown = await Task.Run(
+                () => analysis.ShowShrunk(found) ?? (original is null ? analysis.ShowViolation(found) : analysis.WithPage(original, found)),
+                CancellationToken.None);
+            throw new HostedViolationException(shown, first.FirstSeed, output);
         }
     }
 
@@ -240,7 +242,9 @@ public sealed class HostedWorld
         cancellationToken.ThrowIfCancellationRequested();
         ToleratedExceptions = HostedChecks.ToleratedIn(result.Counters);
         RunCommands commands = given is null ? CommandsOf(scenario, seed) : new($"call {nameof(ReplayAsync)} with the same case");
-        string path = PathOf(seed, result.Hash);
+
+        // The page of a campaign's failure is written after shrinking.
+        string? path = hasFailed ? null : PathOf(seed, result.Hash);
         return (output.ToString(), result.Violation is null ? null : FailureAnalysis.Present(capture, outcome, commands, path));
     }
 

@@ -63,9 +63,9 @@ internal static class HostCommand
                 return new Repro(one, shown, terminal).OfSeed(single, profileName);
             }
 
-            if (shown.Twice || shown.StopsEarly || shown.Break || shown.Events || shown.Picture is not null)
+            if (shown.Twice || shown.StopsEarly || shown.Break || shown.Events || (shown.Picture ?? shown.Trace) is not null)
             {
-                throw new UsageException("--twice, --until, --break, --events, --output and --picture need --seed SEED");
+                throw new UsageException("--twice, --until, --break, --events, --output, --trace and --picture need --seed SEED");
             }
 
             // Hosted runs enforce their own time limit.

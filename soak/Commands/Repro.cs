@@ -24,7 +24,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         Begin(RunCapture.TitleOf(scenario, profile, seed), ReproduceCommand.For(scenario, profile, seed));
         ScenarioRequest request = View() with { Seed = seed, Profile = profile };
         ScenarioOutcome outcome = Show(scenario.Run, request);
-        if (WriteEnd(outcome) is { } early)
+        if (WriteEnd(outcome, view => scenario.Run(view with { Seed = seed, Profile = profile })) is { } early)
         {
             return early;
         }
@@ -70,7 +70,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             terminal.Out.WriteLine($"The code is not the recorded run's; changed: {string.Join(", ", first.ChangedAssemblies)}.");
         }
 
-        if (WriteEnd(outcome) is { } early)
+        if (WriteEnd(outcome, view => Replay.Run(scenario, artifact, view).Outcome) is { } early)
         {
             return early;
         }
@@ -111,7 +111,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         }
 
         ScenarioOutcome replayed = Show(Replayed, View());
-        return WriteEnd(replayed) ?? ExitCode(replayed);
+        return WriteEnd(replayed, repeat: null) ?? ExitCode(replayed);
     }
 
     private void Begin(string heading, string command)
@@ -203,13 +203,21 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     }
 
     /// <summary>Prints how the run ended. Returns an exit code if the run was interrupted, otherwise null.</summary>
-    private int? WriteEnd(ScenarioOutcome outcome)
+    private int? WriteEnd(ScenarioOutcome outcome, Func<ScenarioRequest, ScenarioOutcome>? repeat)
     {
         RunResult result = outcome.Result;
         ShownFailure? failure = result.Violation is null ? null : FailureAnalysis.Present(_capture, outcome, _commands, path: null);
+        RecordedRun run = failure?.Run ?? _capture.ToRun(violation: null, _commands);
+        if (options.Trace is not null && _capture.IsTooLong)
+        {
+            throw new UsageException($"{TraceFile.OptionName}: the run has too many events; export its beginning with --until STEP");
+        }
+
+        TraceFile.Write(options.Trace, run);
         if (options.Picture is { } picture)
         {
-            WriteFile("--picture", picture, RunPage.Write(failure?.Run ?? _capture.ToRun(violation: null, _commands)));
+            failure = repeat is null || options.Break ? failure : failure?.WithSimilar(repeat, terminal.Interrupted);
+            WriteFile("--picture", picture, RunPage.Write(run));
         }
 
         terminal.Out.WriteLine();

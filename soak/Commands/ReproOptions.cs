@@ -16,6 +16,8 @@ internal sealed record ReproOptions
 
     public string? Picture { get; init; }
 
+    public string? Trace { get; init; }
+
     public bool Stacks { get; init; }
 
     public bool IsVerbose { get; init; }

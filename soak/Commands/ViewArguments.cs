@@ -35,14 +35,15 @@ internal sealed class ViewArguments
         HelpName = "FILE.html",
     };
 
+    private readonly Option<string?> _trace = TraceFile.CreateOption();
     private readonly Option<bool> _stacks = new("--stacks") { Description = "Show the stack that created each leaked object. Slow." };
 
     /// <summary>For a command that replays scenario runs and prints their events by default.</summary>
     public void AddAllTo(Command command) =>
-        Add(command, _twice, _until, _break, _events, _noEvents, _output, _history, _picture, _stacks);
+        Add(command, _twice, _until, _break, _events, _noEvents, _output, _history, _picture, _trace, _stacks);
 
     /// <summary>For hosted programs, whose output is printed instead of the events.</summary>
-    public void AddHostedTo(Command command) => Add(command, _twice, _until, _break, _events, _output, _picture);
+    public void AddHostedTo(Command command) => Add(command, _twice, _until, _break, _events, _output, _picture, _trace);
 
     public ReproOptions Of(ParseResult parsed, bool printsEvents)
     {
@@ -52,15 +53,17 @@ internal sealed class ViewArguments
         }
 
         bool eventsRequested = parsed.GetValue(_events) || parsed.GetValue(_output) is not null;
+        bool writesView = (parsed.GetValue(_picture) ?? parsed.GetValue(_trace)) is not null;
         var options = new ReproOptions
         {
             Twice = parsed.GetValue(_twice),
             Until = parsed.GetValue(_until) ?? long.MaxValue,
             Break = parsed.GetValue(_break),
-            Events = eventsRequested || (printsEvents && parsed.GetValue(_picture) is null && !parsed.GetValue(_noEvents)),
+            Events = eventsRequested || (printsEvents && !writesView && !parsed.GetValue(_noEvents)),
             Output = parsed.GetValue(_output),
             History = parsed.GetValue(_history),
             Picture = parsed.GetValue(_picture),
+            Trace = parsed.GetValue(_trace),
             Stacks = parsed.GetValue(_stacks),
         };
         options.Validate();

@@ -9,6 +9,11 @@ namespace SimGraph.Simulation.Kernel;
 /// </param>
 internal sealed record RunVariation(long Step, ulong? Seed = null)
 {
+    /// <summary>Whether the faults of all later steps are omitted too.</summary>
+    public bool OmitsLaterFaults { get; init; }
+
+    public bool OmitsFaultsIn(long step) => Seed is null && (OmitsLaterFaults ? step >= Step : step == Step);
+
     /// <summary>Returns the source of all choices of a world.</summary>
     public static IChoiceSource ChoicesOf(World world)
     {

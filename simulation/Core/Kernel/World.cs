@@ -83,7 +83,7 @@ public sealed class World
     internal EventContext EventContext { get; }
 
     /// <summary>Whether a fault that would begin now must be left out (see <see cref="RunVariation"/>).</summary>
-    internal bool OmitsFaults => Options.Variation is { Seed: null } variation && variation.Step == Scheduler.Steps;
+    internal bool OmitsFaults => Options.Variation?.OmitsFaultsIn(Scheduler.Steps) is true;
 
     /// <summary>Adds a machine, initially off.</summary>
     public Machine AddMachine(string name, MachineOptions options)
@@ -139,7 +139,7 @@ public sealed class World
 
     /// <summary>Returns true with the given probability, in parts per million. A probability of zero makes no choice.</summary>
     public bool Chance(ChoiceSite site, Machine machine, int partsPerMillion) =>
-        partsPerMillion > 0 && Choose(site, machine, 1_000_000) < (uint)partsPerMillion && !OmitsFaults;
+        partsPerMillion > 0 && Choose(site, machine, 1_000_000) < (uint)partsPerMillion;
 
     /// <summary>Counts an injected fault.</summary>
     public void CountFault(string kind)

@@ -62,13 +62,8 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
 
         var capture = new RunCapture(scenario, RunCapture.TitleOf(scenario, profile, found.Seed));
         ScenarioRequest request = capture.Attach(RequestOf(found.Seed, found.Violation));
-        ScenarioOutcome? outcome = Attempt(() => found switch
-        {
-            { Schedule: { } schedule } => Replay.Run(scenario, schedule, request).Outcome,
-            { Case: { } given } => ((IPlannedScenario)scenario).Run(request with { Choices = given.CreateChoices() }, given.Plan),
-            _ => scenario.Run(request),
-        });
-        return IsSame(outcome?.Result.Violation, found.Violation) ? Present(capture, outcome!, found.Commands, found.Path)
+        ScenarioOutcome? outcome = Attempt(() => Repeat(found, request));
+        return IsSame(outcome?.Result.Violation, found.Violation) ? WithPage(Present(capture, outcome!, found.Commands, path: null), found)
             : ShowViolation(found).With("story", Abort.IsCancellationRequested ? "none: interrupted" : "none: the run did not fail again");
     }
 
@@ -104,8 +99,14 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
         }
 
         string recording = artifact.SaveAs(path + RunArtifact.Extension);
-        return Present(capture, outcome, replay(recording), path) with { Smallest = smallest, Recording = recording };
+        var found = new FoundFailure(artifact.Violation, smallest.Seed, replay(recording)) { Case = smallest, Path = path };
+        return WithPage(Present(capture, outcome, found.Commands, path: null), found) with { Smallest = smallest, Recording = recording };
     }
+
+    /// <summary>Writes the page of a failure. If failures are shrunk, it also shows the most similar passing run.</summary>
+    public ShownFailure WithPage(ShownFailure shown, FoundFailure found) =>
+        (found.Path is not null && ShrinkTime > TimeSpan.Zero ? shown.WithSimilar(request => Repeat(found, request), StopShrinking) : shown)
+            .WithPage(found.Path);
 
     /// <summary>Shows a failed run whose events have been collected.</summary>
     /// <param name="capture">Its events.</param>
@@ -135,6 +136,17 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
         {
             return null;
         }
+    }
+
+    private ScenarioOutcome Repeat(FoundFailure found, ScenarioRequest view)
+    {
+        ScenarioRequest request = view with { Seed = found.Seed, Profile = profile };
+        return found switch
+        {
+            { Schedule: { } schedule } => Replay.Run(scenario, schedule, request).Outcome,
+            { Case: { } given } => ((IPlannedScenario)scenario).Run(request with { Choices = given.CreateChoices() }, given.Plan),
+            _ => scenario.Run(request),
+        };
     }
 
     // Stacks make a run many times slower, so only its end has them. A leaked resource may be from any step.

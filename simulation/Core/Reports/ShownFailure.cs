@@ -25,6 +25,13 @@ internal sealed record ShownFailure(RecordedRun Run)
 
     public ShownFailure With(string name, string text) => this with { Notes = [.. Notes, new(name, text)] };
 
+    /// <summary>Searches for the most similar passing run, which the page shows. See <see cref="SimilarRunSearch"/>.</summary>
+    public ShownFailure WithSimilar(Func<ScenarioRequest, ScenarioOutcome> repeat, CancellationToken cancellation)
+    {
+        Run.Similar = new SimilarRunSearch(Run, repeat).Find(cancellation);
+        return Run.Similar is { } similar ? With("passes", similar.Difference) : this;
+    }
+
     /// <summary>Writes the page. A file that cannot be written becomes a note, because it must not hide the failure.</summary>
     /// <param name="path">The path without an extension; null to write nothing.</param>
     public ShownFailure WithPage(string? path)

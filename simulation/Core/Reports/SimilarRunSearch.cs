@@ -1,24 +1,26 @@
 // A variant repeats the failing run up to one step (see RunVariation), so the search needs no plan and serves every kind of run. A variant
-// without one fault explains most, so these come first. Otherwise, bisection finds a late step from which other choices avoid the failure.
+// without one fault explains most, so it comes first. Otherwise, bisection finds a late step from which the failure is avoided without
+// faults, or else by other choices.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
-using static System.FormattableString;
 
 namespace SimGraph.Simulation.Reports;
 
-/// <summary>Searches for the passing run that is most similar to a failing one, with at most 27 runs. An instance runs only once.</summary>
+/// <summary>Searches for the passing run that is most similar to a failing one, with about 30 runs at most. It runs only once.</summary>
 /// <param name="failing">The failing run.</param>
 /// <param name="run">
-/// Repeats the failing run on the calling thread. It supplies the seed, the profile, the plan and the choices, and keeps the other
-/// properties of the request.
+/// Repeats the failing run. It supplies the seed, the profile, the plan and the choices, and keeps the other properties of the request.
 /// </param>
-internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest, RunResult> run)
+internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest, ScenarioOutcome> run)
 {
-    private const int FaultsMax = 6;
+    private const int VariantsMin = 5;
+    private const int SingleFaultsMax = 2;
+    private const int LastFaultsRunsMax = 8;
     private const int ReseededRunsMax = 20;
     private const int SeedsPerStep = 2;
     private const int StepsFactor = 4;
@@ -30,36 +32,33 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
 
     private readonly Stopwatch _clock = new();
     private CancellationToken _cancellation;
+    private int _variants;
     private int _reseededRuns;
 
-    /// <summary>No variant begins after this time, except the first.</summary>
+    /// <summary>No variant begins after this time, except the first five.</summary>
     public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(3);
 
     /// <summary>The last event that can have caused the failure.</summary>
     private TraceRecord Last => failing.Conflict is { Event: > 0 } conflict ? failing.Events[(int)conflict.Event - 1] : failing.Events[^1];
 
-    private bool ShouldStop => _clock.Elapsed > Time || _cancellation.IsCancellationRequested;
+    private bool ShouldStop => (_variants >= VariantsMin && _clock.Elapsed > Time) || _cancellation.IsCancellationRequested;
 
     /// <summary>Returns null if the run has not failed, or if no variant passes within the limits.</summary>
     public SimilarRun? Find(CancellationToken cancellation)
     {
-        if (failing is not { Violation: not null, Events.Count: > 0 })
+        if (failing is not { Violation.Class: not ViolationClass.Nondeterminism, Events.Count: > 0 })
         {
             return null;
         }
 
         _cancellation = cancellation;
-        if (Faults().FirstOrDefault(fault => Passes(new RunVariation(fault.Step))) is { } omitted)
-        {
-            return Record(new RunVariation(omitted.Step), _ => $"without {NameOf(omitted)} at {TimeOf(omitted)}");
-        }
-
-        return LatestReseeded() is { } reseeded
-            ? Record(reseeded, static first => $"with other random choices from {TimeOf(first)} on")
-            : null;
+        _clock.Start();
+        TraceRecord[] faults = Faults();
+        return WithoutOne(faults) ?? WithoutLast(faults) ?? (LatestReseeded() is { } reseeded
+            ? Record(reseeded, static first => $"with other random choices from {TimeOf(first)} on") : null);
     }
 
-    private static string TimeOf(TraceRecord happened) => Invariant($"{happened.At.TotalSeconds:0.000} s");
+    private static string TimeOf(TraceRecord happened) => StoryText.Seconds(happened.At);
 
     private static string NameOf(TraceRecord fault) => fault.Kind switch
     {
@@ -73,27 +72,55 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         _ => $"the fault \"{fault.Text}\" of {fault.Machine}",
     };
 
-    /// <summary>One event for each step with a fault: the deciding one, and then the latest ones.</summary>
-    private IEnumerable<TraceRecord> Faults()
+    /// <summary>Returns one event for each step with a fault: its effect, if it has one, and not its announcement.</summary>
+    private TraceRecord[] Faults()
     {
-        long deciding = failing.Story.DecidingEvent;
-        long decidingStep = deciding > 0 ? failing.Events[(int)deciding - 1].Step : -1;
         Dictionary<string, long> lastBoots = [];
         foreach (TraceRecord boot in failing.Events.Where(static happened => happened.Kind == TraceKind.Boot))
         {
             lastBoots[boot.Machine] = boot.Number;
         }
 
-        // The stops at the end of a run are no faults. Split reads and writes are too frequent to displace the other faults.
-        return failing.Events.Take((int)Last.Number)
-            .Where(happened => happened.Kind is TraceKind.Fault or TraceKind.Crash or TraceKind.PowerLoss or TraceKind.Pause
-                or TraceKind.ClockJump
-                || (happened.Kind == TraceKind.StopRequested && happened.Number < lastBoots.GetValueOrDefault(happened.Machine)))
-            .GroupBy(static fault => fault.Step)
-            .Select(static step => step.FirstOrDefault(static fault => fault.Kind != TraceKind.Fault) ?? step.First())
-            .OrderBy(fault => fault.Step == decidingStep ? 0 : fault.Text is "network.partial-read" or "network.segmentation" ? 2 : 1)
-            .ThenByDescending(static fault => fault.Number)
-            .Take(FaultsMax);
+        // The stops at the end of a run are no faults.
+        return
+        [
+            .. failing.Events.Take((int)Last.Number)
+                .Where(happened => happened.Kind
+                    is TraceKind.Fault or TraceKind.Crash or TraceKind.PowerLoss or TraceKind.Pause or TraceKind.ClockJump
+                    || (happened.Kind == TraceKind.StopRequested && happened.Number < lastBoots.GetValueOrDefault(happened.Machine)))
+                .GroupBy(static fault => fault.Step)
+                .Select(static step => step.FirstOrDefault(static fault => fault.Kind != TraceKind.Fault)
+                    ?? step.FirstOrDefault(NetworkFaultItems.Includes) ?? step.First()),
+        ];
+    }
+
+    /// <summary>Tries the deciding fault, and then the latest ones. Split reads and sends are frequent, and come last.</summary>
+    private SimilarRun? WithoutOne(TraceRecord[] faults)
+    {
+        long deciding = failing.Story.DecidingEvent is > 0 and var number ? failing.Events[(int)number - 1].Step : -1;
+        TraceRecord? omitted = faults
+            .OrderBy(fault => fault.Step == deciding ? 0 : fault.Text is "network.partial-read" or "network.segmentation" ? 2 : 1)
+            .ThenByDescending(static fault => fault.Number).Take(SingleFaultsMax)
+            .FirstOrDefault(fault => Passes(new RunVariation(fault.Step)));
+        return omitted is null ? null : Record(new RunVariation(omitted.Step), _ => $"without {NameOf(omitted)} at {TimeOf(omitted)}");
+    }
+
+    /// <summary>Keeps as many of the first faults as possible. Several faults can each cause the failure.</summary>
+    private SimilarRun? WithoutLast(TraceRecord[] faults)
+    {
+        // The last fault alone has been tried, or is unimportant.
+        int passing = -1;
+        int failed = faults.Length - 1;
+        for (int runs = 0; runs < LastFaultsRunsMax && failed - passing > 1; runs++)
+        {
+            int middle = passing + ((failed - passing) / 2);
+            (passing, failed) = Passes(From(faults[middle])) ? (middle, failed) : (passing, middle);
+        }
+
+        return passing < 0 ? null
+            : Record(From(faults[passing]), _ => $"without {NameOf(faults[passing])} at {TimeOf(faults[passing])} and all later faults");
+
+        static RunVariation From(TraceRecord fault) => new(fault.Step) { OmitsLaterFaults = true };
     }
 
     private RunVariation? LatestReseeded()
@@ -118,25 +145,38 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
 
     private bool Passes(RunVariation variation)
     {
-        bool mayBegin = !ShouldStop;
-        _clock.Start();
-        return mayBegin && Passes(variation, listener: null);
+        if (ShouldStop)
+        {
+            return false;
+        }
+
+        _variants++;
+        return Passes(variation, listener: null);
     }
 
     private bool Passes(RunVariation variation, Action<TraceRecord>? listener)
     {
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(_cancellation);
-        abort.CancelAfter(Time > RunTimeMax ? Timeout.InfiniteTimeSpan : RunTimeMax);
+        bool isLimited = Time <= RunTimeMax;
+        abort.CancelAfter(isLimited ? RunTimeMax : Timeout.InfiniteTimeSpan);
+        var request = new ScenarioRequest
+        {
+            Seed = 0,
+            Variation = variation,
+            TraceListener = listener,
+            StopAtStep = Math.Max(StepsMin, failing.Events[^1].Step * StepsFactor),
+            Abort = abort.Token,
+        };
+
+        // A variant can have a step that never ends, so it needs a thread that can be abandoned.
+        return ParallelRunner.Run([() => Passes(request)], jobs: 1, isLimited ? RunTimeMax : Time, static (_, _) => false)[0];
+    }
+
+    private bool Passes(ScenarioRequest request)
+    {
         try
         {
-            return run(new ScenarioRequest
-            {
-                Seed = 0,
-                Variation = variation,
-                TraceListener = listener,
-                StopAtStep = Math.Max(StepsMin, failing.Events[^1].Step * StepsFactor),
-                Abort = abort.Token,
-            }) is { Violation: null, Stopped: false };
+            return run(request).Result is { Violation: null, Stopped: false };
         }
 #pragma warning disable CA1031 // A variant that throws does not pass, and must not hide the failure that is being reported.
         catch (Exception)

@@ -19,7 +19,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         ScenarioRequest request = RequestOf(seed, breakAtStep);
         ShownFailure shown = Observe(
             FormattableString.Invariant($"{test}, seed {seed}"), RepeatCommand.OfSeed(seed, test), request,
-            listening => scenario.Run(listening).Result.Violation ?? Compare(request));
+            view => scenario.Run(view with { Seed = seed, Profile = options.Profile }), () => Compare(request));
         Finish(shown, seed, planned => FailingCase.Of(seed, planned.Plan(request)));
     }
 
@@ -35,7 +35,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         ScenarioRequest request = RequestOf(artifact.Seed, breakAtStep) with { Profile = artifact.Profile };
         ShownFailure shown = Observe(
             Path.GetFileNameWithoutExtension(path), RepeatCommand.OfRecording(path, test), request,
-            listening => Replay.Run(scenario, artifact, listening).Outcome.Result.Violation);
+            view => Replay.Run(scenario, artifact, view).Outcome, static () => null);
         Finish(shown, artifact.Seed, planned => new FailingCase(
             artifact.Seed, artifact.Plan is { } plan ? PlanText.Read(plan, planned.PlanType) : planned.Plan(request), artifact.Fixed));
     }
@@ -45,7 +45,8 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
             $"{TestVariables.BreakName} is set, but no debugger is attached: start the test in a debugger, with the same variables")
         : new ScenarioRequest { Seed = seed, Profile = options.Profile, CaptureStacks = true, BreakAtStep = breakAtStep ?? long.MaxValue };
 
-    private ShownFailure Observe(string title, RunCommands commands, ScenarioRequest request, Func<ScenarioRequest, Violation?> run)
+    private ShownFailure Observe(
+        string title, RunCommands commands, ScenarioRequest request, Func<ScenarioRequest, ScenarioOutcome> run, Func<Violation?> check)
     {
         string path = TestFiles.PathOf(title);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
@@ -55,7 +56,8 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         Violation? violation;
         try
         {
-            violation = run(capture.Attach(request with { TraceListener = happened => log.WriteLine(EventLine.Format(happened)) }));
+            violation = run(capture.Attach(request with { TraceListener = happened => log.WriteLine(EventLine.Format(happened)) }))
+                .Result.Violation ?? check();
         }
 #pragma warning disable CA1031 // An exception that the scenario throws outside its world is also a violation.
         catch (Exception exception) when (exception is not ArtifactException)
@@ -64,7 +66,10 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
             violation = SeedRunner.Thrown(exception);
         }
 
-        return new ShownFailure(capture.ToRun(violation, commands)).WithPage(path).With("events", $"{path}.log");
+        // Other runs would hit the user's breakpoints.
+        var shown = new ShownFailure(capture.ToRun(violation, commands));
+        shown = options.ShrinkTime > TimeSpan.Zero && !Debugger.IsAttached ? shown.WithSimilar(run, CancellationToken.None) : shown;
+        return shown.WithPage(path).With("events", $"{path}.log");
     }
 
     private void Finish(ShownFailure shown, ulong seed, Func<IPlannedScenario, FailingCase> caseOf)

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -15,6 +16,7 @@ public sealed class HostedCheckTests(PatchingFixture fixture)
 
     private readonly List<string> _printed = [];
     private readonly List<string> _history = [];
+    private readonly List<TraceRecord> _events = [];
 
     [Fact]
     public void A_false_invariant_ends_the_run_at_once_and_the_other_checks_are_probes()
@@ -59,6 +61,9 @@ public sealed class HostedCheckTests(PatchingFixture fixture)
         Assert.All(
             ["client 0   write \"a\"", "client 1   read: null", "Client 0 is process 0 on writer.", "Client 1 is process 0 on reader."],
             part => Assert.Contains(part, result.Violation.Message, StringComparison.Ordinal));
+        Assert.Equal(
+            [("writer", false), ("reader", true)],
+            result.Violation.Conflict!.Operations.Select(one => (_events[(int)one.EndEvent - 1].Machine, one.IsImpossible)));
         Assert.Equal(4, _history.Count);
         Assert.Matches("""^\{"machine":"reader","boot":1,"seconds":1.[0-9]{4},"process":0,"type":"ok","f":"read"}$""", _history[3]);
         Assert.Equal(3, _printed.Count(static line => line.Contains(" | {\"process\"", StringComparison.Ordinal)));
@@ -68,6 +73,9 @@ public sealed class HostedCheckTests(PatchingFixture fixture)
         HostedCommandText.Format(new HostedProgram(Program, arguments).ToCommand(name));
 
     private RunResult Run(HostedPlan plan) => new HostedScenario(plan) { Runtime = fixture.Runtime, Print = _printed.Add }.Run(
-        new ScenarioRequest { Seed = 1, HistoryListener = _history.Add, Abort = TestContext.Current.CancellationToken },
+        new ScenarioRequest
+        {
+            Seed = 1, HistoryListener = _history.Add, TraceListener = _events.Add, Abort = TestContext.Current.CancellationToken,
+        },
         plan with { RunTimeout = RealTime.NoTimeout }).Result;
 }

@@ -164,6 +164,20 @@ public sealed class CommandLineTests
         string drawn = File.ReadAllText(page);
         Assert.Contains("interleavings-initialisation-order, profile swarm, seed 3", drawn, StringComparison.Ordinal);
         Assert.Contains("<canvas ", drawn, StringComparison.Ordinal);
+        Assert.Contains("passes     with other random choices from ", run.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Repro_exports_a_trace_or_says_why_it_cannot()
+    {
+        using var folder = new TemporaryFolder();
+        string trace = Path.Combine(folder.Path, "run.json");
+        Assert.Equal(0, CommandRun.Of(Scenarios, "repro", "1", "--scenario", "sound", "--trace", trace).ExitCode);
+        Assert.Contains("\"process_name\"", File.ReadAllText(trace), StringComparison.Ordinal);
+
+        CommandRun refused = CommandRun.Of(Scenarios, "repro", "1", "--scenario", "sound", "--trace", folder.Path);
+        Assert.Equal(ExitCodes.Usage, refused.ExitCode);
+        Assert.Contains("--trace: ", refused.Error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -41,10 +41,13 @@ internal sealed class TraceEventWriter(Utf8JsonWriter json)
         End(name, eventNumber, string.Empty);
     }
 
-    /// <summary>Writes one end of an arrow, which binds to the slice on the track's first lane that encloses its time.</summary>
+    /// <summary>
+    /// Writes one end of an arrow, which binds to the slice on the track's first lane that encloses its time. Chromium's DevTools also
+    /// require the slice's category and its exact beginning.
+    /// </summary>
     public void Flow(Track track, long id, TimeSpan at, bool isStart)
     {
-        Begin(isStart ? "s" : "f", track, "message", at);
+        Begin(isStart ? "s" : "f", track, track.Name, at);
         json.WriteString("name", "message");
         json.WriteNumber("id", id);
         if (!isStart)
