@@ -176,7 +176,7 @@ public sealed class CommandLineTests
         Assert.Contains("\"process_name\"", File.ReadAllText(trace), StringComparison.Ordinal);
 
         CommandRun refused = CommandRun.Of(Scenarios, "repro", "1", "--scenario", "sound", "--trace", folder.Path);
-        Assert.Equal(ExitCodes.Usage, refused.ExitCode);
+        Assert.Equal(1, refused.ExitCode);
         Assert.Contains("--trace: ", refused.Error, StringComparison.Ordinal);
     }
 
