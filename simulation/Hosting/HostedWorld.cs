@@ -166,6 +166,7 @@ public sealed class HostedWorld
         int jobs = Jobs > 0 ? Jobs : Environment.ProcessorCount;
         using WarmPool? warm = ReusesProcesses ? WarmPool.ForCampaign(Console.Error.WriteLine, seeds, jobs) : null;
         HostedScenario scenario = CreateScenario(print: null, warm);
+        scenario.ShrinksWarm = ReusesProcesses;
         await Task.Run(() => scenario.Prepare(cancellationToken), cancellationToken);
         var campaign = new Explorer(scenario, new ExplorerOptions
         {

@@ -72,6 +72,7 @@ internal static class HostCommand
             ExplorerOptions options = campaign.Of(parsed, profileName) with { RunTimeMax = TimeSpan.MaxValue };
             using WarmPool? pool = reuse.Of(parsed, options, terminal);
             HostedScenario scenario = HostedPrograms.Prepare(programs.Of(parsed, print: null, pool), terminal.Interrupted);
+            scenario.ShrinksWarm = reuse.AllowsReuse(parsed);
             return RunCommand.Run(scenario, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal);
         });
         return command;

@@ -21,6 +21,8 @@ internal sealed class ReuseArguments
         command.Options.Add(_noWarm);
     }
 
+    public bool AllowsReuse(ParseResult parsed) => !parsed.GetValue(_noWarm) && parsed.GetValue(_warm) != false;
+
     /// <summary>Returns null if each run gets a new process.</summary>
     public WarmPool? Of(ParseResult parsed, ExplorerOptions campaign, Terminal terminal) =>
         (parsed.GetValue(_warm), parsed.GetValue(_noWarm)) switch

@@ -21,16 +21,21 @@ internal sealed class HostedShrinker(IPlannedScenario scenario, FailingCase fail
     private const int StepsFactor = 4;
     private const long StepsMin = 50_000;
     private const int SeedsPerEdit = 4;
+    private const int WarmUpFactor = 6;
 
     private static readonly TimeSpan TimeMax = TimeSpan.FromDays(1);
 
     /// <summary>The most that begun runs may continue after the time limit. One run can take as long as a short search.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
 
+    /// <summary>The first candidates start the warm processes, which takes longer than many later ones. They get extra time.</summary>
+    private static readonly TimeSpan WarmUpMax = TimeSpan.FromSeconds(30);
+
     private FailingCase _smallest = failing;
     private ScenarioOutcome? _last;
     private SameFailure? _same;
     private CancellationToken _stop;
+    private Action? _endWarmUp;
     private long _stepsMax;
     private long _candidates;
     private long _accepted;
@@ -59,14 +64,20 @@ internal sealed class HostedShrinker(IPlannedScenario scenario, FailingCase fail
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         TimeSpan time = options.Time < TimeMax ? options.Time : TimeMax;
-        stop.CancelAfter(time);
-        abort.CancelAfter(time + (time < Grace ? time : Grace));
+        Allow(time * WarmUpFactor < WarmUpMax ? time * WarmUpFactor : time + WarmUpMax);
+        _endWarmUp = () => Allow(time);
         (_stop, _same) = (stop.Token, new SameFailure(scenario, wanted, abort.Token));
         _stepsMax = Math.Max(StepsMin, first.Result.Steps * StepsFactor);
         HostedFault[] begun = [.. Plan.Faults!.Where(fault => HasBegun(fault, first.Result, logged))];
         Try(CaseEdits.WithoutUnused(Plan, begun, first.Result).Select(edit => (edit.Key, _smallest with { Plan = edit.Plan })), []);
         Search();
         return new ShrinkReport(_smallest, first, _last, _candidates, _accepted, clock.Elapsed, !stop.IsCancellationRequested);
+
+        void Allow(TimeSpan left)
+        {
+            stop.CancelAfter(left);
+            abort.CancelAfter(left + (time < Grace ? time : Grace));
+        }
 
         void Note(TraceRecord happened)
         {
@@ -148,6 +159,8 @@ internal sealed class HostedShrinker(IPlannedScenario scenario, FailingCase fail
                 [.. batch.Select(one => (Func<ScenarioOutcome?>)(() => _same!.Find(one.Case, _stepsMax)))], options.Jobs, TimeMax,
                 static (_, _) => null);
             _candidates += batch.Length;
+            _endWarmUp?.Invoke();
+            _endWarmUp = null;
             foreach (((string key, FailingCase candidate), ScenarioOutcome? outcome) in batch.Zip(outcomes))
             {
                 tried.Add(key);

@@ -56,6 +56,9 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     /// <summary>Executes the runs of a campaign, or the variants of a failure, if set. The caller disposes it.</summary>
     public WarmPool? Warm { get; set; }
 
+    /// <summary>Whether shrinking starts warm processes of its own if <see cref="Warm"/> is null, as after a short campaign.</summary>
+    public bool ShrinksWarm { get; set; }
+
     /// <summary>
     /// Whether choices come from the request's choice source, at the cost of one round trip each. Otherwise they come from the seed, so a
     /// recording stays usable when the programs change.
@@ -167,8 +170,20 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     }
 
     public ShrinkReport? Shrink(
-        FailingCase failing, ShrinkOptions options, Action<ScenarioOutcome, long, long>? progress, CancellationToken cancellation) =>
-        new HostedShrinker(this, failing, options) { Progress = progress }.Run(cancellation);
+        FailingCase failing, ShrinkOptions options, Action<ScenarioOutcome, long, long>? progress, CancellationToken cancellation)
+    {
+        WarmPool? ofCampaign = Warm;
+        using WarmPool? own = ofCampaign is null && ShrinksWarm ? new WarmPool(Console.Error.WriteLine) : null;
+        Warm = ofCampaign ?? own;
+        try
+        {
+            return new HostedShrinker(this, failing, options) { Progress = progress }.Run(cancellation);
+        }
+        finally
+        {
+            Warm = ofCampaign;
+        }
+    }
 
     protected override HostedPlan Draw(PlanChoices choices, string profile)
     {

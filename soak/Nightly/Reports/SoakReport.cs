@@ -78,9 +78,8 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
             ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}" : "";
         if (failure.Diagnosis?.Events is { } report && report.StartsWith($"{failure.Class} ", StringComparison.OrdinalIgnoreCase))
         {
-            // The report of a known failure is that of an earlier session, whose files may be gone.
-            return Printable(failure.Status == FailureStatus.New && report.Contains(command, StringComparison.Ordinal) ? report
-                : $"{report}\n\nThis report is from when the failure was new. Repeat it: {command}");
+            // The report is that of the first failing run, whose files may be gone in a later session.
+            return Printable(report.Contains(command, StringComparison.Ordinal) ? report : $"{report}\n  {"latest",-10} {command}");
         }
 
         string events = failure.Diagnosis is { Events.Length: > 0 }
