@@ -14,7 +14,7 @@ public sealed class DatabaseTraceTests
 {
     [Theory]
     [InlineData("cluster", @"^increment #\d+\.count \(session \d+, request \d+\)", @"^opened session \d+$")]
-    [InlineData("consensus", @"^append term \d+, entr(y|ies) [\d-]+, commit \d+$", @"^vote granted, term \d+$")]
+    [InlineData("consensus", @"^append term \d+, entr(y|ies) [\d-]+, commit \d+$", @"^appended up to entry \d+, term \d+$")]
     [InlineData("fanout", @"^publish entry \d+ of term \d+: ", "^beat, applied up to entry")]
     public void A_recorded_run_has_its_messages_and_roles_and_the_same_hash(string name, string first, string second)
     {
