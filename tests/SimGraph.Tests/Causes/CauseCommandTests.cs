@@ -19,7 +19,8 @@ public sealed class CauseCommandTests
         Assert.Equal((0, string.Empty), (run.ExitCode, run.Error));
         Assert.Contains(
             "needed      Road.Holes at its default: nothing fails, nor with 16 other seeds", run.Out, StringComparison.Ordinal);
-        Assert.Contains("not needed  Fuel at its default: the same seed fails", run.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("Fuel", run.Out, StringComparison.Ordinal);
+        Assert.Matches(@"\n\nThe failure needs no fault, but it needs .*Road\.Holes = True.* errand\.luck decides: check .*\.\n$", run.Out);
         Assert.Contains("errand.luck of the world, its number 1: 1 below 3", run.Out, StringComparison.Ordinal);
     }
 

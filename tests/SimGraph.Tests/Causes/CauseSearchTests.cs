@@ -2,6 +2,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 using SimGraph.Tests.Shrinking;
 using Xunit;
@@ -77,6 +78,45 @@ public sealed class CauseSearchTests
         CauseReport[] reports = [.. ((int[])[1, 2, 5]).Select(jobs => Search(Dice, failing, jobs))];
         Assert.Single(
             reports.Select(report => string.Join(' ', report.Needs) + string.Join(' ', report.Trials) + report.Sealed).Distinct());
+    }
+
+    [Fact]
+    public void Only_faults_that_have_occurred_are_named_and_the_last_line_says_what_to_check()
+    {
+        var scenario = new RetryScenario();
+        CauseReport report = Search(scenario, FirstFailing(scenario, RetryScenario.Unreliable));
+        IReadOnlyList<string> lines = CauseText.Of(report);
+
+        Assert.Equal(["network.reset"], report.Needs.Where(need => need.IsNeeded).Select(need => need.Without));
+        Assert.All(report.Needs, need => Assert.Contains(need.Without, report.Outcome.Result.Faults.Keys));
+        Assert.Matches("\n  not needed .*partial read", string.Join('\n', lines));
+        Assert.Matches(
+            @"^The failure needs one connection reset that loses the answer to POST /add/\d: check what happens when that request is rep",
+            lines[^1]);
+    }
+
+    [Fact]
+    public void A_failure_without_needs_or_choices_is_one_sentence_without_a_table()
+    {
+        CauseReport report = Search(Errands, FailingCase.Of(1, new ErrandPlan { Couriers = 1 }));
+        Assert.Equal(
+            "The failure needs no fault, and it occurs with every seed that was tried: check the code that runs before the check "
+            + "errand.alone.",
+            CauseText.Of(report)[^1]);
+        Assert.Matches("^The failure needs no fault", Assert.Single(CauseText.Of(report with { Needs = [], Trials = [] })));
+    }
+
+    [Fact]
+    public void A_variant_whose_method_was_inlined_is_the_same_failure()
+    {
+        static Violation Thrown(string text, params string[] methods) => new(
+            ViolationClass.Unhandled, "unhandled.Exception", string.Join('\n', methods.Select(one => $"   at {one}()").Prepend(text)), 1,
+            default) { Detail = methods[0] };
+        Violation wanted = Thrown("order 17 twice", "Shop.Check", "Shop.Main");
+
+        Assert.True(SameFailure.IsSame(Thrown("order 3 twice", "Shop.Main"), wanted));
+        Assert.False(SameFailure.IsSame(Thrown("order 17 twice", "Shop.Pay", "Shop.Main"), wanted));
+        Assert.False(SameFailure.IsSame(Thrown("no order", "Shop.Main"), wanted));
     }
 
     [Fact]

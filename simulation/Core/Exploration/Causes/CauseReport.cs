@@ -3,7 +3,7 @@ namespace SimGraph.Simulation.Exploration.Causes;
 /// <summary>The plan elements that a failure depends on, and the point at which it became inevitable.</summary>
 /// <param name="Outcome">How the run fails.</param>
 /// <param name="Choices">The number of choices that the run made.</param>
-/// <param name="Needs">One entry for each removable element of the plan, in plan order.</param>
+/// <param name="Needs">The faults that have occurred, and then the other removable elements of the plan, in plan order.</param>
 /// <param name="Trials">The branch points from which variants were tried, earliest first.</param>
 /// <param name="Sealed">
 /// The choice that made the failure inevitable; null if the plan fails regardless of the choices, or the search ended early.
@@ -23,4 +23,10 @@ public sealed record CauseReport(
 {
     /// <summary>True if every tried variant fails, so the plan alone causes the failure.</summary>
     public bool IsOfThePlan => Trials.Count > 0 && Trials[0] is { Choices: 0, Escaped: 0 };
+
+    /// <summary>The events of the failing run.</summary>
+    internal Reports.RecordedRun? Run { get; init; }
+
+    /// <summary>Whether a run without any fault has failed in the same way.</summary>
+    internal bool FailsWithoutFaults { get; init; }
 }

@@ -1,12 +1,13 @@
 // Finds what a failure depends on and when it became inevitable, by running variants of it (docs/decisions/0013). To test a dependency, the
-// plan runs without one element, first with the same seed and then with others. To find the deciding choice, a variant keeps the first n
-// choices and takes the rest from another seed; bisection finds the largest n for which some variant avoids the failure. The variants
-// depend only on the case, so the result does not depend on the number of threads, unless the time runs out.
+// run is repeated without one fault or element of the plan, first with the same seed and then with others. To find the deciding choice, a
+// variant keeps the first n choices and takes the rest from another seed; bisection finds the largest n for which some variant avoids the
+// failure. The variants depend only on the case, so the result does not depend on the number of threads, unless the time runs out.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Exploration.Causes;
 
@@ -15,6 +16,7 @@ public sealed class CauseSearch
 {
     private const int StepsFactor = 4;
     private const long StepsLeast = 50_000;
+    private const int HalvingRunsMax = 48;
 
     private readonly IPlannedScenario _scenario;
     private readonly FailingCase _case;
@@ -26,6 +28,9 @@ public sealed class CauseSearch
     private CancellationToken _cancellation;
     private long _stepsMax;
     private long _runs;
+    private IReadOnlyList<RandomFault> _kept = [];
+    private bool? _doOtherSeedsFail;
+    private bool _failsWithoutFaults;
 
     /// <param name="scenario">The scenario that the case belongs to.</param>
     /// <param name="failing">The run that fails.</param>
@@ -59,41 +64,94 @@ public sealed class CauseSearch
 
         _clock.Start();
         _cancellation = cancellation;
-        var counted = new CountedChoices(_case.CreateChoices());
+        var log = new RunLog(_case.CreateChoices());
         ScenarioOutcome outcome = _scenario.Run(
-            new ScenarioRequest { Seed = _case.Seed, Choices = counted, Abort = cancellation }, _case.Plan);
+            new ScenarioRequest { Seed = _case.Seed, Choices = log, TraceListener = log.Add, Abort = cancellation }, _case.Plan);
         if (outcome.Result.Violation is not { } wanted)
         {
             return null;
         }
 
+        var run = new RecordedRun(_scenario.Name, log.Events, wanted) { Protocols = IProtocolSource.Of(_scenario) };
         _same = new SameFailure(_scenario, wanted, cancellation);
         _stepsMax = Math.Max(StepsLeast, outcome.Result.Steps * StepsFactor);
-        long? sealing = FindSealing(counted.Count);
-        FindNeeds();
+        _failsWithoutFaults = outcome.Result.Faults.Count == 0;
+        PlanElement[] elements = [.. new PlanElements(_case.Plan, run, outcome.Result.Faults, log.RandomFaults).Occurred()];
+        FindRandomFaults(log.RandomFaults);
+        FindNeeds(elements.Where(static element => element.Fault is not null));
+        long? sealing = FindSealing(log.Choices);
+        FindNeeds(elements.Where(static element => element.Fault is null));
         bool isFinished = !ShouldStop;
         return new CauseReport(
-            outcome, counted.Count, _needs, [.. _trials.Values], sealing is { } number ? Describe(number) : null, _runs, _clock.Elapsed,
-            isFinished);
+            outcome, log.Choices, _needs, [.. _trials.Values], sealing is { } number ? log.Describe(number) : null, _runs, _clock.Elapsed,
+            isFinished)
+        {
+            Run = run,
+            FailsWithoutFaults = _failsWithoutFaults,
+        };
     }
 
-    private void FindNeeds()
+    /// <summary>Removes random faults by their draws. Removing their rate instead would turn other draws into other faults.</summary>
+    private void FindRandomFaults(IReadOnlyList<RandomFault> all)
     {
-        foreach (PlanEdit edit in PlanEdits.Single(_case.Plan))
+        _kept = all;
+        Progress?.Invoke("without random faults", _runs);
+        _ = all.Count > 0 && Keeps([]);
+        foreach (string name in _kept.Select(static fault => fault.Name).Distinct().ToArray())
         {
-            Progress?.Invoke(edit.Key, _runs);
-            FailingCase without = _case with { Plan = edit.Plan };
-            bool failsAtOnce = Failing([() => _same!.Find(without, _stepsMax)]) == 1;
-            int failing = failsAtOnce ? 0 : Failing(
-                [.. OtherSeeds().Select(seed => (Func<ScenarioOutcome?>)(() => _same!.Find(without with { Seed = seed }, _stepsMax)))]);
-            if (ShouldStop)
-            {
-                return;
-            }
+            _ = Keeps([.. _kept.Where(fault => fault.Name != name)]);
+        }
 
-            _needs.Add(new CauseNeed(edit.Key, failsAtOnce, failing, failsAtOnce ? 0 : _options.Courses));
+        long limit = _runs + HalvingRunsMax;
+        Halving.Reduce(_kept, fewer => Keeps(fewer) ? fewer : null, () => _runs < limit && !ShouldStop);
+        foreach (IGrouping<string, RandomFault> kind in all.GroupBy(static fault => fault.Name))
+        {
+            RandomFault[] left = [.. _kept.Where(fault => fault.Name == kind.Key)];
+            CauseNeed? need = left.Length == 0 ? new CauseNeed(kind.Key, FailsAtOnce: true, 0, 0)
+                : Test(kind.Key, _case.Plan, [.. _kept.Except(left)]);
+            if (need is not null)
+            {
+                RandomFault[] meant = need.IsNeeded ? left : [.. kind];
+                _needs.Add(need with { Fault = new OccurredFault(kind.Key, meant[^1].Event, meant.Length) });
+            }
+        }
+
+        bool Keeps(IReadOnlyList<RandomFault> fewer)
+        {
+            bool fails = Failing([Variant(_case.Seed, _case.Plan, fewer)]) == 1;
+            _kept = fails ? fewer : _kept;
+            return fails;
         }
     }
+
+    private void FindNeeds(IEnumerable<PlanElement> elements)
+    {
+        foreach (PlanElement element in elements)
+        {
+            if (Test(element.Edit.Key, element.Edit.Plan, _kept) is { } need)
+            {
+                _needs.Add(need with { Fault = element.Fault, Subject = element.Subject });
+            }
+        }
+    }
+
+    /// <summary>Returns null if the time ran out.</summary>
+    private CauseNeed? Test(string name, object plan, IReadOnlyList<RandomFault> faults)
+    {
+        Progress?.Invoke(name, _runs);
+        bool failsAtOnce = Failing([Variant(_case.Seed, plan, faults)]) == 1;
+
+        // If other seeds pass with the element too, it proves nothing that they pass without it.
+        bool usesOthers = !failsAtOnce && (_doOtherSeedsFail ??= FailingOthers(_case.Plan, _kept) > 0);
+        int failing = usesOthers ? FailingOthers(plan, faults) : 0;
+        return ShouldStop ? null : new CauseNeed(name, failsAtOnce, failing, usesOthers ? _options.Courses : 0);
+    }
+
+    private int FailingOthers(object plan, IReadOnlyList<RandomFault> faults) =>
+        Failing([.. OtherSeeds().Select(seed => Variant(seed, plan, faults))]);
+
+    private Func<ScenarioOutcome?> Variant(ulong seed, object plan, IReadOnlyList<RandomFault> faults) =>
+        () => _same!.Find(seed, new PinnedFaults((_case with { Seed = seed }).CreateChoices(), faults), plan, _stepsMax);
 
     /// <summary>
     /// Finds the zero-based number of the deciding choice: before it some variant avoids the failure, after it none does.
@@ -154,8 +212,9 @@ public sealed class CauseSearch
                 break;
             }
 
-            failing += ParallelRunner.Run(batch, _options.Jobs, _options.Time - _clock.Elapsed, static (_, _) => null)
-                .Count(static outcome => outcome is not null);
+            ScenarioOutcome?[] outcomes = ParallelRunner.Run(batch, _options.Jobs, _options.Time - _clock.Elapsed, static (_, _) => null);
+            failing += outcomes.Count(static outcome => outcome is not null);
+            _failsWithoutFaults |= outcomes.Any(static outcome => outcome is { Result.Faults.Count: 0 });
             _runs += batch.Length;
         }
 
@@ -164,20 +223,4 @@ public sealed class CauseSearch
 
     private IEnumerable<ulong> OtherSeeds() =>
         Enumerable.Range(1, _options.Courses).Select(number => Seeds.Derive(_case.Seed, (ulong)number));
-
-    private SealingChoice Describe(long number)
-    {
-        var counted = new CountedChoices(_case.CreateChoices(), number);
-        TraceRecord? before = null;
-        _scenario.Run(
-            new ScenarioRequest
-            {
-                Seed = _case.Seed,
-                Choices = counted,
-                TraceListener = happened => before = counted.Count <= number ? happened : before,
-                Abort = _cancellation,
-            },
-            _case.Plan);
-        return new SealingChoice(number + 1, counted.Watched!, before);
-    }
 }

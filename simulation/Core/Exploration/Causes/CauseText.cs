@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace;
 using static System.FormattableString;
 
 namespace SimGraph.Simulation.Exploration.Causes;
@@ -5,66 +7,136 @@ namespace SimGraph.Simulation.Exploration.Causes;
 /// <summary>Formats the cause of a failure as lines of text.</summary>
 public static class CauseText
 {
-    /// <summary>Lists what the failure depends on, how many variants avoid it at each branch point, and the deciding choice.</summary>
+    private const int NeedsMax = 8;
+    private const int PhrasesMax = 3;
+
+    /// <summary>Lists what the failure needs and when it was decided. The last line is one sentence that says what to check.</summary>
     public static IReadOnlyList<string> Of(CauseReport report)
     {
         ArgumentNullException.ThrowIfNull(report);
-        return [.. NeedsOf(report.Needs), .. TrialsOf(report), .. SealingOf(report)];
-    }
-
-    private static IEnumerable<string> NeedsOf(IReadOnlyList<CauseNeed> needs)
-    {
-        if (needs.Count == 0)
-        {
-            return ["Nothing was taken out of its plan."];
-        }
-
+        RecordedRun run = report.Run ?? new RecordedRun(string.Empty, [], report.Outcome.Result.Violation);
+        var context = new FaultContext(run);
+        CauseNeed[] needed = Needed(report.Needs);
+        string[] details = [.. NeedsOf(report.Needs, needed, context), .. SealingOf(report)];
         return
         [
-            "What the failure needs: each change to the plan, and whether the run still fails in the same way",
-            .. needs.Where(static need => need.IsNeeded)
-                .Select(static need => Invariant($"  needed      {need.Without}: nothing fails, nor with {need.Tried} other seeds")),
-            .. needs.Where(static need => need is { FailsAtOnce: false, Failing: > 0 })
-                .Select(static need => Invariant($"  not needed  {need.Without}: {need.Failing} of {need.Tried} other seeds fail")),
-            .. needs.Where(static need => need.FailsAtOnce)
-                .Select(static need => $"  not needed  {need.Without}: the same seed fails"),
+            .. details,
+            .. details.Length > 0 ? (string[])[string.Empty] : [],
+            Conclusion(report, needed, run, context),
         ];
     }
 
-    private static IEnumerable<string> TrialsOf(CauseReport report) => report.Trials.Count == 0
-        ? []
-        :
+    /// <summary>Leaves out a group of options if one of them is needed, and options that may merely perturb a rare failure.</summary>
+    private static CauseNeed[] Needed(IReadOnlyList<CauseNeed> needs)
+    {
+        CauseNeed[] all = [.. needs.Where(static need => need.IsNeeded && (need.Fault is not null || need.Tried > 0))];
+        return
         [
-            string.Empty,
-            "Variants that keep the first choices and take all later ones from another seed",
-            "  choices kept       escaped",
-            .. report.Trials.Select(static trial => Invariant($"  {trial.Choices,12:N0}  {trial.Escaped,5} of {trial.Tried}")),
+            .. all.Where(need => !all.Any(part => part.Subject.StartsWith($"{need.Subject}.", StringComparison.Ordinal)))
+                .OrderBy(static need => need.Fault is null).ThenBy(static need => need.Fault?.Event?.Number),
         ];
+    }
+
+    private static IEnumerable<string> NeedsOf(IReadOnlyList<CauseNeed> needs, CauseNeed[] needed, FaultContext context)
+    {
+        string[] lines =
+        [
+            .. needed.Take(NeedsMax).Select(need => $"  needed      {Describe(need, context)}"),
+            .. needed.Length > NeedsMax ? (string[])[Invariant($"  needed      {needed.Length - NeedsMax} more")] : [],
+            .. NotNeeded([.. needs.Where(static need => !need.IsNeeded)]),
+            .. needs.Count(static need => need is { IsNeeded: true, Fault: null, Tried: 0 }) is > 0 and var unclear
+                ? (string[])[$"  unclear     {Others(unclear)}: this seed passes without each, but other seeds pass with them too"] : [],
+        ];
+        return lines.Length == 0 ? [] : lines.Prepend("The run was repeated without each of its faults, options and operations:");
+    }
+
+    private static string Describe(CauseNeed need, FaultContext context)
+    {
+        string others = need.Tried > 0 ? Invariant($", nor with {need.Tried} other seeds") : string.Empty;
+        string time = need.Fault?.Event is { } happened ? Invariant($", at {happened.At.TotalSeconds:0.000} s") : string.Empty;
+        return need.Fault is { } fault ? $"{context.Of(fault).Phrase}{time}: this seed does not fail otherwise{others}"
+            : $"{need.Without}: nothing fails{others}";
+    }
+
+    private static IEnumerable<string> NotNeeded(CauseNeed[] needs)
+    {
+        int others = needs.Count(static need => need.Fault is null);
+        string[] parts =
+        [
+            .. needs.Select(static need => need.Fault).OfType<OccurredFault>().GroupBy(static fault => fault.Name)
+                .Select(static kind => FaultNouns.Counted(kind.Key, kind.Sum(static fault => fault.Count))),
+            .. others > 0 ? (string[])[Others(others)] : [],
+        ];
+        return parts.Chunk(4).Select(static some => $"  not needed  {string.Join(", ", some)}");
+    }
+
+    private static string Others(int count) => count == 1 ? "one option or operation" : Invariant($"{count} options or operations");
 
     private static IEnumerable<string> SealingOf(CauseReport report)
     {
         if (report.IsOfThePlan)
         {
-            yield return string.Empty;
-            yield return "Every variant fails: the plan decides, whatever the random choices are.";
+            yield return Invariant($"All {report.Trials[0].Tried} other seeds fail with the same plan, so no random choice decides.");
         }
 
-        if (report.Sealed is not { } choice)
+        if (report.Sealed is not { } choice || report.Trials.LastOrDefault(static trial => trial.Escaped > 0) is not { } before)
         {
             yield break;
         }
 
+        string time = Invariant($"{(choice.Event?.At ?? TimeSpan.Zero).TotalSeconds:0.000} s");
         string machine = choice.Choice.Machine == 0 ? "the world" : Invariant($"machine {choice.Choice.Machine}");
-        string which = Invariant($"{choice.Choice.Site} of {machine}, its number {choice.Choice.Ordinal + 1}");
-        yield return string.Empty;
-        yield return "Deciding choice: after it, no tried variant avoids the failure; before it, some do";
-        string chosen = Invariant($"{choice.Choice.Value} below {choice.Choice.Bound}");
-        yield return Invariant($"  choice     {choice.Number} of {report.Choices}: {which}: {chosen}");
-        if (choice.Event is { } before)
+        yield return $"The deciding choice comes at {time}: "
+            + Invariant($"{before.Escaped} of {before.Tried} variants avoid the failure before it, and none after it.");
+        yield return Invariant($"  choice      {choice.Choice.Site} of {machine}, its number {choice.Choice.Ordinal + 1}: ")
+            + Invariant($"{choice.Choice.Value} below {choice.Choice.Bound}");
+    }
+
+    private static string Conclusion(CauseReport report, CauseNeed[] needed, RecordedRun run, FaultContext context)
+    {
+        (string Phrase, string Advice)[] faults = [.. needed.Select(static need => need.Fault).OfType<OccurredFault>().Select(context.Of)];
+        if (faults.Length > PhrasesMax)
         {
-            yield return Invariant($"  after      step {before.Step}, this event:");
-            yield return Trace.EventLine.Head;
-            yield return Trace.EventLine.Format(before);
+            return Invariant($"This run needs {faults.Length} of its faults, and last of all {faults[^1].Phrase}: ")
+                + $"shrink it to find a run with fewer, and {faults[^1].Advice}.";
         }
+
+        if (faults.Length > 0)
+        {
+            return $"The failure needs {string.Join(", and ", faults.Select(static fault => fault.Phrase))}: {faults[^1].Advice}.";
+        }
+
+        if (!report.IsFinished && !report.FailsWithoutFaults && report.Sealed is null)
+        {
+            return "The search ended before it found a cause: shrink the run first, or allow more time.";
+        }
+
+        string start = report.FailsWithoutFaults ? "The failure needs no fault"
+            : report.IsFinished ? "The failure needs no particular fault" : "None of the faults tried so far is needed";
+        string options = needed.Length == 0 ? string.Empty
+            : $", but it needs {string.Join(" and ", needed.Take(PhrasesMax).Select(static need => need.Subject))}";
+        return $"{start}{options}{Decision(report, run, context)}.";
+    }
+
+    private static string Decision(CauseReport report, RecordedRun run, FaultContext context)
+    {
+        string site = report.Sealed?.Choice.Site ?? string.Empty;
+        bool isOrder = Array.Exists(
+            ["schedule", "network.", "disk.", "hosted.switch", "hosted.stall", "hosted.timer", "hosted.pool", "native."],
+            prefix => site.StartsWith(prefix, StringComparison.Ordinal));
+        long number = report.Sealed?.Event?.Number ?? (run.Story.DecidingEvent > 0 ? run.Story.DecidingEvent : run.Events.Count);
+        long end = run.Events.FirstOrDefault(static happened => happened.Kind == TraceKind.Violation)?.Number ?? long.MaxValue;
+        string place = run.Story.Lines.LastOrDefault(line => line.Event <= number && line.Event < end) is { } near
+            ? $"after \"{near.Text}\"" : $"before the check {run.Violation?.Name}";
+        if (report.Sealed is not null && !isOrder)
+        {
+            return $", and the random value {site} decides: check the code that uses it {place}";
+        }
+
+        string decides = report.IsOfThePlan ? ", and it occurs with every seed that was tried"
+            : isOrder ? ", and the order of events decides" : string.Empty;
+        return context.OverlapAt(number) is { } overlap ? $"{decides}: check what happens when {overlap}"
+            : isOrder ? $"{decides}: check which work runs at the same time {place}"
+            : $"{decides}: check the code that runs {place}";
     }
 }

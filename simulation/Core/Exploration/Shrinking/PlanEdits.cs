@@ -70,7 +70,7 @@ internal static class PlanEdits
             {
                 foreach (PlanEdit edit in Within(inner, $"{name}.", pass))
                 {
-                    yield return new PlanEdit(edit.Key, PlanRecords.With(record, property, edit.Plan));
+                    yield return edit with { Plan = PlanRecords.With(record, property, edit.Plan) };
                 }
             }
         }
@@ -102,7 +102,10 @@ internal static class PlanEdits
                 object?[] kept = [.. items.Cast<object?>().Take(from), .. items.Cast<object?>().Skip(end)];
                 yield return new PlanEdit(
                     $"{name} without {string.Join(" and ", removed)}",
-                    PlanRecords.With(record, property, PlanRecords.ListOf(property, kept)));
+                    PlanRecords.With(record, property, PlanRecords.ListOf(property, kept)))
+                {
+                    Removed = removed is [var only] ? only : null,
+                };
             }
         }
     }
@@ -169,7 +172,11 @@ internal static class PlanEdits
             object? usual = property.GetValue(plain);
             if (!Equals(usual, property.GetValue(record)))
             {
-                yield return new PlanEdit($"{name} at its default", PlanRecords.With(record, property, usual));
+                yield return new PlanEdit($"{name} at its default", PlanRecords.With(record, property, usual))
+                {
+                    Removed = property.GetValue(record),
+                    Reset = property,
+                };
             }
         }
 
@@ -244,7 +251,7 @@ internal static class PlanEdits
                 {
                     object?[] edited = [.. items.Cast<object?>()];
                     edited[i] = edit.Plan;
-                    yield return new PlanEdit(edit.Key, PlanRecords.With(record, property, PlanRecords.ListOf(property, edited)));
+                    yield return edit with { Plan = PlanRecords.With(record, property, PlanRecords.ListOf(property, edited)) };
                 }
             }
         }

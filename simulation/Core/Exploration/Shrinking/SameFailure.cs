@@ -1,11 +1,17 @@
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports.Stories;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
 /// <summary>Runs variants of a failing run and detects those that fail with the same class and signature. Thread-safe.</summary>
 internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, CancellationToken abort)
 {
+    /// <summary>A warm process inlines methods after many runs. Their frames then vanish, and the signature can name another one.</summary>
+    public static bool IsSame(Violation variant, Violation wanted) => ViolationSignature.AreSame(variant, wanted)
+        || ((variant.Class, variant.Name, HeadOf(variant)) == (wanted.Class, wanted.Name, HeadOf(wanted)) && wanted.Detail is not null
+            && MethodsOf(variant) is { Count: > 0 } methods && methods.IsProperSubsetOf(MethodsOf(wanted)));
+
     /// <summary>Returns the variant's outcome if it fails in the same way within the step limit; otherwise null.</summary>
     public ScenarioOutcome? Find(FailingCase variant, long stepsMax) =>
         Find(variant.Seed, variant.CreateChoices(), variant.Plan, stepsMax);
@@ -16,7 +22,7 @@ internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, C
         {
             ScenarioOutcome outcome = scenario.Run(
                 new ScenarioRequest { Seed = seed, Choices = choices, StopAtStep = stepsMax, Abort = abort }, plan);
-            return outcome.Result.Violation is { } violation && ViolationSignature.AreSame(violation, wanted) ? outcome : null;
+            return outcome.Result.Violation is { } violation && IsSame(violation, wanted) ? outcome : null;
         }
 #pragma warning disable CA1031 // An invalid plan can throw any exception; such a variant does not reproduce the failure.
         catch (Exception)
@@ -25,4 +31,9 @@ internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, C
             return null;
         }
     }
+
+    private static string HeadOf(Violation violation) => StoryText.ShapeOf(StoryText.FirstLine(violation.Message));
+
+    private static HashSet<string> MethodsOf(Violation violation) =>
+        [.. violation.Message.Split('\n').Where(ViolationLines.IsFrame).Select(static frame => frame.Split('(')[0].Trim())];
 }
