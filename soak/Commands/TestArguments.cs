@@ -39,10 +39,16 @@ internal sealed class TestArguments
         Description = "With --seed: wait for a debugger, and stop before the failing test begins.",
     };
 
+    private readonly Option<string?> _picture = new("--picture")
+    {
+        Description = "With --seed: write a page that shows what each thread did.",
+        HelpName = "FILE.html",
+    };
+
     public void AddTo(Command command)
     {
         command.Arguments.Add(_paths);
-        foreach (Option option in (Option[])[_filters, _time, _seeds, _from, _jobs, _seed, _parallel, _break])
+        foreach (Option option in (Option[])[_filters, _time, _seeds, _from, _jobs, _seed, _parallel, _break, _picture])
         {
             command.Options.Add(option);
         }
@@ -64,17 +70,18 @@ internal sealed class TestArguments
         (bool isParallel, bool breaks) = (parsed.GetValue(_parallel), parsed.GetValue(_break));
         if (parsed.GetValue(_seed) is not { } seed)
         {
-            return isParallel || breaks ? throw new UsageException("--parallel and --break need --seed SEED") : null;
+            return isParallel || breaks || parsed.GetValue(_picture) is not null
+                ? throw new UsageException("--parallel, --picture and --break need --seed SEED") : null;
         }
 
-        Option[] allowed = [_filters, _seed, _parallel, _break];
+        Option[] allowed = [_filters, _seed, _parallel, _break, _picture];
         IEnumerable<Option> others = parsed.CommandResult.Command.Options.Except(allowed);
         return others.FirstOrDefault(one => parsed.GetResult(one) is { Implicit: false }) switch
         {
             { } other => throw new UsageException($"--seed repeats one run, and cannot be combined with {other.Name}"),
             _ when filters.Length == 0 => throw new UsageException("--seed needs --filter with the name of a test"),
             _ when isParallel && filters.Length < 2 => throw new UsageException("--parallel needs a --filter for each of several tests"),
-            _ => new TestReplayOptions(filters, seed, isParallel, breaks),
+            _ => new TestReplayOptions(filters, seed, isParallel, breaks) { Picture = parsed.GetValue(_picture) },
         };
     }
 
@@ -88,6 +95,7 @@ internal sealed class TestArguments
             Time = parsed.GetValue(_time) ?? (parsed.GetValue(_seeds) is null ? defaultTime : null),
             FromSeed = parsed.GetValue(_from),
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
+            Comparisons = TestSuites.TestPages.PagesMax,
         };
     }
 

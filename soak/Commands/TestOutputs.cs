@@ -16,13 +16,15 @@ internal sealed class TestOutputs
     private readonly Option<string?> _baseline = FileOption("--baseline", "Accept the findings in this file, so that only new ones fail.");
     private readonly Option<bool> _update = new("--update-baseline") { Description = "Add all findings to the file of --baseline." };
 
+    private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for the pages of the first errors.");
+
     private readonly (Option<string?> Option, Func<SuiteReport, string> Format)[] _files =
     [
         (FileOption("--junit", "Write JUnit XML."), JUnitTestReport.Write),
         (FileOption("--trx", "Write a TRX file."), static report => TrxReport.Write(report, DateTimeOffset.UtcNow)),
     ];
 
-    public IEnumerable<Option> Options => [_shard, _baseline, _update, .. _files.Select(static file => file.Option)];
+    public IEnumerable<Option> Options => [_shard, _baseline, _update, _artifacts, .. _files.Select(static file => file.Option)];
 
     /// <exception cref="UsageException">The value is malformed.</exception>
     public Shard ShardOf(ParseResult parsed) => Shard.Parse(parsed.GetValue(_shard));
@@ -47,6 +49,7 @@ internal sealed class TestOutputs
             }
 
             report = report with { Findings = [.. report.Findings.Select(one => one with { IsAccepted = baseline.Accepts(one) })] };
+            report = TestPages.Write(report, parsed.GetRequiredValue(_artifacts), output);
             Array.ForEach(_files, file => Write(file.Option, parsed, () => file.Format(report)));
             return report;
         };

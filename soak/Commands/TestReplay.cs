@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Suites;
+using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
 
@@ -9,12 +10,15 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
 {
     private const int NamesShown = 10;
 
+    private string? _source;
+
     /// <summary>Uses the first assembly that has all the tests.</summary>
     public int Run(BuiltSuites suites)
     {
         foreach (string path in suites.Assemblies)
         {
             using TestAssembly assembly = suites.Open(path, terminal.Interrupted);
+            _source = suites.SourceOf(path);
             if (Run(assembly) is { } exitCode)
             {
                 return exitCode;
@@ -40,10 +44,14 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         long? step = options.Breaks ? assembly.Run(run, terminal.Interrupted).Step : null;
         TestRunResult result = assembly.Replay(run, Print, step, terminal.Interrupted);
         string name = Path.GetFileNameWithoutExtension(assembly.Path);
-        var finding = new TestFinding(result.IsFailure ? FindingRank.Error : FindingRank.NotSimulated, name, run, result);
+        var finding = new TestFinding(result.IsFailure ? FindingRank.Error : FindingRank.NotSimulated, name, run, result)
+        {
+            Command = ReproduceCommand.ForTests(_source ?? assembly.Path, run),
+        };
         if (result.Verdict is TestVerdict.Passed or TestVerdict.Skipped)
         {
             terminal.Out.WriteLine($"{result.Verdict} with seed {options.Seed}.");
+            WritePage(assembly, finding);
             return ExitCodes.Held;
         }
 
@@ -53,6 +61,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         }
 
         SuiteView.WriteRun(finding, terminal);
+        WritePage(assembly, finding);
         return result.IsFailure ? ExitCodes.FlakyTest : ExitCodes.Harness;
     }
 
@@ -73,6 +82,21 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
                 $"--filter: with --seed, '{name}' must name one test, but {several.Length} have it in their name:"
                 + string.Concat(several.Take(NamesShown).Select(static test => $"\n  {TestText.Line(test.Name)}"))),
         };
+    }
+
+    private void WritePage(ITestAssembly assembly, TestFinding finding)
+    {
+        if (options.Picture is not { } path)
+        {
+            return;
+        }
+
+        finding = finding.Smallest is null
+            ? finding with { Result = assembly.Run(finding.Run with { IsDescribed = true }, terminal.Interrupted) }
+            : finding with { Passing = PassingTestRun.Find(assembly, finding, terminal.Interrupted) };
+        using var writer = new StreamWriter(Parsing.Create("--picture", path)!);
+        writer.Write(RunPage.Write(TestRecording.Of(finding)));
+        terminal.Out.WriteLine($"  Page: {TestText.Line(path)}");
     }
 
     private void Print(string line)

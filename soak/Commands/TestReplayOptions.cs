@@ -5,4 +5,8 @@ namespace SimGraph.Soak.Commands;
 /// <param name="Seed">The seed.</param>
 /// <param name="IsParallel">Whether the tests run at the same time.</param>
 /// <param name="Breaks">Whether the run waits for a debugger.</param>
-internal sealed record TestReplayOptions(IReadOnlyList<string> Names, ulong Seed, bool IsParallel, bool Breaks);
+internal sealed record TestReplayOptions(IReadOnlyList<string> Names, ulong Seed, bool IsParallel, bool Breaks)
+{
+    /// <summary>The file to which the page of the run is written, if any.</summary>
+    public string? Picture { get; init; }
+}

@@ -1,4 +1,3 @@
-using System.Globalization;
 using SimGraph.Hosting.Suites;
 using Spectre.Console;
 
@@ -9,7 +8,6 @@ internal static class SuiteView
 {
     private const int MessageLinesMax = 10;
     private const int FramesMax = 3;
-    private const int NamesMax = 5;
 
     public static void Write(SuiteReport report, Terminal terminal)
     {
@@ -22,10 +20,14 @@ internal static class SuiteView
             WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
             if (finding.OtherTests.Count > 0)
             {
-                terminal.Out.WriteLine($"  Also: {TestText.Line(List(finding.OtherTests))}");
+                terminal.Out.WriteLine($"  Also: {TestText.Line(FindingText.List(finding.OtherTests))}");
             }
 
             terminal.Out.WriteLine($"  Repeat: {TestText.Line(finding.Command)}");
+            if (finding.Page is { } page)
+            {
+                terminal.Out.WriteLine($"  Page: {TestText.Line(page)}");
+            }
         }
 
         WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
@@ -61,10 +63,7 @@ internal static class SuiteView
         terminal.Out.WriteLine();
         terminal.Console.Write(new Text(label, new Style(color, decoration: Decoration.Bold)));
         terminal.Out.WriteLine($": {TestText.Line(NameOf(finding))} {VerbOf(finding.Result.Verdict)} {frequency}");
-        IEnumerable<string> lines = TestText.Lines(finding.Result.Message, linesMax)
-            .Concat(TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
-                .Select(static (line, index) => $"{(index == 0 ? "Why:" : "    ")} {line}"));
-        foreach (string line in lines)
+        foreach (string line in FindingText.Lines(finding, linesMax))
         {
             terminal.Out.WriteLine($"  {line}");
         }
@@ -86,36 +85,6 @@ internal static class SuiteView
         return result with { Message = string.Join('\n', kept) };
     }
 
-    private static IEnumerable<string> Conditions(TestFinding finding)
-    {
-        string[] others = [.. finding.Run.Tests.Select(static test => test.Name).Where(name => name != NameOf(finding))];
-        if (others.Length > 0)
-        {
-            yield return $"it runs {(finding.Run.IsParallel ? "in parallel with" : "after")} {List(others)}";
-        }
-
-        if (finding.Field is not null)
-        {
-            yield return $"the tests share static state, probably {finding.Field}";
-        }
-
-        if (finding.Prerequisites.Count > 0)
-        {
-            yield return $"it depends on the order, and passes after {List(finding.Prerequisites)}";
-        }
-
-        // An explanation has the margin too.
-        if (finding is { Margin: { } margin, Result.Explanation: [] })
-        {
-            yield return string.Create(CultureInfo.InvariantCulture, $"fails if a thread is {margin.TotalMilliseconds:0.###} ms late");
-        }
-
-        if (finding.Repeats == false)
-        {
-            yield return "a new process did not repeat this failure, so the test may depend on something outside the simulation";
-        }
-    }
-
     /// <summary>Tests with the same reason are listed together, since one missing service can affect hundreds.</summary>
     private static void WriteApart(string heading, IEnumerable<TestFinding> findings, TextWriter output)
     {
@@ -129,7 +98,7 @@ internal static class SuiteView
 
         foreach (IGrouping<string, TestFinding> reason in reasons)
         {
-            output.WriteLine($"  {TestText.Line(List([.. reason.Select(NameOf)]))}");
+            output.WriteLine($"  {TestText.Line(FindingText.List([.. reason.Select(NameOf)]))}");
             output.WriteLine($"    {reason.Key}");
         }
     }
@@ -145,9 +114,6 @@ internal static class SuiteView
         TestVerdict.NotSimulated => "cannot be simulated",
         _ => "fails",
     };
-
-    private static string List(IReadOnlyList<string> names) =>
-        $"{string.Join(", ", names.Take(NamesMax))}{(names.Count > NamesMax ? $" and {names.Count - NamesMax} more" : string.Empty)}";
 
     private static string Counted(long number, string noun) => $"{Quantity.Count(number)} {noun}{(number == 1 ? string.Empty : "s")}";
 }

@@ -36,6 +36,9 @@ internal sealed class BuiltSuites(IReadOnlyList<(string Source, string Assembly)
     /// <summary>One instance for each assembly.</summary>
     public IEnumerable<BuiltSuites> Split() => built.Select(suite => new BuiltSuites([suite], runtime));
 
+    /// <summary>The project, or else the assembly, that a command names to run an assembly.</summary>
+    public string SourceOf(string assembly) => built.First(suite => suite.Assembly == assembly).Source;
+
     public TestAssembly Open(string path, CancellationToken cancellation) =>
         Checked(() => new TestAssembly(path, runtime, cancellation), cancellation);
 

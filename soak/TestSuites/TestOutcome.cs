@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Suites;
 using SimGraph.Soak.Nightly.Reports;
+using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
 
@@ -46,17 +47,11 @@ internal sealed class TestOutcome(TestTotals totals, IReadOnlyList<TestFinding> 
         return [.. report.Tests.Select(test => new TestOutcome(test, [.. findings[(test.Assembly, test.Test.Name)]])), .. unlisted];
     }
 
-    /// <summary>The failure and its explanation.</summary>
-    public static string Describe(TestFinding finding) => SoakReport.Printable(string.Join('\n', (string[])
-    [
-        finding.Result.Message,
-        .. finding.Result.Explanation,
-        .. finding.Field is { } shared ? new[] { $"The tests share the static field {shared}." } : [],
-        .. finding.Prerequisites.Count > 0 ? new[] { $"It passes only after {string.Join(", ", finding.Prerequisites)}." } : [],
-        .. finding.Margin is { } margin ? new[] { $"It fails if a thread is {margin.TotalMilliseconds:0.###} ms late." } : [],
-    ]));
+    /// <summary>The failure, its explanation and its story.</summary>
+    public static string Describe(TestFinding finding) => SoakReport.Printable(string.Join('\n', FindingText.Lines(finding, int.MaxValue)));
 
     private static string Describe(IEnumerable<TestFinding> some) => string.Join("\n\n", some.Select(static finding =>
         $"{finding.Rank}{(finding.IsAccepted ? " (accepted)" : null)} in {finding.Failures} of {finding.Runs} runs: {Describe(finding)}"
-        + $"\nRepeat it: {SoakReport.Printable(finding.Command)}"));
+        + $"\nRepeat it: {SoakReport.Printable(finding.Command)}"
+        + (finding.Page is { } page ? $"\nPage: {SoakReport.Printable(page)}" : null)));
 }

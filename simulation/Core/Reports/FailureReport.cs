@@ -14,12 +14,15 @@ internal sealed class FailureReport(RecordedRun run)
     [
         StoryText.Printable($"{run.Violation!.Class.ToString().ToUpperInvariant()} {run.Violation.Name}", int.MaxValue),
         .. ViolationLines.Of(run).Select(static line => $"  {line}"),
-        .. run.Story.Lines.Count > 0 ? ["  What happened:"] : Array.Empty<string>(),
-        .. run.Story.Lines.Select(static line =>
-            string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,9:0.000} s  {line.Text}")),
+        .. StoryLines().Select(static line => $"  {line}"),
         .. More.Prepend(new("reproduce", run.Repeat)).Where(static line => line.Value.Length > 0)
             .Select(static line => $"  {line.Key,-10} {line.Value}"),
     ];
+
+    /// <summary>The story with its heading; no lines if it is empty.</summary>
+    public IEnumerable<string> StoryLines() => run.Story.Lines.Count == 0 ? [] : run.Story.Lines
+        .Select(static line => string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,7:0.000} s  {line.Text}"))
+        .Prepend("What happened:");
 
     public override string ToString() => string.Join('\n', Lines());
 }

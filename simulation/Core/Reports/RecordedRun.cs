@@ -39,5 +39,5 @@ internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> event
     public IReadOnlyList<StoryLine> OwnLines { get; init; } = [];
 
     /// <summary>The few lines that explain the violation.</summary>
-    public Story Story => field ??= StorySelection.Of(this);
+    public Story Story { get => field ??= StorySelection.Of(this); init; }
 }

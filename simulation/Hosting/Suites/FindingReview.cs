@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Exploration.Shrinking;
+
 namespace SimGraph.Hosting.Suites;
 
 /// <summary>Shrinks the findings of a campaign within a bounded effort, and repeats the first ones in a new process.</summary>
@@ -56,6 +58,11 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
         }
 
         Workers.For(flaky.Length, options.Jobs, next => Explain(flaky[next]), cancellation);
+        foreach (int index in Flaky(findings).Where(index => findings[index].Rank == FindingRank.Error).Take(options.Comparisons))
+        {
+            findings[index] = findings[index] with { Passing = PassingTestRun.Find(assembly, findings[index], cancellation) };
+        }
+
         int[] first = [.. Flaky(findings).OrderBy(index => findings[index].Rank).Take(options.Confirmations)];
         Workers.For(first.Length, options.Jobs, next => Confirm(first[next]), cancellation);
     }
@@ -68,26 +75,26 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
     private static bool IsSame(TestRunResult expected, TestRunResult actual) =>
         (expected.Verdict, expected.Signature) == (actual.Verdict, actual.Signature) && (actual.Test ?? expected.Test) == expected.Test;
 
-    /// <summary>Removes the tests of an order that the failure does not need: first halves, and then smaller parts.</summary>
+    /// <summary>Removes the tests of an order that the failure does not need.</summary>
     private TestFinding WithFewerTests(TestFinding finding, CancellationToken cancellation)
     {
         int runs = 0;
-        for (int size = finding.Run.Tests.Count / 2; size > 0 && !finding.Run.IsParallel; size = size == 1 ? 0 : (size + 1) / 2)
-        {
-            for (int end = finding.Run.Tests.Count; end > 0 && runs < ShrinkRunsMax; end -= size)
-            {
-                TestMethod[] kept =
-                    [.. finding.Run.Tests.Where((test, index) => index < end - size || index >= end || test.Name == finding.Result.Test)];
-                if (kept.Length > 0 && kept.Length < finding.Run.Tests.Count)
-                {
-                    runs++;
-                    TestRun run = finding.Run with { Tests = kept };
-                    TestRunResult result = assembly.Run(run, cancellation);
-                    finding = IsSame(finding.Result, result) ? finding with { Run = run, Result = result } : finding;
-                }
-            }
-        }
-
+        Halving.Reduce(finding.Run.Tests, Attempt, () => !finding.Run.IsParallel && runs < ShrinkRunsMax);
         return finding;
+
+        IReadOnlyList<TestMethod>? Attempt(IReadOnlyList<TestMethod> fewer)
+        {
+            TestMethod[] kept = [.. finding.Run.Tests.Where(test => fewer.Contains(test) || test.Name == finding.Result.Test)];
+            if (kept.Length == finding.Run.Tests.Count)
+            {
+                return null;
+            }
+
+            runs++;
+            TestRun run = finding.Run with { Tests = kept };
+            TestRunResult result = assembly.Run(run, cancellation);
+            finding = IsSame(finding.Result, result) ? finding with { Run = run, Result = result } : finding;
+            return finding.Run.Tests;
+        }
     }
 }

@@ -19,6 +19,9 @@ internal sealed record SuiteOptions
     /// <summary>How many of the first findings are repeated in a new process.</summary>
     public int Confirmations { get; init; } = 3;
 
+    /// <summary>For how many of the first errors a similar passing run is searched, which their pages show.</summary>
+    public int Comparisons { get; init; }
+
     /// <exception cref="ArgumentException">The campaign would never end, or never begin.</exception>
     public SuiteOptions Validated() => (Seeds is null && Time is null) || Seeds < 0 || Time < TimeSpan.Zero || Jobs < 1
         ? throw new ArgumentException("A campaign needs a number of seeds or a time, and at least one job.") : this;

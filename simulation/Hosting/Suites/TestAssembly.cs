@@ -5,13 +5,16 @@ using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Verdicts;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Suites;
 
 /// <summary>Executes runs of a built test assembly in child processes, which it owns.</summary>
 internal sealed class TestAssembly : ITestAssembly, IDisposable
 {
-    private const string MachineName = "test";
+    public const string MachineName = "test";
+
+    private const int EventsMax = 200_000;
 
     private static readonly string Runner =
         System.IO.Path.Join(System.IO.Path.GetDirectoryName(typeof(TestAssembly).Assembly.Location), "SimGraph.TestRunner.dll");
@@ -80,12 +83,13 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 
     private static TestRunResult Execute(RunProcess process, HostedRequest request, Action<string>? print, CancellationToken cancellation)
     {
-        var caller = new ScenarioRequest { Seed = request.Seed, Abort = cancellation };
+        List<TraceRecord> events = [];
+        var caller = new ScenarioRequest { Seed = request.Seed, Abort = cancellation, TraceListener = Keep };
         RunResult world = process.Run(request, caller, print ?? (static _ => { }));
         cancellation.ThrowIfCancellationRequested();
         if (process.TestResult is { } result)
         {
-            return result;
+            return result with { Events = events };
         }
 
         // The process has died, or was stuck in one step.
@@ -98,9 +102,17 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
             Message = ViolationText.Of(violation),
             Step = violation.Step,
         };
+
+        void Keep(TraceRecord happened)
+        {
+            if (events.Count < EventsMax)
+            {
+                events.Add(happened);
+            }
+        }
     }
 
-    private HostedRequest RequestOf(TestRun run) => new(run.Seed, PlanOf(run)) { TestRunner = Runner };
+    private HostedRequest RequestOf(TestRun run) => new(run.Seed, PlanOf(run)) { TestRunner = Runner, SendsEvents = run.IsDescribed };
 
     private HostedPlan PlanOf(TestRun run) =>
         TestEnvironment.Of(run).ApplyTo(_plan with { Test = run, RunTimeout = RunTimeout }, _certificates);

@@ -7,6 +7,15 @@ namespace SimGraph.Hosting.Suites;
 /// <param name="Result">The result of that run; after shrinking, the described result of the smallest run.</param>
 internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Run, TestRunResult Result)
 {
+    /// <summary>The run that <see cref="Result"/> describes; null if the finding has not been shrunk.</summary>
+    public TestRun? Smallest { get; init; }
+
+    /// <summary>A run like <see cref="Smallest"/> that passes; null if none was searched for or found.</summary>
+    public PassingTestRun? Passing { get; init; }
+
+    /// <summary>The path of its page; null if none was written.</summary>
+    public string? Page { get; init; }
+
     public int Failures { get; init; }
 
     public int Runs { get; init; }

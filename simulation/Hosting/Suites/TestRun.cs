@@ -16,7 +16,7 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
     /// <summary>The choices that are made as in a quiet run, whatever the seed.</summary>
     public TestChoice Quiet { get; init; }
 
-    /// <summary>Whether the result has stacks and source lines. This is slow, and does not change the run.</summary>
+    /// <summary>Whether the result has events, stacks and source lines. This is slow, and does not change the run.</summary>
     public bool IsDescribed { get; init; }
 
     public bool IsQuiet(TestChoice choice) => Seed == QuietSeed || Quiet.HasFlag(choice);

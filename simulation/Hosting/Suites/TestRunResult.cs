@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Trace;
+
 namespace SimGraph.Hosting.Suites;
 
 /// <summary>What a <see cref="TestRun"/> has shown.</summary>
@@ -41,6 +43,12 @@ internal sealed record TestRunResult
 
     /// <summary>What the threads did around the interruptions, with source lines. Empty unless the run is described.</summary>
     public IReadOnlyList<string> Explanation { get; init; } = [];
+
+    /// <summary>What the tests and their threads did, in order. Empty unless the run is described.</summary>
+    public IReadOnlyList<ThreadEvent> Timeline { get; init; } = [];
+
+    /// <summary>The trace of a described run. The parent process collects it.</summary>
+    public IReadOnlyList<TraceRecord> Events { get; init; } = [];
 
     public bool IsFailure => Verdict is not (TestVerdict.Passed or TestVerdict.Skipped or TestVerdict.NotSimulated);
 }

@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Exploration.Shrinking;
+
 namespace SimGraph.Hosting.Suites;
 
 /// <summary>Reduces a failing run to the interruptions and choices that the failure needs, and explains it.</summary>
@@ -50,6 +52,7 @@ internal sealed class TestShrinker
         {
             Rank = !isFlaky ? finding.Rank : isWarning ? FindingRank.Warning : FindingRank.Error,
             Margin = isFlaky ? margin : null,
+            Smallest = shrinker._smallest,
             Result = described with { Explanation = [.. described.Explanation, .. needed.Select(environment.Describe)] },
         };
     }
@@ -122,23 +125,7 @@ internal sealed class TestShrinker
         return false;
     }
 
-    // Delta debugging: removes halves, then quarters, and finally single interruptions until none can be removed.
-    private void RemoveInterruptions()
-    {
-        for (int size = (Kept.Count + 1) / 2; Kept.Count > 1 && _runsLeft > 0; size = Math.Min(size + 1, Kept.Count) / 2)
-        {
-            int count = Kept.Count;
-            for (int end = count; end > 0; end = Math.Min(end - size, Kept.Count))
-            {
-                _ = Try([.. Kept.Take(Math.Max(0, end - size)), .. Kept.Skip(end)]);
-            }
-
-            if (size == 1 && Kept.Count == count)
-            {
-                return;
-            }
-        }
-    }
+    private void RemoveInterruptions() => Halving.Reduce(Kept, fewer => Try(fewer) ? Kept : null, () => _runsLeft > 0);
 
     private List<TestChoice> QuietenChoices()
     {

@@ -1,9 +1,11 @@
 using System.Globalization;
+using SimGraph.Hosting.Suites;
 
 namespace SimGraph.Hosting.Threads;
 
 /// <summary>Records what the threads do around the interruptions of a described run, and explains each in one line.</summary>
-internal sealed class InterruptionLog
+/// <param name="now">See <see cref="ThreadTimeline"/>.</param>
+internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)>? now = null)
 {
     private const int LinesMax = 6;
     private const int RecentMax = 4;
@@ -13,15 +15,27 @@ internal sealed class InterruptionLog
     private readonly List<Episode> _episodes = [];
     private readonly Dictionary<Strand, Queue<SourceAccess>> _recent = [];
     private readonly Dictionary<Strand, string> _origins = [];
-    private readonly List<Strand> _named = [];
     private int _unlisted;
     private int _stacks;
+    private int _calls;
 
-    public void OnFork(Strand child)
+    public ThreadTimeline Timeline { get; } = new(now ?? (static () => default));
+
+    public void OnFork(Strand parent, Strand child)
     {
         if (LineOfCaller() is { } line)
         {
             _origins[child] = line;
+            _ = NameOf(parent);
+            Timeline.Add(parent, ThreadEventKind.Start, $"starts {NameOf(child)} at {line}", NameOf(child));
+        }
+    }
+
+    public void OnCall(Strand strand, string action)
+    {
+        if (_calls++ < StacksMax && SourceAccess.LineOfCaller() is { } line)
+        {
+            Timeline.Add(strand, ThreadEventKind.Call, $"{action} at {line}", line);
         }
     }
 
@@ -32,11 +46,17 @@ internal sealed class InterruptionLog
             return;
         }
 
+        ThreadEventKind kind = access.Verb is "read" or "called" ? ThreadEventKind.Read : ThreadEventKind.Write;
+
+        // The compiler links nested closures through fields of its own.
+        bool isOfCompiler = access.Target.Contains("CS$<>", StringComparison.Ordinal);
+        access.Event = isOfCompiler ? null : Timeline.Add(strand, kind, access.Action, access.Target);
         foreach (Episode episode in _episodes)
         {
             if (episode.Strand == strand)
             {
                 episode.Next ??= access;
+                episode.Next.Event ??= access.Event;
             }
             else if (!episode.HasResumed && episode.Meanwhile.Count < OverlapsMax)
             {
@@ -63,10 +83,25 @@ internal sealed class InterruptionLog
 
         SourceAccess? next = call is { } access ? Describe(strand, access, subject) : null;
         SourceAccess[] before = [.. _recent.GetValueOrDefault(strand)?.Reverse() ?? []];
-        _episodes.Add(new Episode(strand, stall, next?.Line ?? SourceAccess.LineOfCaller(), before) { Next = next });
+        string? line = next?.Line ?? SourceAccess.LineOfCaller();
+        _episodes.Add(new Episode(strand, stall, line, before) { Next = next });
+        string place = line is not null ? $"before {line}"
+            : before is [] && _origins.TryGetValue(strand, out string? origin) ? $"before it begins the work that {origin} has started"
+            : "in a library";
+        (ThreadEventKind kind, string text) = stall > TimeSpan.Zero
+            ? (ThreadEventKind.Stall, string.Create(CultureInfo.InvariantCulture, $"STALL {stall.TotalMilliseconds:0.###} ms"))
+            : (ThreadEventKind.Switch, "SWITCH");
+        Timeline.Add(strand, kind, $"{text}: {NameOf(strand)} pauses {place}");
     }
 
-    public void OnResume(Strand strand) => _episodes.FindLast(episode => episode.Strand == strand)?.HasResumed = true;
+    public void OnResume(Strand strand)
+    {
+        if (_episodes.FindLast(episode => episode.Strand == strand) is { HasResumed: false } paused)
+        {
+            paused.HasResumed = true;
+            Timeline.Add(strand, ThreadEventKind.Resume, "continues");
+        }
+    }
 
     public List<string> Explain()
     {
@@ -89,12 +124,13 @@ internal sealed class InterruptionLog
         }
         else if (conflict is null)
         {
-            string place = line is not null ? $"was switched out before {line}"
-                : origin is not null ? $"was started at {origin}, but had to wait"
-                : "was switched out in a library";
-            yield return $"{NameOf(episode.Strand)} {place}"
-                + (episode.Meanwhile is [.., var last] ? $", until {NameOf(last.Strand)} had passed {last.Line}"
-                    : ", while timers or code of libraries ran");
+            string late = line is not null ? $"{NameOf(episode.Strand)} pauses before {line}"
+                : origin is not null ? $"the work that {origin} starts ({NameOf(episode.Strand)}) does not run"
+                : $"{NameOf(episode.Strand)} pauses in a library";
+            SourceAccess? last = episode.Meanwhile.LastOrDefault();
+            Timeline.Emphasize(last?.Event);
+            yield return $"fails if {late} until "
+                + (last is null ? "all other threads have ended or wait" : $"{NameOf(last.Strand)} has passed {last.Line}");
         }
 
         if (conflict is not null)
@@ -117,6 +153,7 @@ internal sealed class InterruptionLog
             return null;
         }
 
+        Timeline.Emphasize(own.Event, other.Event, next?.Event);
         if (ReferenceEquals(own, next))
         {
             return $"{NameOf(other.Strand)} {other}, before {NameOf(own.Strand)} {own.Verb} it at {own.Line}";
@@ -128,15 +165,7 @@ internal sealed class InterruptionLog
                 : $", before {name} {next.Verb} {(next.Target == own.Target ? "it" : next.Target)} at {next.Line}");
     }
 
-    private string NameOf(Strand strand)
-    {
-        if (!_named.Contains(strand))
-        {
-            _named.Add(strand);
-        }
-
-        return $"thread {(char)('A' + _named.IndexOf(strand))}";
-    }
+    private string NameOf(Strand strand) => Timeline.NameOf(strand);
 
     private SourceAccess? Describe(Strand strand, ThreadCall call, object? subject) => subject switch
     {

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Processes;
+using SimGraph.Hosting.Suites;
 
 namespace SimGraph.Hosting.Threads;
 
@@ -11,6 +12,19 @@ namespace SimGraph.Hosting.Threads;
 /// <param name="Line">The file name and the line, such as "Cart.cs:31".</param>
 internal sealed record SourceAccess(Strand Strand, string Verb, string Target, string Line)
 {
+    /// <summary>Its event; null until the thread has made the access.</summary>
+    public ThreadEvent? Event { get; set; }
+
+    /// <summary>The access in the present tense, as a story has it.</summary>
+    public string Action => Verb switch
+    {
+        "wrote" => "writes",
+        "used" => "uses",
+        "changed" => "changes",
+        "called" => "calls",
+        _ => "reads",
+    } + $" {Target} at {Line}";
+
     public static SourceAccess Parse(Strand strand, string label)
     {
         int verb = label.IndexOf(' ', StringComparison.Ordinal);

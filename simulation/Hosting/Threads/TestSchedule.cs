@@ -35,10 +35,12 @@ internal sealed class TestSchedule
         _choices = (TestChoices)World.Options.Choices!;
         _given = run.Interruptions?.DistinctBy(static one => one.Point).ToDictionary(static one => one.Point, static one => one.Stall);
         _draw = _given is null && run.Seed != TestRun.QuietSeed ? new InterruptionDraw(run.Seed) : null;
-        _log = run.IsDescribed ? new InterruptionLog() : null;
+        _log = run.IsDescribed ? new InterruptionLog(() => (World.Trace.LastNumber, World.Now, World.Scheduler.Steps)) : null;
         _lanes = [.. Enumerable.Range(0, Lanes).Select(_ => CreateTask("work"))];
         _choices.SwitchedOut = CreateTask("switched out");
         session.Began += BeginTest;
+        session.Began += test => Mark(test, ThreadEventKind.Begin);
+        session.Ended += test => Mark(test, ThreadEventKind.End);
         session.Contribute(AddTo);
     }
 
@@ -56,7 +58,7 @@ internal sealed class TestSchedule
         {
             // A quiet run may end before the new strand starts.
             _usesThreads = true;
-            _log?.OnFork(strand);
+            _log?.OnFork(parent, strand);
         }
 
         return strand;
@@ -95,6 +97,15 @@ internal sealed class TestSchedule
     /// <summary>Adds the second access of a collection race to the explanation.</summary>
     public void Record(HostedThread self, ThreadCall call, object? subject) => _log?.OnAccess(self.Strand!, call, subject);
 
+    /// <summary>Adds something that the calling thread does to the timeline of a described run, such as "sets a timer".</summary>
+    public void Note(HostedThread self, string action)
+    {
+        if (_log is not null && _session.IsInTest && self is { Initializers: 0, Strand: { } strand } && SystemCalls.Caller is not null)
+        {
+            _log.OnCall(strand, action);
+        }
+    }
+
     /// <summary>Lets the other threads run, and stalls the calling thread if <paramref name="stall"/> is positive.</summary>
     public void Interrupt(HostedThread self, TimeSpan stall, ThreadCall? call, object? subject)
     {
@@ -125,7 +136,16 @@ internal sealed class TestSchedule
             ? step - 1 : result.Step,
         Usage = result.Usage | (_usesThreads ? TestUsage.Threads : TestUsage.None),
         Explanation = _log?.Explain() ?? [],
+        Timeline = _log?.Timeline.ToList() ?? [],
     };
+
+    private void Mark(TestMethod test, ThreadEventKind kind)
+    {
+        if (_log is not null && ThreadControl.Self?.Strand is { } strand)
+        {
+            _log.Timeline.Add(strand, kind, test.Name, test.Name, _process.Machine.Clock.WallTime.UtcTicks);
+        }
+    }
 
     private SimulatedTask CreateTask(string name) => _process.Incarnation.CreateTask(name, CancellationToken.None);
 

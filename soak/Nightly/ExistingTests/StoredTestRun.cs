@@ -1,6 +1,5 @@
 using System.Text.Json;
 using SimGraph.Hosting.Suites;
-using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Workers;
@@ -25,7 +24,7 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
 
     public static RunSummaryViolation ViolationOf(TestFinding finding) => new()
     {
-        Class = ClassOf(finding.Result.Verdict),
+        Class = TestRecording.ClassOf(finding.Result.Verdict),
         Name = NameOf(finding),
         Message = TestOutcome.Describe(finding),
         Seed = finding.Run.Seed,
@@ -66,12 +65,4 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
     }
 
     private static string NameOf(TestFinding finding) => $"{TestOutcome.TestOf(finding)} ({finding.Result.Signature})";
-
-    private static ViolationClass ClassOf(TestVerdict verdict) => verdict switch
-    {
-        TestVerdict.Hung => ViolationClass.Liveness,
-        TestVerdict.Leak => ViolationClass.Leak,
-        TestVerdict.UnobservedException => ViolationClass.Unhandled,
-        _ => ViolationClass.Safety,
-    };
 }

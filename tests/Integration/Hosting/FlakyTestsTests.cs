@@ -32,6 +32,13 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
         Assert.Equal([$"{Prefix}Outside.Needs_a_host"], NamesOf(static rank => rank == FindingRank.NotSimulated));
         Assert.DoesNotContain(report.Findings, static finding => finding.Repeats == false);
 
+        // A description must not change a run.
+        TestFinding shared = report.Findings.First(static finding => finding.Run.IsParallel);
+        Assert.Equal(assembly.Run(shared.Smallest!, Cancellation).Hash, shared.Result.Hash);
+        Assert.Matches(
+            @"(?s)Changes_a_static begins.* writes `Currency` at SharedStatic\.cs:\d+.* reads `Currency`.*Reads_the_static fails",
+            string.Join('\n', TestRecording.Of(shared).Story.Lines.Select(static line => line.Text)));
+
         IEnumerable<string> NamesOf(Func<FindingRank, bool> selects) => report.Findings.Where(finding => selects(finding.Rank))
             .Select(static finding => finding.Result.Test!).Distinct().Order(StringComparer.Ordinal);
     }

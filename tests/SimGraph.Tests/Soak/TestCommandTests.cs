@@ -17,6 +17,7 @@ public sealed class TestCommandTests
     [Theory]
     [InlineData("--seed 1", "--seed needs --filter")]
     [InlineData("--break", "need --seed")]
+    [InlineData("--picture run.html", "need --seed")]
     [InlineData("--filter A --seed 1 --seeds 5", "cannot be combined with --seeds")]
     [InlineData("--filter A --seed 1 --parallel", "--parallel needs a --filter for each")]
     [InlineData("--sedes 5", "unrecognized option '--sedes'")]

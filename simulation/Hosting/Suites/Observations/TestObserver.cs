@@ -54,6 +54,11 @@ internal sealed class TestObserver
     /// <summary>Receives each call that patched code makes to the simulator, before it is answered.</summary>
     public void OnCall(HostedThread self, ThreadCall call, object? subject)
     {
+        if (_session.Run.IsDescribed && ActionOf(call) is { } action)
+        {
+            _session.Process.Races.Schedule!.Note(self, action);
+        }
+
         switch (call)
         {
             case ThreadCall.UseClock:
@@ -105,6 +110,16 @@ internal sealed class TestObserver
             _leaks.OnCreated(resource);
         }
     }
+
+    private static string? ActionOf(ThreadCall call) => call switch
+    {
+        ThreadCall.UseClock => ThreadTimeline.ReadsClock,
+        ThreadCall.UseRandomness => "takes a random value",
+        ThreadCall.UseHashOrder => "uses hash codes",
+        ThreadCall.ChangeTimer => "sets a timer or begins a delay",
+        ThreadCall.Pulse or ThreadCall.PulseAll => "signals the threads that are waiting",
+        _ => null,
+    };
 
     private void OnAsyncMethod(Task method)
     {
