@@ -32,8 +32,8 @@ public sealed class RetryScenario : PlannedScenario<RetryPlan>
     {
         RunResult result = new World(request.ToWorldOptions()).Run(async (world, _) =>
         {
-            IPlatform store = await NetworkRun.BootAsync(world.AddMachine("store"));
-            IPlatform client = await NetworkRun.BootAsync(world.AddMachine("client"));
+            IPlatform store = await NetworkRun.BootAsync(world.AddMachine("store", new MachineOptions()));
+            IPlatform client = await NetworkRun.BootAsync(world.AddMachine("client", new MachineOptions()));
             await using IListener listener = await store.Network.ListenAsync(new("*", NetworkRun.Port), CancellationToken.None);
             world.Network.FaultOptions = plan.Network;
             List<int> received = [];

@@ -94,7 +94,9 @@ internal sealed class PlanElements
 
         bool recurs = Read(item, "PauseMax") is TimeSpan { Ticks: > 0 };
         TraceRecord meant = !recurs ? events[0] : Array.Find(events, one => one.Number == _run.Story.DecidingEvent) ?? events[^1];
-        return new PlanElement(edit, new OccurredFault(kind ?? NameAt(meant), meant, 1));
+        TraceRecord? reset = Array.Find(_faults, next => next.Number >= meant.Number && next.At == meant.At
+            && next.Text?.Split(' ')[0] is "network.reset" or "network.lost-in-flight");
+        return new PlanElement(edit, reset is null ? new(kind ?? NameAt(meant), meant, 1) : new("network.reset", reset, 1));
     }
 
     private TraceRecord[] EventsOf(object item, TimeSpan start)
