@@ -15,5 +15,7 @@ await (args[0] switch
     "hang" => Hangs.WaitForEverythingAsync(),
     "block" => Task.Run(Hangs.BlockOnTask),
     "compute" => Hangs.ComputeAsync(),
+    "serve-markup" => Markup.ServeAsync(),
+    "send-markup" => Markup.CallAsync(args[1]),
     _ => throw new ArgumentException($"there is no program '{args[0]}'"),
 });

@@ -1,0 +1,45 @@
+// Lets the built simgraph write the pages that the tests open.
+
+import { execFile } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+
+const ROOT = join(import.meta.dirname, '..', '..');
+const programOf = name => join(ROOT, `tests/Programs/${name}/bin/Release/net10.0/SimGraph.${name}.dll`);
+
+/** A cluster with faults and elections, which passes. */
+export function writeCluster(folder) {
+    return simgraph(folder, 'cluster.html', 0, 'repro', '7');
+}
+
+/** A client that fails when its eleventh answer is lost. Its messages, spans, log, exception and stack contain markup. */
+export async function writeLostAnswer(folder) {
+    const build = programOf('HostedServices');
+    await writeFile(join(folder, 'compose.yaml'), JSON.stringify({
+        services: {
+            shop: { build, command: ['serve-markup'], healthcheck: { test: ['CMD', 'curl', '-f', 'http://localhost/'] } },
+            buyer: { build, command: ['send-markup', 'http://shop'], depends_on: { shop: { condition: 'service_healthy' } } },
+        },
+        'x-simgraph': { faults: [], script: [{ after: { request: 11, from: 'buyer', to: 'shop' }, fault: 'drop-answer' }] },
+    }));
+    return simgraph(folder, 'lost-answer.html', 2, 'host', 'compose.yaml', '--seed', '1');
+}
+
+/** A read that misses an earlier write. The name of a machine and the written value are markup. */
+export function writeStaleRead(folder) {
+    const history = [
+        "{'process':0,'type':'invoke','f':'write','value':'<b>value</b>'}", "{'process':0,'type':'ok','f':'write'}",
+        "{'process':1,'type':'invoke','f':'read'}", "{'process':1,'type':'ok','f':'read'}",
+    ];
+    const machine = `<b>name<b>=${programOf('CheckedPrograms')} once ${history.map(line => `"${line}"`).join(' ')}`;
+    return simgraph(folder, 'stale-read.html', 2, 'host', '--machine', machine, '--history', 'register', '--seed', '1');
+}
+
+function simgraph(folder, page, exitCode, ...command) {
+    const all = [join(ROOT, 'soak/bin/Release/net10.0/simgraph.dll'), ...command, '--picture', page];
+    return new Promise((resolve, reject) => execFile('dotnet', all, { cwd: folder }, (error, output, errors) => {
+        const code = error ? error.code : 0;
+        if (code === exitCode) resolve(join(folder, page));
+        else reject(new Error(`simgraph ${command.join(' ')} ended with ${code} instead of ${exitCode}:\n${output}${errors}`));
+    }));
+}

@@ -1,0 +1,203 @@
+import assert from 'node:assert/strict';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { gunzipSync } from 'node:zlib';
+import { chromium } from 'playwright-core';
+import { writeCluster, writeLostAnswer, writeStaleRead } from './pages.js';
+
+let folder, browser, cluster, lostAnswer, staleRead;
+
+before(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'simgraph-viewer-'));
+    [cluster, [lostAnswer, staleRead]] = await Promise.all([
+        writeCluster(folder), (async () => [await writeLostAnswer(folder), await writeStaleRead(folder)])(),
+    ]);
+    browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu'] });
+});
+
+after(async () => {
+    await browser?.close();
+    await rm(folder, { recursive: true });
+});
+
+/** Runs in the page. Records the text that each canvas shows, with its box. */
+function recordLabels() {
+    const { fillText, scale } = CanvasRenderingContext2D.prototype;
+    CanvasRenderingContext2D.prototype.scale = function (x, y) {
+        this.canvas.labels = [];
+        scale.call(this, x, y);
+    };
+    CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+        this.canvas.labels.push({ text, left: x, right: x + this.measureText(text).width, top: y - 5, bottom: y + 5 });
+        fillText.call(this, text, x, y);
+    };
+}
+
+/** Opens a page, and checks afterwards that it had no error, dialog or request, and that no text has become an element. */
+async function inPage(file, act, options = {}) {
+    const page = await browser.newPage({ viewport: { width: 1400, height: 900 }, ...options });
+    const url = pathToFileURL(file).href, problems = [];
+    page.on('pageerror', error => problems.push(error.stack));
+    page.on('console', message => message.type() === 'error' && problems.push(message.text()));
+    page.on('dialog', dialog => problems.push(dialog.message()) && dialog.dismiss());
+    page.on('request', request => request.url() === url || problems.push(request.url()));
+    await page.addInitScript(recordLabels);
+    try {
+        await page.goto(url);
+        await page.locator('#page').waitFor();
+        await act(page);
+        await assertNoMarkup(page);
+    } finally {
+        await page.close();
+        assert.deepEqual(problems, []);
+    }
+}
+
+async function assertNoMarkup(page) {
+    assert.equal(await page.locator('img, b').count(), 0);
+    assert.equal(await page.locator('script').count(), 2);
+}
+
+const drawn = page => page.evaluate(() => new Promise(resolve => requestAnimationFrame(resolve)));
+const labelsOf = (page, canvas) => drawn(page).then(() => page.locator(canvas).evaluate(({ labels }) => labels));
+const rowsOf = (page, list = '#events') => page.locator(`${list} .row`).allTextContents();
+
+/** The numbers of the first and the last event in the close view. */
+async function windowOf(page) {
+    await drawn(page);
+    const [first, last] = /events (\d+) to (\d+)/.exec(await page.textContent('#window')).slice(1).map(Number);
+    return { first, last, size: last - first };
+}
+
+async function assertLabelsAreApart(page, canvas) {
+    const labels = await labelsOf(page, canvas), { width, height } = await page.locator(canvas).boundingBox();
+    assert.ok(labels.length > 3);
+    labels.forEach((one, i) => {
+        assert.ok(one.left >= 0 && one.right <= width && one.top >= 0 && one.bottom <= height, `${one.text} is cut off`);
+        for (const other of labels.slice(0, i)) {
+            const isApart = one.left >= other.right || one.right <= other.left || one.top >= other.bottom || one.bottom <= other.top;
+            assert.ok(isApart, `${one.text} overlaps ${other.text}`);
+        }
+    });
+}
+
+test('the wheel, a drag, keys, buttons and the overview zoom and pan', () => inPage(cluster, async page => {
+    const whole = await windowOf(page), box = await page.locator('#timeline').boundingBox();
+    const x = box.x + box.width / 2, y = box.y + box.height / 2;
+    await page.mouse.move(x, y);
+    await page.mouse.wheel(0, -1000);
+    await page.locator('#window', { hasNotText: 'events 1 to' }).waitFor();
+    const zoomed = await windowOf(page);
+    assert.ok(zoomed.size < whole.size / 4);
+
+    await page.mouse.down();
+    await page.mouse.move(x - 300, y);
+    await page.mouse.up();
+    const dragged = await windowOf(page);
+    assert.ok(dragged.first > zoomed.first);
+    await page.keyboard.press('ArrowLeft');
+    assert.ok((await windowOf(page)).first < dragged.first);
+    await page.keyboard.press('+');
+    assert.ok((await windowOf(page)).size < dragged.size);
+
+    await page.click('#overview', { position: { x: 100, y: 40 } });
+    assert.ok((await windowOf(page)).first < zoomed.first);
+    await page.click('#whole');
+    assert.deepEqual(await windowOf(page), whole);
+}));
+
+test('no label overlaps or is cut off at any zoom, in a narrow dark window', () => inPage(cluster, async page => {
+    await assertLabelsAreApart(page, '#overview');
+    await page.focus('#timeline');
+    for (let level = 0; level < 11; level++) {
+        await assertLabelsAreApart(page, '#timeline');
+        await page.keyboard.press('+');
+    }
+    assert.ok((await windowOf(page)).size < 100);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 1000);
+}, { viewport: { width: 1000, height: 800 }, colorScheme: 'dark' }));
+
+test('the list holds only visible rows, and follows the search, the filters and the keyboard', () => inPage(cluster, async page => {
+    assert.ok((await rowsOf(page)).length < 50);
+    const count = await page.textContent('#count');
+    await page.check('#routine');
+    assert.notEqual(await page.textContent('#count'), count);
+    await page.press('#events', 'End');
+    assert.match(await page.textContent('#details'), new RegExp(`event #${(await windowOf(page)).last} `));
+
+    await page.keyboard.press('/');
+    await page.keyboard.type('LEADER');
+    await page.selectOption('#kind', 'role');
+    assert.match((await rowsOf(page))[0], /role.*leader, term \d+/);
+    await page.press('#search', 'Enter');
+    assert.ok((await labelsOf(page, '#timeline')).some(({ text }) => /leader, term \d+/.test(text)));
+
+    await page.fill('#search', '');
+    await page.selectOption('#kind', 'boot');
+    await page.selectOption('#machine', 'n1');
+    assert.deepEqual(new Set((await rowsOf(page)).map(row => /n1boot/.test(row))), new Set([true]));
+    await page.fill('#search', 'no such text');
+    assert.deepEqual(await rowsOf(page), []);
+}));
+
+test('a failure opens at its deciding event, and a click shows details, causes and a command', () => inPage(lostAnswer, async page => {
+    assert.equal(await page.getAttribute('#story .deciding', 'aria-current'), 'true');
+    await assertLabelsAreApart(page, '#timeline');
+    const labels = await labelsOf(page, '#timeline');
+    assert.ok(labels.some(({ text }) => text.includes('(lost)')));
+
+    const request = labels.find(({ text }) => text.includes('POST /order/10'));
+    await page.click('#timeline', { position: { x: request.left + 3, y: request.top + 5 } });
+    const details = await page.textContent('#details'), step = /step (\d+)/.exec(details)[1];
+    assert.match(details, /buyer → shop POST \/order\/10/);
+    assert.match(await page.textContent('#events [aria-selected=true]'), /POST \/order\/10/);
+    await page.click('#details .command button');
+    await page.getByText('Copied').waitFor();
+    assert.match(await page.evaluate(() => navigator.clipboard.readText()), new RegExp(`^simgraph .*--until ${step} --break`));
+
+    await page.locator('#details ol').last().locator('button').first().click();
+    assert.notEqual(await page.textContent('#details'), details);
+    await page.locator('#story button').last().click();
+    assert.equal(await page.locator('#story button').last().getAttribute('aria-current'), 'true');
+}, { permissions: ['clipboard-read', 'clipboard-write'] }));
+
+test('a similar passing run is shown beside the failing one, from where they part', () => inPage(lostAnswer, async page => {
+    await page.click('#show-beside');
+    assert.match(await page.textContent('#events .parting'), /FAULT/);
+    assert.doesNotMatch((await rowsOf(page, '#passing-events')).join(), /FAULT/);
+    await assertLabelsAreApart(page, '#passing-timeline');
+    await page.locator('#passing-events .row', { hasText: 'POST /order/11' }).first().click();
+    assert.match(await page.textContent('#details'), /POST \/order\/11/);
+}));
+
+test('markup in messages, spans, logs, exceptions and stacks stays text', () => inPage(lostAnswer, async page => {
+    await page.check('#routine');
+    for (const place of ['request', 'answer', 'span', 'log', 'exception', 'stack']) {
+        await page.fill('#search', `<b>${place}<`);
+        await page.locator('#events .row').first().click();
+        assert.ok((await page.textContent('#details')).includes(`<img src=x onerror=alert(1)><b>${place}<`), place);
+        await assertNoMarkup(page);
+    }
+}));
+
+test('a page contains no secret and no control character', async () => {
+    const html = await readFile(lostAnswer, 'utf8');
+    const { strings } = JSON.parse(gunzipSync(Buffer.from(/<script id="data"[^>]*>([^<]*)/.exec(html)[1], 'base64')));
+    const text = html + strings.join('\n');
+    assert.match(text, /Password=/);
+    assert.doesNotMatch(text, /s3cr3t|\u202e|[^\P{Cc}\n\t]/u);
+});
+
+test('conflicting operations are intervals, and markup in names and values stays text', () => inPage(staleRead, async page => {
+    assert.match(await page.textContent('#conflict .operation:not(.impossible)'), /write .*value/);
+    assert.match(await page.textContent('#conflict .impossible'), /read/);
+    const [write, read] = await Promise.all((await page.locator('#conflict .track span').all()).map(bar => bar.boundingBox()));
+    assert.ok(write.x + write.width <= read.x);
+    await page.click('#conflict .impossible');
+    assert.match(await page.textContent('#details h2'), /on <b>name<b>$/);
+    await page.click('#show-events');
+    assert.match((await rowsOf(page)).join(), /<b>name<b>/);
+}));
