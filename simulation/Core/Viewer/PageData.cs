@@ -41,7 +41,6 @@ internal sealed class PageData(Utf8JsonWriter json)
         json.WriteStartObject();
         Text("heading", heading);
         Text("verdict", verdict);
-        json.WriteBoolean("failed", run.Violation is not null);
         WriteRun("run", run);
         if (run.Similar is { } similar)
         {
@@ -79,8 +78,11 @@ internal sealed class PageData(Utf8JsonWriter json)
         Text("title", run.Title);
         Text("repeat", run.Repeat);
         Text("break", run.Break);
+        json.WriteBoolean("failed", run.Violation is not null);
         json.WriteNumber("deciding", run.Story.DecidingEvent);
-        Table("story", run.Story.Lines, ("event", static line => line.Event), ("text", line => _strings.Add(line.Text)));
+        Table(
+            "story", run.Story.Lines, ("event", static line => line.Event), ("at", static line => line.At.Ticks),
+            ("text", line => _strings.Add(line.Text)));
         WriteEvents(run.Events);
         WriteMessages(run.Messages);
         Table(

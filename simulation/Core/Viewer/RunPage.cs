@@ -6,6 +6,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Reports.Stories;
 
 namespace SimGraph.Simulation.Viewer;
 
@@ -20,7 +21,8 @@ internal static class RunPage
     /// <summary>The source that admits the page's script, and no other, in a Content-Security-Policy.</summary>
     internal static string ScriptSource => SourceOf(Script);
 
-    internal static string Write(RecordedRun run) => Write(run, run.Violation?.Message ?? string.Empty);
+    internal static string Write(RecordedRun run) =>
+        Write(run, run.Violation is null ? string.Empty : string.Join('\n', ViolationLines.Of(run)));
 
     /// <param name="run">The run to show.</param>
     /// <param name="verdict">The text below the heading.</param>

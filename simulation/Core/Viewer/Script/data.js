@@ -5,8 +5,9 @@
  * @property {number} title
  * @property {number} repeat
  * @property {number} break
+ * @property {boolean} failed
  * @property {number} deciding
- * @property {Record<'event' | 'text', number[]>} story
+ * @property {Record<'event' | 'at' | 'text', number[]>} story
  * @property {Record<'at' | 'step' | 'cause' | 'machine' | 'kind' | 'text' | 'task' | 'stack' | 'lasted', number[]>} events
  *     `at` and `step` are differences to the previous row, and `cause` counts backwards.
  * @property {Record<'sent' | 'delivered' | 'from' | 'to' | 'text' | 'detail' | 'protocol' | 'request' | 'flags', number[]>} messages
@@ -20,7 +21,6 @@
  * @typedef {object} PageData
  * @property {number} heading
  * @property {number} verdict
- * @property {boolean} failed
  * @property {RunData} run
  * @property {{difference: number, failingEvent: number, passingEvent: number, run: RunData}} [similar]
  * @property {number} [explanation]

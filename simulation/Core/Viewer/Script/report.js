@@ -11,12 +11,12 @@ const MILESTONES_MAX = 200;
 export function showReport(page, run, select) {
     byId('title').textContent = run.title;
     byId('heading').textContent = page.strings[page.heading];
-    byId('heading').classList.toggle('failed', page.failed);
+    byId('heading').classList.toggle('failed', page.run.failed);
     byId('verdict').textContent = page.strings[page.verdict];
     byId('repeat').append(...commandBlock('Repeat this run', run.repeat));
-    const lines = run.story.map(({ event, text }, i) => {
+    const lines = run.story.map(({ event, at, text }, i) => {
         const button = jumpButton(
-            () => select(event), element('span', 'number', `${i + 1}.`), element('span', 'time', seconds(run.at(event))),
+            () => select(event), element('span', 'number', `${i + 1}.`), element('span', 'time', seconds(at)),
             element('span', '', text));
         button.classList.toggle('deciding', event === run.deciding);
         return { event, button };

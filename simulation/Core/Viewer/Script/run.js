@@ -20,7 +20,7 @@ import { Axis } from './axis.js';
 const TICKS_PER_MILLISECOND = 1e4;
 const ROUTINE_WIDTH = 0.12;
 
-/** The events of one run. Every method takes the number of an event. */
+/** The events of one run. An event is its number. */
 export class Run {
     /** @param {import('./data.js').RunData} data @param {string[]} strings */
     constructor(data, strings) {
@@ -43,7 +43,8 @@ export class Run {
         /** @type {Band[]} */
         this.bands = bands.kind.map((kind, i) => (
             { lane: laneOf(bands.machine[i]), kind: strings[kind], text: strings[bands.text[i]], from: bands.from[i], to: bands.to[i] }));
-        this.story = story.event.map((event, i) => ({ event, text: strings[story.text[i]] }));
+        this.story = story.event.map((event, i) => (
+            { event: event || this.eventNear(story.at[i]), at: story.at[i], text: strings[story.text[i]] }));
         /** The number of the first story line of an event. */
         this.storyNumbers = new Map(this.story.map((line, i) => /** @type {const} */ ([line.event, i + 1])).reverse());
         this.messages = readMessages(messages, strings, laneOf);
@@ -54,7 +55,8 @@ export class Run {
             if (message.delivered > message.sent) (this.carried[message.delivered] ??= []).push(message);
         }
 
-        this.violation = data.events.kind.findIndex(kind => strings[kind] === 'VIOLATION') + 1;
+        // A history is judged after the run, so that violation has no event.
+        this.violation = data.events.kind.findIndex(kind => strings[kind] === 'VIOLATION') + 1 || (data.failed ? this.count : 0);
         this.deciding = data.deciding || this.violation;
         this.routine = new Uint8Array(this.count + 1).map((_, event) => Number(event > 0 && this.#isRoutine(event)));
         this.order = this.#orderAxis();
@@ -70,6 +72,11 @@ export class Run {
     /** @param {number} event */ lasted(event) { return this.events.lasted[event - 1]; }
     /** @param {number} event */ messagesOf(event) { return this.carried[event] ?? []; }
     /** @param {number} event */ has(event) { return event >= 1 && event <= this.count; }
+
+    /** @param {number} ticks */
+    eventNear(ticks) {
+        return Math.max(1, Math.round(this.time.eventAt(ticks)));
+    }
 
     /** Returns 0 if the event has no cause. @param {number} event */
     cause(event) {

@@ -76,7 +76,7 @@ export class Viewer {
 
         if (conflict) {
             showConflict(byId('conflict'), conflict, strings[explanation ?? 0], strings, (event, at) => (
-                this.main.jump(event || Math.max(1, Math.round(this.main.run.time.eventAt(at))))));
+                this.main.jump(event || this.main.run.eventNear(at))));
         }
     }
 
