@@ -20,7 +20,9 @@ export async function writeLostAnswer(folder) {
             shop: { build, command: ['serve-markup'], healthcheck: { test: ['CMD', 'curl', '-f', 'http://localhost/'] } },
             buyer: { build, command: ['send-markup', 'http://shop'], depends_on: { shop: { condition: 'service_healthy' } } },
         },
-        'x-simgraph': { faults: [], script: [{ after: { request: 11, from: 'buyer', to: 'shop' }, fault: 'drop-answer' }] },
+        'x-simgraph': {
+            workload: 'buyer', faults: [], script: [{ after: { request: 11, from: 'buyer', to: 'shop' }, fault: 'drop-answer' }],
+        },
     }));
     return simgraph(folder, 'lost-answer.html', 2, 'host', 'compose.yaml', '--seed', '1');
 }

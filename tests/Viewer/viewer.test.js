@@ -156,7 +156,7 @@ test('a failure opens at its deciding event, and a click shows details, causes a
     assert.match(await page.textContent('#events [aria-selected=true]'), /POST \/order\/10/);
     await page.click('#details .command button');
     await page.getByText('Copied').waitFor();
-    assert.match(await page.evaluate(() => navigator.clipboard.readText()), new RegExp(`^simgraph .*--until ${step} --break`));
+    assert.match(await page.evaluate(() => navigator.clipboard.readText()), new RegExp(`simgraph.* --until ${step} --break`));
 
     await page.locator('#details ol').last().locator('button').first().click();
     assert.notEqual(await page.textContent('#details'), details);

@@ -79,9 +79,10 @@ internal sealed class PageData(Utf8JsonWriter json)
         Text("repeat", run.Repeat);
         Text("break", run.Break);
         json.WriteBoolean("failed", run.Violation is not null);
-        json.WriteNumber("deciding", run.Story.DecidingEvent);
+        Story story = run.Violation is null ? new([], 0) : run.Story;
+        json.WriteNumber("deciding", story.DecidingEvent);
         Table(
-            "story", run.Story.Lines, ("event", static line => line.Event), ("at", static line => line.At.Ticks),
+            "story", story.Lines, ("event", static line => line.Event), ("at", static line => line.At.Ticks),
             ("text", line => _strings.Add(line.Text)));
         WriteEvents(run.Events);
         WriteMessages(run.Messages);

@@ -31,7 +31,7 @@ internal static class RunPage
         string heading = run.Violation is { } found ? $"{found.Class.ToString().ToUpperInvariant()} {found.Name}" : "No violation";
         string policy = $"default-src 'none'; script-src {ScriptSource}; style-src {SourceOf(Style)}; base-uri 'none'; "
             + "form-action 'none'; require-trusted-types-for 'script'";
-        IEnumerable<string> story = run.Story.Lines.Select(
+        IEnumerable<string> story = (run.Violation is null ? [] : run.Story.Lines).Select(
             static line => string.Create(CultureInfo.InvariantCulture, $"{line.At.TotalSeconds,9:0.000}  {line.Text}"));
         string[] plain = [run.Title, heading, verdict, .. story, run.Repeat];
         return $"""

@@ -28,8 +28,8 @@ export function showDetails(box, run, event, select) {
         element('pre', '', run.text(event)),
         ...(run.stack(event) ? [element('h2', '', 'Stack'), element('pre', 'stack', run.stack(event))] : []),
         ...links('Same exchange', [...related].filter(other => other > 0 && other !== event).slice(0, CAUSES_MAX)),
-        ...links('Causes, the nearest first', causesOf(run, event)),
-        ...commandBlock('Break here', run.break.replaceAll('{step}', String(run.steps[event]))));
+        ...commandBlock('Break here', run.break.replaceAll('{step}', String(run.steps[event]))),
+        ...links('Causes, the nearest first', causesOf(run, event)));
     box.scrollTop = 0;
 }
 

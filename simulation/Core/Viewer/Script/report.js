@@ -10,10 +10,11 @@ const MILESTONES_MAX = 200;
  */
 export function showReport(page, run, select) {
     byId('title').textContent = run.title;
-    byId('heading').textContent = page.strings[page.heading];
+    byId('heading').append(...page.strings[page.heading].split(/(?<=[._])/).flatMap(part => [part, element('wbr', '')]));
     byId('heading').classList.toggle('failed', page.run.failed);
     byId('verdict').textContent = page.strings[page.verdict];
     byId('repeat').append(...commandBlock('Repeat this run', run.repeat));
+    byId('story').style.setProperty('--time-width', `${seconds(run.at(run.count)).length - 0.5}ch`);
     const lines = run.story.map(({ event, at, text }, i) => {
         const button = jumpButton(
             () => select(event), element('span', 'number', `${i + 1}.`), element('span', 'time', seconds(at)),

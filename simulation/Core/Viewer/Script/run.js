@@ -99,6 +99,7 @@ export class Run {
         switch (this.kind(event)) {
             case 'send': case 'deliver': return this.messages.length > 0 && this.messagesOf(event).every(message => message.isRoutine);
             case 'encrypt': case 'read': case 'connected': return true;
+            case 'output': return this.text(event).trim() === '';
             case 'file': return this.text(event).startsWith('inspected');
             case 'note': return /^(task |stack: )/.test(this.text(event));
             case 'FAULT': return /^network\.(segmentation|partial-read)/.test(this.text(event));

@@ -53,7 +53,8 @@ export class Timeline {
         run.machines.forEach((_, lane) => surface.rectangle('panel', frame.left, frame.y(lane) - 1, frame.right - frame.left, 2));
         /** @type {Label[]} */
         const bands = drawBands(surface, run, frame).filter(band => band.text).map(({ kind, text, lane, left, right, from }) => ({
-            rank: kind === 'role' ? RANK.other : RANK.band, event: from, lane, x: left, right, forms: [text],
+            rank: kind === 'role' ? RANK.other : kind === 'leader' ? RANK.fault : RANK.band,
+            event: from, lane, x: left, right, forms: [text],
             colour: kind === 'leader' ? 'accent' : kind === 'partition' ? 'fault' : 'quiet',
         }));
         drawMoment(surface, run, frame, 'accent', this.parting);
