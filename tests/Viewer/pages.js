@@ -24,7 +24,7 @@ export async function writeLostAnswer(folder) {
             workload: 'buyer', faults: [], script: [{ after: { request: 11, from: 'buyer', to: 'shop' }, fault: 'drop-answer' }],
         },
     }));
-    return simgraph(folder, 'lost-answer.html', 2, 'host', 'compose.yaml', '--seed', '1');
+    return simgraph(folder, 'lost-answer.html', 6, 'host', 'compose.yaml', '--seed', '1');
 }
 
 /** A read that misses an earlier write. The name of a machine and the written value are markup. */

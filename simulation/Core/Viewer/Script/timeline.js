@@ -95,7 +95,7 @@ export class Timeline {
             this.surface.pen.globalAlpha = 1;
             const event = [sent, delivered].find(end => run.storyNumbers.has(end)) ?? sent;
             const forms = [text, text.split(' ', 2).join(' '), text.split(' ')[0]].map(form => delivered ? form : `${form} (lost)`);
-            const rank = marked ? RANK.story : RANK.message;
+            const rank = marked ? RANK.story : delivered ? RANK.message : RANK.fault;
             return sent >= first ? [{ rank, event, lane: message.from, x: frame.x(sent), colour, forms }] : [];
         });
     }
