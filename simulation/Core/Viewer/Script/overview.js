@@ -3,6 +3,8 @@ import { RIGHT_MARGIN, RULER_HEIGHT, categoryOf, drawBands, drawMarks, drawMomen
 import { drawEventRuler, drawTimeRuler } from './ruler.js';
 import { Surface } from './surface.js';
 
+const SCALE_TICKS_MIN = 1e4;
+
 /** A lane for each machine over the whole run, with the interval that the close view shows. */
 export class Overview {
     /** @param {HTMLElement} canvas @param {import('./run.js').Run} run @param {import('./zoom.js').Zoom} zoom */
@@ -14,7 +16,7 @@ export class Overview {
         /** @type {ImageData | null} */ this.lanes = null;
 
         // If nearly everything happens in one moment, as in many tests, a scale of time would show a single line.
-        this.isToScale = run.at(run.count * 0.95) - run.at(run.count * 0.05) > run.at(run.count) / 50;
+        this.isToScale = run.at(run.count * 0.95) - run.at(run.count * 0.05) > Math.max(run.at(run.count) / 50, SCALE_TICKS_MIN);
         this.axis = this.isToScale ? run.time : run.order;
 
         let pressed = 0;

@@ -10,6 +10,8 @@ import { Zoom } from './zoom.js';
 
 const ARROWS_MAX = 300;
 const LABELS_MAX = 250;
+const LONG_LABELS_MAX = 8;
+const SHORT_LENGTH_MAX = 56;
 const SPAN_DEPTH_MAX = 3;
 const CLICK_DISTANCE_MAX = 12;
 
@@ -150,7 +152,9 @@ export class Timeline {
         for (const { rank, event, lane, x, right, colour, forms } of labels.sort((a, b) => a.rank - b.rank).slice(0, LABELS_MAX)) {
             surface.setBold(rank <= RANK.story);
             const room = { left: right ? x : frame.left, right: right ?? frame.right, top: frame.top(lane) + 1, bottom: frame.y(lane) - 7 };
-            for (const form of new Set(forms)) {
+            const isBusy = labels.filter(other => other.lane === lane).length > LONG_LABELS_MAX;
+            const short = forms.filter(form => form.length <= SHORT_LENGTH_MAX);
+            for (const form of new Set(isBusy && short.length > 0 ? short : forms)) {
                 const label = surface.place(form, x, room);
                 if (!label) continue;
                 if (!right) surface.rectangle('line', x - 0.5, label.box.bottom, 1, room.bottom + 2 - label.box.bottom);
