@@ -49,9 +49,15 @@ internal sealed class ConnectionTurns(Machine client, Machine server)
         sender.World.Trace.Triggers.Report(sender, AwaitsAnswer ? Request : Answer);
         sender.World.Trace.Triggers.Report(sender, Message);
         faults.Sending = null;
-        if (_losesRequest == AwaitsAnswer && _confirmLoss?.Invoke() == true)
+        if (_losesRequest != AwaitsAnswer || _confirmLoss is not { } confirm)
         {
-            _confirmLoss = null;
+            return;
+        }
+
+        // A loss that is not confirmed must not move to the next message.
+        _confirmLoss = null;
+        if (confirm())
+        {
             end.Outgoing.LoseInFlight();
         }
     }
