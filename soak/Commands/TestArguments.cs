@@ -45,10 +45,12 @@ internal sealed class TestArguments
         HelpName = "FILE.html",
     };
 
+    private readonly Option<string?> _trace = TraceFile.CreateOption();
+
     public void AddTo(Command command)
     {
         command.Arguments.Add(_paths);
-        foreach (Option option in (Option[])[_filters, _time, _seeds, _from, _jobs, _seed, _parallel, _break, _picture])
+        foreach (Option option in (Option[])[_filters, _time, _seeds, _from, _jobs, _seed, _parallel, _break, _picture, _trace])
         {
             command.Options.Add(option);
         }
@@ -70,18 +72,22 @@ internal sealed class TestArguments
         (bool isParallel, bool breaks) = (parsed.GetValue(_parallel), parsed.GetValue(_break));
         if (parsed.GetValue(_seed) is not { } seed)
         {
-            return isParallel || breaks || parsed.GetValue(_picture) is not null
-                ? throw new UsageException("--parallel, --picture and --break need --seed SEED") : null;
+            return isParallel || breaks || (parsed.GetValue(_picture) ?? parsed.GetValue(_trace)) is not null
+                ? throw new UsageException("--parallel, --trace, --picture and --break need --seed SEED") : null;
         }
 
-        Option[] allowed = [_filters, _seed, _parallel, _break, _picture];
+        Option[] allowed = [_filters, _seed, _parallel, _break, _picture, _trace];
         IEnumerable<Option> others = parsed.CommandResult.Command.Options.Except(allowed);
         return others.FirstOrDefault(one => parsed.GetResult(one) is { Implicit: false }) switch
         {
             { } other => throw new UsageException($"--seed repeats one run, and cannot be combined with {other.Name}"),
             _ when filters.Length == 0 => throw new UsageException("--seed needs --filter with the name of a test"),
             _ when isParallel && filters.Length < 2 => throw new UsageException("--parallel needs a --filter for each of several tests"),
-            _ => new TestReplayOptions(filters, seed, isParallel, breaks) { Picture = parsed.GetValue(_picture) },
+            _ => new TestReplayOptions(filters, seed, isParallel, breaks)
+            {
+                Picture = parsed.GetValue(_picture),
+                Trace = parsed.GetValue(_trace),
+            },
         };
     }
 

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Suites;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
@@ -86,7 +87,7 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
 
     private void WritePage(ITestAssembly assembly, TestFinding finding)
     {
-        if (options.Picture is not { } path)
+        if (options is { Picture: null, Trace: null })
         {
             return;
         }
@@ -94,9 +95,14 @@ internal sealed class TestReplay(TestReplayOptions options, Terminal terminal)
         finding = finding.Smallest is null
             ? finding with { Result = assembly.Run(finding.Run with { IsDescribed = true }, terminal.Interrupted) }
             : finding with { Passing = PassingTestRun.Find(assembly, finding, terminal.Interrupted) };
-        using var writer = new StreamWriter(Parsing.Create("--picture", path)!);
-        writer.Write(RunPage.Write(TestRecording.Of(finding)));
-        terminal.Out.WriteLine($"  Page: {TestText.Line(path)}");
+        RecordedRun recorded = TestRecording.Of(finding);
+        TraceFile.Write(options.Trace, recorded);
+        if (options.Picture is { } path)
+        {
+            using var writer = new StreamWriter(Parsing.Create("--picture", path)!);
+            writer.Write(RunPage.Write(recorded));
+            terminal.Out.WriteLine($"  Page: {TestText.Line(path)}");
+        }
     }
 
     private void Print(string line)

@@ -9,4 +9,7 @@ internal sealed record TestReplayOptions(IReadOnlyList<string> Names, ulong Seed
 {
     /// <summary>The file to which the page of the run is written, if any.</summary>
     public string? Picture { get; init; }
+
+    /// <summary>The file to which the run is exported for Perfetto, if any.</summary>
+    public string? Trace { get; init; }
 }
