@@ -167,7 +167,8 @@ internal sealed class HostedShrinker(IPlannedScenario scenario, FailingCase fail
                 if (outcome is { Result: RunResult result } && RunFaults.Count((HostedPlan)candidate.Plan, result) <= faultsMax)
                 {
                     (_smallest, _last) = (candidate, outcome);
-                    Progress?.Invoke(outcome, _candidates, ++_accepted);
+                    _accepted++;
+                    Progress?.Invoke(outcome, _candidates, _accepted);
                     return true;
                 }
             }

@@ -41,6 +41,7 @@ public sealed class HostedShrinkerTests
             (NetworkFaultOptions.None, new Scheduling { IsPoolBounded = true }, new RunCalendar(), 2L, true),
             (plan.Network, plan.Scheduling, plan.Calendar, RunFaults.Count(plan, report.Last.Result), report.IsFinished));
         Assert.InRange(report.Candidates, 1, 40 * jobs);
+        Assert.InRange(report.Accepted, 1, report.Candidates);
     }
 
     [Fact]
