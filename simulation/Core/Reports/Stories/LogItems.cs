@@ -49,6 +49,9 @@ internal static partial class LogItems
             TraceKind.Client => (text, StoryWeights.Notable),
             TraceKind.Role => ($"becomes {text}", happened.First == 1 ? StoryWeights.Fault : StoryWeights.Detail),
             TraceKind.Phase => ($"phase {text}", StoryWeights.Background),
+
+            // The span of an HTTP request repeats what its messages say.
+            TraceKind.Span when text.Contains("http.request.method=", StringComparison.Ordinal) => (text, 0),
             TraceKind.Span => ($"span {text}", Trouble().IsMatch(text) ? StoryWeights.Notable : StoryWeights.Background),
             TraceKind.Output when Preamble().Replace(text, string.Empty) is var printed =>
                 ($"prints: {printed}", shown.Contains(printed, StringComparison.Ordinal) ? 0 : WeightOf(text)),
