@@ -111,7 +111,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
 
     private static void Dampen(IEnumerable<StoryItem> some)
     {
-        foreach (IGrouping<string, StoryItem> similar in some.GroupBy(static item => item.Shape))
+        foreach (IGrouping<string, StoryItem> similar in some.GroupBy(KindOf))
         {
             double factor = 1;
             foreach (StoryItem item in similar.OrderByDescending(static item => item.Score).ToArray())
@@ -121,6 +121,14 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
             }
         }
     }
+
+    // The same request is news if it gets another error, and so is the same message from another sender.
+    private static string KindOf(StoryItem item) => item switch
+    {
+        Exchange { Answer: { IsError: true } error } => $"{item.Shape} {StoryText.ShapeOf(error.Text)}",
+        Exchange { ExpectsAnswer: false, HasArrived: true } message => $"{item.Shape} {message.Request.From}",
+        _ => item.Shape,
+    };
 
     // A program that uses a database directly has no outer request that would hold its transaction together.
     private static void AddCompanions(IEnumerable<Exchange> roots)
@@ -146,6 +154,12 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
 
     private double ScoreOf(Exchange root)
     {
+        // A message that is still in transit has caused nothing.
+        if (!isHang && root is { HasArrived: false, End: long.MaxValue })
+        {
+            return 0;
+        }
+
         StoryItem[] all = [root, .. root.Descendants];
         double score = (root.IsOpaque ? 0 : root.Weight) + (StoryWeights.Mention * all.Max(static item => item.Mention));
         bool isAwaited = isHang && root is { ExpectsAnswer: true, End: long.MaxValue };
