@@ -66,8 +66,9 @@ public sealed class SimulationTestTests
         string[] lines = failure.Message.Split('\n');
         Assert.Equal("SAFETY lock.lost-increment", lines[0]);
         Assert.StartsWith("  two clients ", lines[1], StringComparison.Ordinal);
-        Assert.Matches($"^  reproduce .*SIMGRAPH_SEED='?{failure.Seed}", lines[^2]);
-        Assert.Contains(nameof(A_message_has_the_violation_the_summary_and_the_command), lines[^2], StringComparison.Ordinal);
+        string command = Assert.Single(lines, static line => line.StartsWith("  reproduce ", StringComparison.Ordinal));
+        Assert.Matches($"SIMGRAPH_SEED='?{failure.Seed}", command);
+        Assert.Contains(nameof(A_message_has_the_violation_the_summary_and_the_command), command, StringComparison.Ordinal);
         Assert.True(File.Exists(Regex.Match(lines[^1], "^  page +(.*)").Groups[1].Value));
     }
 
