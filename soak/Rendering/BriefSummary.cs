@@ -30,9 +30,7 @@ internal static class BriefSummary
             .. Counted("commits", report.Counters.GetValueOrDefault(Counters.Commits), string.Empty),
             .. List("faults", faults, room, FaultLinesMax),
             .. Counted("probes", hit, $" of {hit + untested.Length} hit"),
-
-            // A campaign that fails ends early, and its report needs the room.
-            .. List("untested", report.Violations.Count == 0 ? untested : [], room, ProbeLinesMax),
+            .. List("untested", untested, room, ProbeLinesMax),
             .. Counted("undecided", report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter), " histories, too long to check"),
             .. Counted("tolerated", tolerated.Sum(static kind => kind.Value), " unhandled exceptions, which --verbose lists"),
         ];
