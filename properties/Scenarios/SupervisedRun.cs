@@ -15,7 +15,6 @@ internal abstract class SupervisedRun(World world, IPlatform harness, IScriptedP
 {
     private static readonly TimeSpan RestartInterval = TimeSpan.FromMilliseconds(500);
     private readonly Queue<Machine> _failed = new();
-    private string? _lasting;
 
     protected bool DisksFail { get; } =
         disk with { StallPartsPerMillion = 0, StallTimeMax = DiskFaultOptions.None.StallTimeMax } != DiskFaultOptions.None
@@ -71,22 +70,6 @@ internal abstract class SupervisedRun(World world, IPlatform harness, IScriptedP
             faults.Run("supervise", SuperviseAsync);
         }
     }
-
-    /// <summary>Runs a progress check while one of the spare servers has a fault. The check receives that server, or null.</summary>
-    protected async Task DespiteAsync(LastingFault? fault, IReadOnlyList<Machine> spare, Func<Machine?, Task> check)
-    {
-        Machine? faulty = fault?.Begin(spare);
-        _lasting = faulty is null ? null : $"{faulty.Name}, which the others do not need, still has the fault {fault!.Kind}";
-        await check(faulty);
-        _lasting = null;
-        if (faulty is not null)
-        {
-            World.HealAll();
-            Boot(faulty);
-        }
-    }
-
-    protected override string Describe() => _lasting ?? string.Empty;
 
     protected override void Supervise() => RestartFailed();
 

@@ -39,7 +39,11 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
         };
         return profile == Profiles.Performance ? plan : plan with
         {
-            Cluster = new StarvationDraws(profile, Draw).AddTo(cluster with { Triggers = SiteFaults.Draw(_faults, cluster.SafetyTime) }),
+            Cluster = new StarvationDraws(profile, Draw).AddTo(cluster with
+            {
+                Triggers = SiteFaults.Draw(_faults, cluster.SafetyTime),
+                Outage = PlannedOutage.Draw(Draw, cluster.ElectionTimeout),
+            }),
             ConnectLimit = TimeSpan.FromMilliseconds(2_000 >> (2 * Draw("connect-limit", 4))),
             AttemptsMax = 5 - (2 * Draw("attempts", 3)),
             CrashPauseMax = TimeSpan.FromMilliseconds(_faults.Enabled("crashes") ? 300 + Draw("crash-pause", 6_000) : 0),

@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Workload;
@@ -6,6 +7,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
@@ -38,6 +40,8 @@ internal abstract class ClusterPhases : PhasedRun
 
     public override void Boot(Machine machine) => Cluster.NodeOf(machine).Boot();
 
+    internal override MachineFaultPlayer CreatePlayer() => new ClusterFaultPlayer(World, Harness, _plan, Cluster);
+
     protected override void Start(TaskScope faults)
     {
         _injector = new FaultInjector(World, Harness, _plan, Cluster, faults);
@@ -63,19 +67,25 @@ internal abstract class ClusterPhases : PhasedRun
 
     protected override Task StopAsync(Machine machine) => Cluster.NodeOf(machine).StopAsync(Times.Stop);
 
-    /// <summary>Checks that the clients make progress while a minority stays faulty, and then heals everything again.</summary>
-    protected async Task SurviveAsync(PlannedOutage outage)
+    /// <summary>Checks progress during the plan's outage, if it has one, and then heals everything again.</summary>
+    /// <param name="backupEnd">Returns the last index of a backup that must make progress too.</param>
+    protected async Task SurviveOutageAsync(Func<ulong>? backupEnd = null)
     {
-        Enter("outage");
+        if (_plan.Outage is not { } outage)
+        {
+            return;
+        }
+
         foreach ((_, ClientWorkload client) in _clients)
         {
             client.Resume();
             client.AvoidsAll = true;
         }
 
-        await new MinorityOutage(World, Harness, _plan, outage, Cluster).RunAsync([.. _clients.Select(static client => client.Workload)]);
+        var progress = new MajorityProgress(World, _plan, outage, Cluster);
+        ClientWorkload[] clients = [.. _clients.Select(static client => client.Workload)];
+        await DespiteAsync(outage.Faults, progress.Faulty, () => progress.WatchAsync(Harness, clients, backupEnd));
         _clients.ForEach(static client => (client.Workload.AvoidsAll, client.Workload.IsHeld) = (false, false));
-        Enter("liveness");
         Heal();
     }
 

@@ -47,7 +47,7 @@ internal sealed class ClusterRun : ClusterPhases
         await (_operator?.Machine.StopAsync(Times.Stop) ?? Task.CompletedTask);
         await (_shortLived?.StopAsync(Times.Stop) ?? Task.CompletedTask);
         await RaiseSnapshotLimitAsync();
-        await (_plan.Outage is { } outage ? SurviveAsync(outage) : Task.CompletedTask);
+        await SurviveOutageAsync();
         await EndWorkAsync();
         await PromoteLearnersAsync();
         if (_plan.Sets(ClusterOptionRanges.StallLimit))

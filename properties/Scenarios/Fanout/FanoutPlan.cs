@@ -24,8 +24,8 @@ public sealed record FanoutPlan : IScriptedPlan
     /// </summary>
     public bool CentreIsBlocked { get; init; }
 
-    /// <summary>A fault that remains after all others have healed. The other machines must still make progress.</summary>
-    public LastingFault? LastingFault { get; init; }
+    /// <summary>Faults that continue after all others have healed. The other machines must still make progress.</summary>
+    public ServerOutage? Outage { get; init; }
 
     /// <summary>How long a write may wait for room in a very small tree; null for a tree with the default options.</summary>
     public TimeSpan? StallLimit { get; init; }

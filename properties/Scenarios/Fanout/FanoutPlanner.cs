@@ -73,7 +73,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
     {
         ChancePoints = _faults.Enabled("chance-points"),
         CentreIsBlocked = plan.OtherCentre && Draw("other-centre.blocked", 2) == 1,
-        LastingFault = LastingFault.Draw(Draw),
+        Outage = ServerOutage.Draw(Draw),
         Limits = FanoutLimits.Draw(Draw),
         SharesForwarders = Draw("shares-forwarders", 3) == 1,
         FirstRefusesForwards = Draw("first-refuses-forwards", 4) == 1,

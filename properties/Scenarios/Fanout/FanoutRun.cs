@@ -101,8 +101,7 @@ internal sealed class FanoutRun : SupervisedRun
 
     protected override string Describe() =>
         string.Join(
-            " | ", [.. _members.Select(static member => member.Describe()), .. _followers.Select(static follower => follower.Describe())])
-        + (base.Describe() is { Length: > 0 } lasting ? $"; {lasting}" : string.Empty);
+            " | ", [.. _members.Select(static member => member.Describe()), .. _followers.Select(static follower => follower.Describe())]);
 
     protected override async Task RecoverAsync()
     {
@@ -111,10 +110,11 @@ internal sealed class FanoutRun : SupervisedRun
             .. _members.Where(_ => _members.Count > 2).Select(static member => member.Machine),
             .. _followers.Select(static follower => follower.Machine),
         ];
-        await DespiteAsync(_plan.LastingFault, spare, async faulty =>
+        Machine[] faulty = _plan.Outage?.Among(spare) ?? [];
+        await DespiteAsync(_plan.Outage?.Faults, faulty, async () =>
         {
             await EndWritersAsync();
-            await CatchUpAsync(except: faulty);
+            await CatchUpAsync(except: faulty.FirstOrDefault());
         });
         await ConvergeAsync();
         await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);

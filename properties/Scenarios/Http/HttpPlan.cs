@@ -71,8 +71,8 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>How long a write may wait for room in a very small tree; null for a tree with the default options.</summary>
     public TimeSpan? StallLimit { get; init; }
 
-    /// <summary>A fault that remains after all others have healed. The clients must still make progress.</summary>
-    public LastingFault? LastingFault { get; init; }
+    /// <summary>Faults that continue after all others have healed. The clients must still make progress.</summary>
+    public ServerOutage? Outage { get; init; }
 
     /// <summary>Whether the clients stop first, so that the servers can be checked for memory leaks.</summary>
     public bool EndsIdle { get; init; }

@@ -77,7 +77,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         HttpPlan plan = shape with
         {
             ImpatiencePercent = Draw("impatience", 3) * 10,
-            LastingFault = LastingFault.Draw(Draw),
+            Outage = ServerOutage.Draw(Draw),
             ChancePoints = _faults.Enabled("chance-points"),
             Triggers = SupervisedRun.DrawTriggers(_faults, shape.SafetyTime, probes),
         };

@@ -76,7 +76,7 @@ internal sealed class HttpRun : SupervisedRun
     protected override async Task RecoverAsync()
     {
         Machine[] spare = _members.Count > 2 ? [.. _members.Select(static member => member.Machine)] : [];
-        await DespiteAsync(_plan.LastingFault, spare, async _ =>
+        await DespiteAsync(_plan.Outage?.Faults, _plan.Outage?.Among(spare) ?? [], async () =>
         {
             await ProgressAsync(() => _counters.Select(static counter => counter.Acknowledged), "http.no-progress");
             await ProgressAsync(() => _replicaClients.Select(static client => client.WritesSeen), "http.replica-no-progress");

@@ -23,6 +23,9 @@ public abstract class PhasedRun : IFaultyMachines
     /// <summary>A fault that stops a program waits for it to exit, and the program's disk may be stalled for this long.</summary>
     private static readonly TimeSpan DiskHangMax = TimeSpan.FromMinutes(1);
 
+    /// <summary>Describes the faults that continue during <see cref="DespiteAsync"/>.</summary>
+    private string? _lasting;
+
     /// <param name="world">The run's world.</param>
     /// <param name="harness">The scenario's own platform.</param>
     /// <param name="times">How long the phases take.</param>
@@ -48,6 +51,8 @@ public abstract class PhasedRun : IFaultyMachines
     /// <summary>How long the phases take.</summary>
     protected PhaseTimes Times { get; }
 
+    private TimeSpan FaultsStopLimit => (Times.Stop * 2) + DiskHangMax;
+
     /// <inheritdoc/>
     public virtual bool MayLoseDisk(Machine machine) => false;
 
@@ -61,7 +66,7 @@ public abstract class PhasedRun : IFaultyMachines
         var faults = new TaskScope(Harness.Tasks, "faults");
         Start(faults);
         await World.Sweep.WaitForEndAsync(Harness.Clock, Times.Faults);
-        await faults.StopAsync((Times.Stop * 2) + DiskHangMax);
+        await faults.StopAsync(FaultsStopLimit);
 
         Enter("liveness");
         Heal();
@@ -75,6 +80,9 @@ public abstract class PhasedRun : IFaultyMachines
 
         await CheckAsync();
     }
+
+    /// <summary>Creates the player of lasting faults. A scenario whose checkers must know of faults has its own.</summary>
+    internal virtual MachineFaultPlayer CreatePlayer() => new(World, Harness.Clock, Machines, Times.Stop, Boot);
 
     /// <summary>Boots the machines and starts the fault tasks, which are cancelled when the phase ends.</summary>
     protected abstract void Start(TaskScope faults);
@@ -119,6 +127,46 @@ public abstract class PhasedRun : IFaultyMachines
     {
     }
 
+    /// <summary>
+    /// Checks progress while faults continue on machines that the system does not need, such as a minority of its voters. Call it in
+    /// <see cref="RecoverAsync"/>. Afterwards, the faults are healed and these machines run again.
+    /// </summary>
+    /// <param name="faults">The faults; null runs the check without any.</param>
+    /// <param name="faulty">The machines that have the faults.</param>
+    /// <param name="check">Waits for progress, for instance with <see cref="ProgressAsync"/>.</param>
+    protected async Task DespiteAsync(LastingFaults? faults, IReadOnlyList<Machine> faulty, Func<Task> check)
+    {
+        ArgumentNullException.ThrowIfNull(faulty);
+        ArgumentNullException.ThrowIfNull(check);
+        if (faults is not { Kinds.Count: > 0 } || faulty.Count == 0 || World.OmitsFaults)
+        {
+            await check();
+            return;
+        }
+
+        Enter("outage");
+        World.CountFault("lasting");
+        var scope = new TaskScope(Harness.Tasks, "outage");
+        MachineFaultPlayer player = CreatePlayer();
+        Machine peer = Machines[Math.Abs(faults.Argument % Machines.Count)];
+        foreach (Machine machine in faulty)
+        {
+            scope.Run(machine.Name, token => faults.RepeatAsync(player, Harness.Clock, machine, peer, token));
+        }
+
+        _lasting = faults.Describe(faulty);
+        await check();
+        _lasting = null;
+        await scope.StopAsync(FaultsStopLimit);
+
+        Enter("liveness");
+        World.HealAll();
+        foreach (Machine machine in faulty.Where(static machine => !machine.IsOn))
+        {
+            Boot(machine);
+        }
+    }
+
     /// <summary>Waits until a condition holds. Exceeding the recovery time is a violation.</summary>
     /// <param name="holds">Evaluates the condition.</param>
     /// <param name="check">Name of the violation.</param>
@@ -133,10 +181,11 @@ public abstract class PhasedRun : IFaultyMachines
             if (World.Now > deadline)
             {
                 string state = Describe();
+                string healed = _lasting is null ? "everything healed" : $"healing ({_lasting})";
                 World.Fail(
                     ViolationClass.Liveness,
                     check,
-                    $"{Times.Recovery.TotalSeconds:0} virtual seconds after everything healed, "
+                    $"{Times.Recovery.TotalSeconds:0} virtual seconds after {healed}, "
                         + $"{problem()}{(state.Length == 0 ? state : $"; {state}")}");
                 return;
             }

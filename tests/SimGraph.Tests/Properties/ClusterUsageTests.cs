@@ -47,7 +47,7 @@ public sealed class ClusterUsageTests
         {
             SharesConnections = true,
             ClientsPerProcess = 2,
-            Outage = new PlannedOutage(MachineFaultKind.Pause, FaultTarget.Leader, 0, TimeSpan.Zero, Operations: 4),
+            Outage = new PlannedOutage(new LastingFaults { Kinds = [MachineFaultKind.Pause] }, FaultTarget.Leader, 0, Operations: 4),
         });
 
         Assert.Equal(2, result.Counters["cluster.elections"]);

@@ -57,7 +57,7 @@ public sealed class ServiceScenarioTests
             SafetyTime = TimeSpan.FromSeconds(2),
             OtherCentre = true,
             CentreIsBlocked = true,
-            LastingFault = new LastingFault(MachineFaultKind.Crash, Server: 0),
+            Outage = new ServerOutage(new LastingFaults { Kinds = [MachineFaultKind.Crash] }, Server: 0),
         };
 
         RunResult result = new FanoutScenario().Run(new ScenarioRequest { Seed = 1 }, plan).Result;

@@ -161,7 +161,7 @@ public sealed record ClusterPlan
     /// <summary>Whether the operator's two tasks share one client.</summary>
     public bool SharesAdministrator { get; init; }
 
-    /// <summary>A fault of a minority that outlasts the safety phase; null for none.</summary>
+    /// <summary>Faults of a minority that outlast the safety phase; null for none.</summary>
     public PlannedOutage? Outage { get; init; }
 
     internal bool UsesSecondPort => NodesMove || Changes.Any(static change => change.Kind is ChangeKind.Move or ChangeKind.MoveToNewDisk);

@@ -1,11 +1,40 @@
 using SimGraph.Simulation.Faults;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties.Cluster.Plan;
 
-/// <summary>A fault of a minority of the voters that outlasts the other faults. The majority must serve clients.</summary>
-/// <param name="Kind">The fault.</param>
-/// <param name="First">Selects the first node that it affects. The next nodes follow, as long as a majority remains.</param>
-/// <param name="Ordinal">Selects among the nodes that match <paramref name="First"/>, and the peer of a fault of one link.</param>
-/// <param name="Period">The fault ends and begins again after this time; zero for a fault that never ends.</param>
+/// <summary>Faults of a minority of the voters that outlast the other faults. The majority must serve clients.</summary>
+/// <param name="Faults">The faults.</param>
+/// <param name="First">Selects the first node that they affect. The next nodes follow, as long as a majority remains.</param>
+/// <param name="Ordinal">Selects among the nodes that match <paramref name="First"/>.</param>
 /// <param name="Operations">How many operations each client must complete.</param>
-public sealed record PlannedOutage(MachineFaultKind Kind, FaultTarget First, int Ordinal, TimeSpan Period, int Operations);
+public sealed record PlannedOutage(LastingFaults Faults, FaultTarget First, int Ordinal, int Operations)
+{
+    private const int OrdinalBound = 840;
+
+    private static readonly MachineFaultKind[] Kinds =
+    [
+        Crash, PowerLoss, Pause, CutOff, CutFromPeers, OneWayCut, Clog, DiskStall, Stop, DiskFull, FailingDevice, ResetConnections, Starve,
+    ];
+
+    /// <summary>Draws an outage for a quarter of the runs: one fault that never ends, or a cycle of up to four.</summary>
+    internal static PlannedOutage? Draw(Func<string, int, int> draw, TimeSpan electionTimeout)
+    {
+        if (draw("usage.outage", 4) != 1)
+        {
+            return null;
+        }
+
+        bool repeats = draw("outage.repeats", 2) == 1;
+        int kinds = repeats ? 1 + draw("outage.kinds", 4) : 1;
+        var faults = new LastingFaults
+        {
+            Kinds = [.. Enumerable.Range(0, kinds).Select(_ => Kinds[draw("outage.kind", Kinds.Length)])],
+            Duration = repeats ? electionTimeout * (1 + draw("outage.duration", 8)) / 2 : TimeSpan.Zero,
+            Interval = repeats ? electionTimeout * draw("outage.interval", 5) / 2 : TimeSpan.Zero,
+            Argument = draw("outage.argument", 2 * OrdinalBound) - OrdinalBound,
+        };
+        FaultTarget first = draw("outage.first", 2) == 0 ? FaultTarget.Leader : FaultTarget.Follower;
+        return new PlannedOutage(faults, first, draw("outage.ordinal", OrdinalBound), 2 << draw("outage.operations", 4));
+    }
+}

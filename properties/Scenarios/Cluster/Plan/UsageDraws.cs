@@ -1,5 +1,4 @@
 using SimGraph.Replication;
-using SimGraph.Simulation.Faults;
 using static SimGraph.Properties.Cluster.Plan.ChangeKind;
 
 namespace SimGraph.Properties.Cluster.Plan;
@@ -22,11 +21,6 @@ internal sealed class UsageDraws(Func<string, int, int> draw)
     private static readonly ChangeKind[] Changes =
         [Move, Move, ReplaceDisk, ReplaceDisk, ReplaceDisk, MoveToNewDisk, MoveToNewDisk, Grow, Replace, Remove, NameUnknownNode];
     private static readonly ChangeKind[] FollowUps = [ReplaceDisk, Move, Remove];
-    private static readonly MachineFaultKind[] Outages =
-    [
-        MachineFaultKind.Crash, MachineFaultKind.PowerLoss, MachineFaultKind.Pause, MachineFaultKind.CutOff, MachineFaultKind.CutFromPeers,
-        MachineFaultKind.OneWayCut, MachineFaultKind.Clog, MachineFaultKind.DiskStall,
-    ];
 
     public ClusterPlan AddTo(ClusterPlan plan) => AddMaintenance(plan) with
     {
@@ -34,15 +28,8 @@ internal sealed class UsageDraws(Func<string, int, int> draw)
         Acknowledgements = plan.EvictsSessions && draw("usage.asynchronous", 4) != 0 ? MostlyAsynchronous : plan.Acknowledgements,
         ClientsPerProcess = plan.SharesConnections ? plan.Clients : 1,
         SharesAdministrator = plan.Changes.Count > 0 && draw("usage.shared-administrator", 4) == 1,
-        Outage = draw("usage.outage", 4) == 1 ? DrawOutage(plan) : null,
+        Outage = PlannedOutage.Draw(draw, plan.ElectionTimeout),
     };
-
-    private PlannedOutage DrawOutage(ClusterPlan plan) => new(
-        Outages[draw("outage.kind", Outages.Length)],
-        draw("outage.first", 2) == 0 ? FaultTarget.Leader : FaultTarget.Follower,
-        draw("outage.ordinal", OrdinalBound),
-        draw("outage.repeats", 3) == 1 ? plan.ElectionTimeout * (1 + draw("outage.period", 8)) / 2 : TimeSpan.Zero,
-        2 << draw("outage.operations", 4));
 
     /// <summary>
     /// In a third of the runs with an operator, it makes its changes in quick succession, often to the member that it has just changed, and
