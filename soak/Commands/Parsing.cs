@@ -17,7 +17,7 @@ internal static class Parsing
     {
         Description = "What to simulate; `simgraph scenarios` lists them.",
         HelpName = "NAME",
-        DefaultValueFactory = static _ => "cluster",
+        DefaultValueFactory = static _ => DefaultMix.Main,
     };
 
     public static Option<string> ProfileOption()

@@ -13,7 +13,8 @@ internal static class RunCommand
     public const string Name = "run";
 
     private const string Description =
-        "Runs seeds until the time is up, no seed is left, or a check fails.";
+        "Runs seeds until the time is up, no seed is left, or a check fails. Without --scenario and --seeds, `cluster` gets nine tenths "
+        + "of the time, and `consensus` the rest.";
 
     public static Example[] Examples { get; } =
     [
@@ -34,15 +35,52 @@ internal static class RunCommand
         var reporting = new ReportArguments();
         campaign.AddTo(command);
         reporting.AddTo(command);
-        command.SetAction(parsed => Run(
-            Variant.Parse(parsed.GetRequiredValue(variant)).Apply(what.Of(parsed).Wanted),
-            campaign.Of(parsed, parsed.GetRequiredValue(profile)) with { Sweeps = new SweepPlanner() },
-            campaign.SummaryOf(parsed), reporting.Of(parsed), terminal));
+        command.SetAction(parsed =>
+        {
+            IScenario scenario = Variant.Parse(parsed.GetRequiredValue(variant)).Apply(what.Of(parsed).Wanted);
+            ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile)) with { Sweeps = new SweepPlanner() };
+            IScenario? second = what.IsDefault(parsed) && options.Seeds is null
+                ? scenarios.FirstOrDefault(static one => one.Name == DefaultMix.Second) : null;
+            return second is null
+                ? Run(scenario, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal)
+                : RunMix(scenario, second, options, campaign.SummaryOf(parsed), reporting.Of(parsed), terminal);
+        });
         return command;
     }
 
     /// <summary>Runs a campaign, shows its progress, and prints its findings.</summary>
     public static int Run(IScenario scenario, ExplorerOptions options, string? summaryPath, ReportOptions reporting, Terminal terminal)
+    {
+        Validate(options);
+        using FileStream? summary = Parsing.Create("--summary", summaryPath);
+        return Explore(scenario, options, reporting, terminal, report => Summarize(report, options, summary)).ExitCode;
+    }
+
+    /// <summary>The summary and the exit code are those of the main scenario, unless only the second one has a violation.</summary>
+    private static int RunMix(
+        IScenario main, IScenario second, ExplorerOptions options, string? summaryPath, ReportOptions reporting, Terminal terminal)
+    {
+        Validate(options);
+        using FileStream? summary = Parsing.Create("--summary", summaryPath);
+        CampaignReport first = Explore(
+            main, Share(options, DefaultMix.MainShare), reporting, terminal, report => Summarize(report, options, summary));
+        if (first.Interrupted || terminal.Interrupted.IsCancellationRequested || (first.Violations.Count > 0 && !options.KeepGoing))
+        {
+            return first.ExitCode;
+        }
+
+        bool Decides(CampaignReport report) => first.Violations.Count == 0 && (report.Violations.Count > 0 || report.Interrupted);
+        terminal.Out.WriteLine();
+        CampaignReport last = Explore(
+            second, Share(options, DefaultMix.SecondShare) with { Sweeps = new SweepPlanner() }, reporting, terminal,
+            report => Summarize(report, options, Decides(report) ? summary : null));
+        return (Decides(last) ? last : first).ExitCode;
+    }
+
+    private static ExplorerOptions Share(ExplorerOptions options, double share) =>
+        options with { Time = options.Time * share, CpuTime = options.CpuTime * share };
+
+    private static void Validate(ExplorerOptions options)
     {
         try
         {
@@ -52,8 +90,26 @@ internal static class RunCommand
         {
             throw new UsageException(exception.Message);
         }
+    }
 
-        using FileStream? summary = Parsing.Create("--summary", summaryPath);
+    private static void Summarize(CampaignReport report, ExplorerOptions options, FileStream? summary)
+    {
+        if (summary is not null)
+        {
+            // The second summary of a mix replaces the first, except in a pipe.
+            if (summary is { CanSeek: true, Position: > 0 })
+            {
+                summary.SetLength(0);
+            }
+
+            RunSummary.Of(report, options).WriteTo(summary);
+            summary.Flush();
+        }
+    }
+
+    private static CampaignReport Explore(
+        IScenario scenario, ExplorerOptions options, ReportOptions reporting, Terminal terminal, Action<CampaignReport> summarize)
+    {
         var campaign = new BackgroundCampaign(new Explorer(scenario, options), terminal.Interrupted);
         bool isHosted = scenario is HostedScenario;
         var heading = new CampaignHeading(scenario.Name, options) { KnowsCpuTime = !isHosted, CountsCommits = !isHosted };
@@ -68,15 +124,11 @@ internal static class RunCommand
 
         CampaignReport report = campaign.Report;
         SummaryView.Write(report, heading, reporting.IsVerbose, terminal);
-        if (summary is not null)
-        {
-            // A second Ctrl-C during shrinking ends the process at once.
-            RunSummary.Of(report, options).WriteTo(summary);
-            summary.Flush();
-        }
 
+        // A second Ctrl-C during shrinking ends the process at once.
+        summarize(report);
         new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs }
             .Write([.. report.Violations.Select(group => ReportedFailure.Of(group, scenario, options.Profile))]);
-        return report.ExitCode;
+        return report;
     }
 }

@@ -16,6 +16,8 @@ internal sealed class ScenarioArguments(IReadOnlyList<IScenario> own)
 
     public Option<string> Scenario { get; } = Parsing.ScenarioOption();
 
+    public bool IsDefault(ParseResult parsed) => parsed.GetValue(Assembly) is null && parsed.GetResult(Scenario) is not { Implicit: false };
+
     /// <exception cref="UsageException">The assembly cannot be used.</exception>
     public ScenarioChoice Of(ParseResult parsed)
     {

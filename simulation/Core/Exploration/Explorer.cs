@@ -117,7 +117,7 @@ public sealed class Explorer
             while (!worker.IsLost && !_closed && !_fold.Ended && _clock.Elapsed < (_options.Time ?? TimeSpan.MaxValue)
                 && !(_options.CpuTime is { } cpuTime && CpuTime >= cpuTime))
             {
-                bool hasSeeds = _begun < (_options.Seeds ?? long.MaxValue);
+                bool hasSeeds = _begun < (_options.Seeds ?? long.MaxValue) && (ulong)_begun <= ulong.MaxValue - _options.FromSeed;
                 bool maySweep = _options.Sweeps is { HasCandidates: true };
                 Sweep? sweep = _fold.TakeSweep();
                 if (sweep is not null || (hasSeeds && _fold.Pending < (maySweep ? _options.Jobs * PendingPerJobMax : PendingMax)))

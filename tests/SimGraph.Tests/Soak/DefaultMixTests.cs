@@ -1,0 +1,46 @@
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Commands;
+using SimGraph.Tests.Simulation;
+using Xunit;
+
+namespace SimGraph.Tests.Soak;
+
+public sealed class DefaultMixTests
+{
+    [Theory]
+    [InlineData("", "", 0, "cluster", true)]
+    [InlineData("consensus", "", 2, "consensus", true)]
+    [InlineData("cluster", "", 2, "cluster", false)]
+    [InlineData("cluster", "--keep-going", 2, "cluster", true)]
+    [InlineData("consensus", "--scenario cluster", 0, "cluster", false)]
+    [InlineData("consensus", "--seeds 2", 0, "cluster", false)]
+    public void Without_a_scenario_the_consensus_cores_follow_the_cluster(
+        string failing, string options, int exitCode, string summarized, bool runsBoth)
+    {
+        using var folder = new TemporaryFolder();
+        string summary = Path.Combine(folder.Path, "summary.json");
+
+        // The campaigns end when no seed is left, so the result does not depend on their time.
+        CommandRun run = CommandRun.Of(
+            [Scenario("cluster"), Scenario("consensus")],
+            [
+                "run", "--time", "1h", "--from", $"{ulong.MaxValue - 3}", "--artifacts", folder.Path, "--summary", summary,
+                .. options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+            ]);
+
+        Assert.Equal((exitCode, string.Empty), (run.ExitCode, run.Error));
+        Assert.Equal((summarized, exitCode), (RunSummary.TryRead(summary)?.Scenario, RunSummary.TryRead(summary)?.ExitCode));
+        Assert.Equal(runsBoth, run.Out.Contains("consensus, profile swarm", StringComparison.Ordinal));
+
+        IScenario Scenario(string name) => new ExplorationScenario(name, (world, _) =>
+        {
+            if (name == failing)
+            {
+                world.Fail(ViolationClass.Safety, "test.failing", "it fails");
+            }
+
+            return Task.CompletedTask;
+        });
+    }
+}
