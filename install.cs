@@ -11,10 +11,10 @@ const string Help = """
 
     Usage: dotnet run install.cs [-- OPTIONS]
 
-      --precompile  On Linux, also compile simgraph to native code. Packing takes about twice as long; simgraph starts faster.
-      --pack DIR    Only write the packages to DIR, and install nothing.
-      --uninstall   Remove the tools, the template, the packages and their NuGet source.
-      --help        Show this text.
+      --no-precompile  Do not compile simgraph to native code on Linux. Packing is faster, and simgraph starts more slowly.
+      --pack DIR       Only write the packages to DIR, and install nothing.
+      --uninstall      Remove the tools, the template, the packages and their NuGet source.
+      --help           Show this text.
     """;
 
 using var stop = new CancellationTokenSource();
@@ -50,9 +50,9 @@ static async Task RunAsync(string[] arguments, CancellationToken stop)
         return;
     }
 
-    bool precompile = arguments.Contains("--precompile");
+    bool precompile = !arguments.Contains("--no-precompile");
     var packer = new Packer((string)AppContext.GetData("EntryPointFileDirectoryPath")!, precompile, stop);
-    switch (arguments.Where(argument => argument != "--precompile").ToArray())
+    switch (arguments.Where(argument => argument != "--no-precompile").ToArray())
     {
         case []:
             await new Installation(stop).InstallAsync(packer);
@@ -61,7 +61,7 @@ static async Task RunAsync(string[] arguments, CancellationToken stop)
             Packages packages = await packer.PackAsync(Directory.CreateDirectory(folder).FullName);
             Console.WriteLine($"The packages of version {packages.Version} are in {Path.GetFullPath(folder)}.");
             break;
-        case ["--uninstall"] when !precompile:
+        case ["--uninstall"] when precompile:
             await new Installation(stop).UninstallAsync();
             break;
         default:
