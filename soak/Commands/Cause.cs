@@ -22,7 +22,7 @@ internal sealed class Cause(FailingTarget target, CauseOptions options, Terminal
     private CauseReport Search()
     {
         using var progress = new SearchProgress(terminal);
-        void Show(string where, long runs) => progress.Show($"{Quantity.Count(runs)} runs; {where}");
+        void Show(string where, long runs) => progress.Show($"{Quantity.Count(runs, "run")}; {where}");
         CauseReport? report = new CauseSearch(target.Scenario, target.Case, options) { Progress = Show }.Run(terminal.Interrupted);
         return report ?? throw (terminal.Interrupted.IsCancellationRequested
             ? new OperationCanceledException(terminal.Interrupted)

@@ -95,7 +95,8 @@ internal static class GuideCommand
     {
         using var progress = new SearchProgress(terminal, isVerbose);
         void Show(long runs, int pairs, int kept) =>
-            progress.Show($"{Quantity.Count(runs)} runs, {Quantity.Count(pairs)} pairs of events seen, {Quantity.Count(kept)} runs kept");
+            progress.Show(
+                $"{Quantity.Count(runs, "run")}, {Quantity.Count(pairs)} pairs of events seen, {Quantity.Count(kept, "run")} kept");
         return new GuidedCampaign(scenario, options) { Progress = Show }.Run(terminal.Interrupted);
     }
 }

@@ -104,9 +104,10 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
     {
         if (!recorder.SeenComponents.TryGetValue(options.Machine, out SortedSet<string>? components))
         {
+            IEnumerable<string> seen = recorder.SeenComponents.Select(static one => $"{one.Key} ({string.Join(", ", one.Value)})");
             throw new UsageException(recorder.SeenComponents.Count == 0
                 ? "no component of this run records its calls"
-                : $"--machine: '{options.Machine}' has no component that records its calls; there are: {string.Join(", ", recorder.SeenComponents.Select(static machine => $"{machine.Key} ({string.Join(", ", machine.Value)})"))}");
+                : $"--machine: '{options.Machine}' has no component that records its calls; there are: {string.Join(", ", seen)}");
         }
 
         if (!components.Contains(options.Component))
@@ -146,7 +147,8 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
         terminal.Out.WriteLine(
             $"{calls} {(calls == 1 ? "call" : "calls")} of {file.Head.Component} on {file.Head.Machine}, in {lives} "
                 + $"{(lives == 1 ? "life" : "lives")}, by {file.Calls.Select(static call => call.Caller).Distinct().Count()} callers, "
-            + $"steps {file.Calls.First(static call => call.Call != ZoomCall.Open).Step} to {file.Calls[^1].Step}{(file.Head.LeftOut > 0 ? $"; {Quantity.Count(file.Head.LeftOut)} earlier ones are left out" : string.Empty)}");
+                + $"steps {file.Calls.First(static call => call.Call != ZoomCall.Open).Step} to {file.Calls[^1].Step}"
+                + (file.Head.LeftOut > 0 ? $"; {Quantity.Count(file.Head.LeftOut)} earlier ones are left out" : string.Empty));
         ViolationView.Line(terminal, "calls", path);
     }
 

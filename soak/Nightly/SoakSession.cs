@@ -49,7 +49,7 @@ internal sealed class SoakSession(IReadOnlyList<IScenario> scenarios, SoakState 
             : $"violations: {string.Join(", ", result.Violations.Select(static group => $"{group.ToSignature()} ({group.Runs})"))}";
         string method = turn.Variant.Method == Variant.Run ? string.Empty : $", {turn.Variant.Method}";
         string subject = IsScenario(turn.Scenario) ? $"{turn.Scenario}, profile {turn.Profile}{method}" : $"{turn.Scenario}/{turn.Profile}";
-        terminal.Out.WriteLine($"{subject}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs)} runs, {failed}");
+        terminal.Out.WriteLine($"{subject}, seeds from {turn.FromSeed}: {Quantity.Count(result.Runs, "run")}, {failed}");
     }
 
     /// <summary>Tries the planted defect, unless that is done.</summary>

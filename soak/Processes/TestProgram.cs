@@ -39,7 +39,8 @@ internal sealed record TestProgram(string Name, string Configuration, string Fol
     {
         ChildResult built = await ChildProcess.RunAsync(
             new ChildCommand(
-                ChildCommand.Dotnet, ["build", Folder, "-c", Configuration, "-v", "q", "-nologo", "-nodeReuse:false"], Folder, BuildTimeout),
+                ChildCommand.Dotnet, ["build", Folder, "-c", Configuration, "-v", "q", "-nologo", "-nodeReuse:false"], Folder,
+                BuildTimeout),
                 cancellation);
         if (!built.Succeeded)
         {

@@ -131,7 +131,9 @@ internal static class BenchView
         foreach (ClusterBenchLoad load in rates.Select(rate => rate.Load).Distinct())
         {
             terminal.Out.WriteLine(
-                $"  {Load(load)} load: {load.Clients} clients, {(load.WritesPerVirtualSecond is { } writes ? $"{writes} writes a virtual second in all" : "each writes again at once")}, for {Quantity.Time(load.VirtualTime)}");
+                $"  {Load(load)} load: {load.Clients} clients, "
+                + (load.WritesPerVirtualSecond is { } writes ? $"{writes} writes a virtual second in all" : "each writes again at once")
+                + $", for {Quantity.Time(load.VirtualTime)}");
         }
 
         foreach (ClusterRate rate in rates)

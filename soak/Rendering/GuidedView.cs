@@ -18,7 +18,7 @@ internal static class GuidedView
         ViolationView.Line(terminal, "time", $"{Quantity.Time(report.WallTime)}, {Quantity.Time(report.CpuTime)} of processor time");
         ViolationView.Line(
             terminal, "seen", $"{Quantity.Count(report.Pairs)} pairs of events, {Quantity.Count(report.FreshPairs)} by fresh runs; "
-                + $"{Quantity.Count(report.Kept)} runs kept; nothing new in the last {Quantity.Count(report.RunsSinceNew)}");
+                + $"{Quantity.Count(report.Kept, "run")} kept; nothing new in the last {Quantity.Count(report.RunsSinceNew)}");
         WriteEstimate(report, terminal);
         WriteVerdict(report, terminal);
     }

@@ -55,7 +55,8 @@ internal static class MutantsText
         {
             int survived = result.Outcomes.Count(static outcome => outcome.SeedSurvivedEdit == true);
             yield return $"seeds that still show it after the edit: {survived} of {edited}"
-                + (survived == edited ? string.Empty : $"; not those of {string.Join(", ", result.Outcomes.Where(static outcome => outcome.SeedSurvivedEdit == false).Select(static outcome => outcome.Defect.Patch))}");
+                + (survived == edited ? string.Empty : "; not those of " + string.Join(
+                    ", ", result.Outcomes.Where(static one => one.SeedSurvivedEdit == false).Select(static one => one.Defect.Patch)));
         }
 
         foreach (DefectOutcome outcome in result.Outcomes.Where(static outcome => outcome.Campaigns is not null))

@@ -24,9 +24,9 @@ internal static class PlainProgress
             string commits = !heading.CountsCommits ? string.Empty
                 : $"{Quantity.Count(progress.Counters.GetValueOrDefault(Counters.Commits))} commits, ";
             output.WriteLine(
-                $"{heading.Limit(progress)}: {Quantity.Count(progress.Runs)} runs, {Quantity.About(progress.Steps / seconds)} steps/s, "
+                $"{heading.Limit(progress)}: {Quantity.Count(progress.Runs, "run")}, {Quantity.About(progress.Steps / seconds)} steps/s, "
                 + $"{Quantity.Time(progress.VirtualTime)} virtual, {commits}"
-                + $"{Quantity.Count(progress.Faults)} faults, {Quantity.Count(progress.Violations)} violations");
+                + $"{Quantity.Count(progress.Faults, "fault")}, {Quantity.Count(progress.Violations, "violation")}");
             output.Flush();
         }
     }

@@ -7,6 +7,9 @@ internal static class Quantity
 {
     public static string Count(long number) => number.ToString("N0", CultureInfo.InvariantCulture);
 
+    /// <summary>A count with its noun, in the singular or the plural.</summary>
+    public static string Count(long number, string noun) => $"{Count(number)} {noun}{(number == 1 ? string.Empty : "s")}";
+
     /// <summary>Exact below 100,000, and rounded from there on.</summary>
     public static string ShortCount(long number) => number < 100_000 ? Count(number) : About(number);
 

@@ -34,7 +34,7 @@ internal static class ShrinkView
         ViolationView.Line(
             terminal,
             "tried",
-            $"{Quantity.Count(report.Candidates)} runs in {Quantity.Time(report.Elapsed)}, {Quantity.Count(report.Accepted)} kept; "
+            $"{Quantity.Count(report.Candidates, "run")} in {Quantity.Time(report.Elapsed)}, {Quantity.Count(report.Accepted)} kept; "
                 + $"{(report.IsFinished ? "nothing smaller is left to try" : "ended before everything was tried")}");
         terminal.Out.WriteLine();
         terminal.Out.WriteLine(
@@ -42,7 +42,7 @@ internal static class ShrinkView
         terminal.Out.WriteLine();
     }
 
-    private static string Faults(long count) => count == 1 ? "1 fault" : $"{Quantity.Count(count)} faults";
+    private static string Faults(long count) => count == 1 ? "1 fault" : $"{Quantity.Count(count, "fault")}";
 
     private static string Size(ScenarioOutcome outcome, HostedPlan plan) =>
         $"{Quantity.Count(outcome.Result.Steps)} steps, {Quantity.Time(outcome.Result.VirtualTime)} of virtual time, "
@@ -51,5 +51,5 @@ internal static class ShrinkView
     private static string Size(ScenarioOutcome outcome) =>
         $"{Quantity.Count(outcome.Result.Steps)} steps, {Quantity.Time(outcome.Result.VirtualTime)} of virtual time, "
             + $"{Quantity.Count(ShrinkSummary.OperationsOf(outcome))} client operations, "
-            + $"{Quantity.Count(ShrinkSummary.FaultsOf(outcome))} faults";
+            + $"{Quantity.Count(ShrinkSummary.FaultsOf(outcome), "fault")}";
 }

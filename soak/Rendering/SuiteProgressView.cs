@@ -34,6 +34,6 @@ internal static class SuiteProgressView
         { IsExplaining: true } => "shrinking and confirming the findings",
         _ when progress.Runs <= progress.Tests =>
             $"first run of {Quantity.Count(progress.Runs)} of {Quantity.Count(progress.Tests)} tests",
-        _ => $"{Quantity.Count(progress.Runs)} runs, {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests)} tests failed",
+        _ => $"{Quantity.Count(progress.Runs, "run")}, {Quantity.Count(progress.Failing)} of {Quantity.Count(progress.Tests)} tests failed",
     };
 }

@@ -16,7 +16,8 @@ internal static class SuiteView
         foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
         {
             string frequency = finding.Prerequisites.Count > 0 ? "when it runs alone"
-                : $"in {Quantity.Count(finding.Failures)} of {Counted(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run")}";
+                : $"in {Quantity.Count(finding.Failures)} of "
+                    + Quantity.Count(finding.Runs, finding.Run.Tests.Count > 1 ? "combined run" : "run");
             WriteFinding(finding with { Result = Shortened(finding.Result) }, frequency, MessageLinesMax, terminal);
             if (finding.OtherTests.Count > 0)
             {
@@ -44,8 +45,9 @@ internal static class SuiteView
         string rest = string.Concat(extras.Where(static one => one.Count > 0).Select(static one => $", {one.Count} {one.Text}"));
         terminal.Out.WriteLine();
         terminal.Out.WriteLine(
-            $"{start}{Counted(report.Tests.Count, "test")}, {Counted(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
-            + $"{Counted(ranks[FindingRank.Error].Count(), "error")}, {Counted(ranks[FindingRank.Warning].Count(), "warning")}{rest}.");
+            $"{start}{Quantity.Count(report.Tests.Count, "test")}, {Quantity.Count(runs, "run")} in {Quantity.Time(report.Elapsed)}: "
+            + $"{Quantity.Count(ranks[FindingRank.Error].Count(), "error")}, "
+            + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.");
     }
 
     /// <summary>Prints the failure of a single run, with its whole message.</summary>
@@ -114,6 +116,4 @@ internal static class SuiteView
         TestVerdict.NotSimulated => "cannot be simulated",
         _ => "fails",
     };
-
-    private static string Counted(long number, string noun) => $"{Quantity.Count(number)} {noun}{(number == 1 ? string.Empty : "s")}";
 }

@@ -141,7 +141,7 @@ internal static class SummaryView
 
         long runs = report.Violations.Sum(group => group.Runs);
         string kinds = report.Violations.Count == 1 ? "one kind" : $"{report.Violations.Count} kinds";
-        console.MarkupLine($"[bold]Violations[/]: [red bold]{kinds}, in {Quantity.Count(runs)} {(runs == 1 ? "run" : "runs")}[/]");
+        console.MarkupLine($"[bold]Violations[/]: [red bold]{kinds}, in {Quantity.Count(runs, "run")}[/]");
         if (!isVerbose && report.Violations.Count == 1)
         {
             return;

@@ -41,7 +41,8 @@ internal sealed class SecondProcess(WorldSeries worlds, ulong seed)
                     }
                 },
             },
-            () => $"while another process continued after {where}; survivor: {killed.Survivor.Pattern}\n{workload.Describe()}") ? moment : null;
+            () => $"while another process continued after {where}; survivor: {killed.Survivor.Pattern}\n{workload.Describe()}")
+            ? moment : null;
     }
 
     /// <summary>The worst survivors of a power loss at that moment.</summary>

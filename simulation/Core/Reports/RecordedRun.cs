@@ -20,7 +20,7 @@ internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> event
     /// <summary>The command that repeats the run; empty if there is none.</summary>
     public string Repeat { get; init; } = string.Empty;
 
-    /// <summary>The command that repeats the run and breaks before the step for which <c>{step}</c> stands; empty if there is none.</summary>
+    /// <summary>The command that repeats the run and breaks before the step <c>{step}</c>; empty if there is none.</summary>
     public string Break { get; init; } = string.Empty;
 
     /// <summary>The protocols of the scenario, which are tried before the well-known ones.</summary>

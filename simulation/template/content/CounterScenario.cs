@@ -35,6 +35,7 @@ public sealed class CounterScenario : PlannedScenario<CounterPlan>
         Task counted = client.Boot((platform, stop) => CountAsync(world, platform, plan.Requests, stop)).Exited;
 
         await harness.Clock.DelayAsync(plan.PowerLoss, CancellationToken.None);
+        world.CountFault("power-loss");
         server.PowerLoss();
         server.Restart();
         harness.Probes.Sometimes(!counted.IsCompleted, "counter.power-loss");

@@ -83,7 +83,7 @@ internal sealed class TestSchedule(SoakSession session, SoakState state, SoakOpt
         terminal.Interrupted.ThrowIfCancellationRequested();
         List<(Turn Turn, TurnResult Result)> turns = TestTurns.Of(report, scenario, seed);
         state.Add(turns);
-        terminal.Out.WriteLine($"{scenario}, seeds from {seed}: {Quantity.Count(turns.Sum(static one => one.Result.Runs))} runs, "
+        terminal.Out.WriteLine($"{scenario}, seeds from {seed}: {Quantity.Count(turns.Sum(static one => one.Result.Runs), "run")}, "
             + $"errors: {report.Findings.Count(TestOutcome.Fails)}");
         return report.Elapsed >= time;
     }

@@ -36,9 +36,10 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
 
     public IEnumerable<string> Summary =>
     [
-        $"{Quantity.Count(Totals.Sum(static total => total.Runs))} runs, "
-            + $"{Quantity.Time(new TimeSpan(Totals.Sum(static total => total.VirtualTime.Ticks)))} of virtual time, commit "
-            + $"{options.Revision}. Failures: {Count(FailureStatus.New)} new, {Count(FailureStatus.Known)} known, "
+        $"{Quantity.Count(Totals.Sum(static total => total.Runs), "run")}, "
+            + (Totals.Sum(static total => total.VirtualTime.Ticks) is > 0 and long ticks
+                ? $"{Quantity.Time(new TimeSpan(ticks))} of virtual time, " : string.Empty)
+            + $"commit {options.Revision}. Failures: {Count(FailureStatus.New)} new, {Count(FailureStatus.Known)} known, "
             + $"{Count(FailureStatus.Unseen)} not seen this time, {Count(FailureStatus.Fixed)} fixed.",
         .. options.Suites.Select(static choice => choice.Suite).Distinct().Select(SummaryOf),
         .. Canary is null ? [] : new[] { Canary.Description },
@@ -61,7 +62,7 @@ internal sealed class SoakReport(SoakHistory history, IReadOnlyList<IScenario> s
         string counted = failure.Counted is { } subject ? $" ({subject.Profile}, method {subject.Method})" : string.Empty;
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"Occurred in {Quantity.Count(failure.FailedRuns)} of {Quantity.Count(failure.RunsUntilLast)} runs{counted}, first on "
+            $"Occurred in {Quantity.Count(failure.FailedRuns)} of {Quantity.Count(failure.RunsUntilLast, "run")}{counted}, first on "
                 + $"{failure.FirstSeen:yyyy-MM-dd} with commit {failure.FirstRevision}. {since}{failure.Diagnosis?.Origin}").TrimEnd();
     }
 

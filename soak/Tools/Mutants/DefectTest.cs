@@ -112,6 +112,7 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
 
     private static int Number(Match summary, string group) => int.Parse(summary.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(@"Total: (?<total>\d+), Errors: (?<errors>\d+), Failed: (?<failed>\d+), Skipped: (?<skipped>\d+), Not Run: (?<notRun>\d+), Time: (?<time>[\d.]+)s")]
+    [GeneratedRegex(@"Total: (?<total>\d+), Errors: (?<errors>\d+), Failed: (?<failed>\d+), Skipped: (?<skipped>\d+), "
+        + @"Not Run: (?<notRun>\d+), Time: (?<time>[\d.]+)s")]
     private static partial Regex Summary();
 }

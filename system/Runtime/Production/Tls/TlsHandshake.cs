@@ -140,7 +140,8 @@ internal sealed class TlsHandshake(TlsCertificates certificates, TlsOptions opti
             reasons.AddRange(chain?.ChainStatus.Select(static status => status.StatusInformation.Trim()) ?? []);
         }
 
-        _refusal = $"{string.Join("; ", reasons.Distinct(StringComparer.Ordinal))}{(certificate is null ? string.Empty : $" ({certificate.Subject})")}";
+        _refusal = string.Join("; ", reasons.Distinct(StringComparer.Ordinal))
+            + (certificate is null ? string.Empty : $" ({certificate.Subject})");
         return false;
     }
 }
