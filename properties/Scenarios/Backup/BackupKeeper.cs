@@ -34,6 +34,9 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     /// <summary>When set, the keeper no longer follows the log, so every call either completes or fails.</summary>
     public bool IsEnding { get; set; }
 
+    /// <summary>When set, the keeper uses long timeouts. The short ones of the faulty phase may never suffice for a backup.</summary>
+    public bool IsPatient { get; set; }
+
     /// <summary>Whether a member's disk hangs. A new backup is started then, so that its request for the state has to wait.</summary>
     public required Func<bool> MemberDiskHangs { get; init; }
 
@@ -186,10 +189,10 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
         Addresses = client.Addresses,
         ClusterId = client.ClusterId,
         Folder = folder,
-        ConnectLimit = IsEnding ? PatientTimeout : plan.ConnectLimit,
-        HandshakeLimit = IsEnding ? PatientTimeout : plan.ConnectLimit,
-        RequestLimit = IsEnding || 4 * plan.ConnectLimit > PatientTimeout ? PatientTimeout : 4 * plan.ConnectLimit,
-        AttemptsMax = IsEnding ? 5 : plan.AttemptsMax,
+        ConnectLimit = IsPatient ? PatientTimeout : plan.ConnectLimit,
+        HandshakeLimit = IsPatient ? PatientTimeout : plan.ConnectLimit,
+        RequestLimit = IsPatient || 4 * plan.ConnectLimit > PatientTimeout ? PatientTimeout : 4 * plan.ConnectLimit,
+        AttemptsMax = IsPatient ? 5 : plan.AttemptsMax,
         RetryDelayMin = plan.ConnectLimit / 10,
         RetryDelayMax = plan.ConnectLimit,
         State = plan.RestoredState("state"),

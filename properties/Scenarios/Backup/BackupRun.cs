@@ -41,8 +41,7 @@ internal sealed class BackupRun : ClusterPhases
 
     protected override async Task RecoverAsync()
     {
-        // The short timeouts of the faulty phase may never suffice for a backup.
-        _keeper.IsEnding = _plan.Cluster.Outage is not null;
+        _keeper.IsPatient = true;
         await SurviveOutageAsync(() => _keeper.End);
         await EndWorkAsync();
         _keeper.IsEnding = true;

@@ -10,7 +10,7 @@ namespace SimGraph.Replication.Backup;
 /// <summary>Options for taking a backup, checked by <see cref="Validate"/>.</summary>
 public sealed record BackupOptions
 {
-    /// <summary>The members to try, in this order; one that serves the backup is enough.</summary>
+    /// <summary>The members to try, beginning with the one that has applied the most; one that serves the backup is enough.</summary>
     public required ImmutableArray<NetworkAddress> Addresses { get; init; }
 
     /// <summary>Name of the cluster; nodes of other clusters refuse the connection.</summary>

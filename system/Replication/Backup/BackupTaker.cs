@@ -1,6 +1,7 @@
-// Takes backups of a running cluster through the client protocol, from any member that serves them. The base comes from one member over one
-// connection, and restarts if that connection breaks. Entries may come from any member: they are requested after an index and a term, so by
-// log matching no member of the cluster can return entries of another history. SourceCheck refuses members of other clusters.
+// Takes backups of a running cluster through the client protocol, from the member that has applied the most, or else from any that serves
+// them. The base comes from one member over one connection, and restarts if that connection breaks. Entries may come from any member: they
+// are requested after an index and a term, so by log matching no member of the cluster can return entries of another history. SourceCheck
+// refuses members of other clusters.
 //
 // Concurrency model: a call runs on the caller's task and starts none; one call at a time per folder. Fault model: members may refuse,
 // stop, go silent or compact their logs; the disk may fail at any call, or the process may end. The folder then holds the backup that its
@@ -25,6 +26,9 @@ public sealed class BackupTaker
     // Entries are read between chunks, or the logs could be compacted during a long transfer. This limit keeps a flood of entries from
     // starving the chunks.
     private const int AnswersPerChunk = 16;
+
+    // A member that has nothing newer this often in a row may be cut off from the majority, so the others are asked.
+    private const int IdlePollsMax = 5;
 
     private readonly IPlatform _platform;
     private readonly BackupOptions _options;
@@ -55,6 +59,7 @@ public sealed class BackupTaker
     {
         await using IAsyncDisposable held = await _folder.LockAsync(cancellationToken);
         var rotation = new MemberRotation(_platform, _options);
+        await rotation.ChooseNewestAsync(cancellationToken);
         while (true)
         {
             await _folder.PrepareAsync(cancellationToken);
@@ -84,6 +89,7 @@ public sealed class BackupTaker
         BackupManifest manifest = await LoadAsync(cancellationToken);
         await using var archive = new EntryArchive(_folder, manifest, _options.FileBytesMax);
         var rotation = new MemberRotation(_platform, _options);
+        await rotation.ChooseNewestAsync(cancellationToken);
         int cuts = 0;
         while (true)
         {
@@ -92,7 +98,7 @@ public sealed class BackupTaker
                 await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, rotation.Next(), cancellationToken);
                 EntriesOutcome outcome = await CheckAsync(source, archive, cancellationToken)
                     ?? await PullAsync(source, archive, int.MaxValue, cancellationToken);
-                if (outcome != EntriesOutcome.Cut)
+                if (!rotation.CannotContinue(outcome, archive.End.Index))
                 {
                     return (await PublishAsync(archive, manifest, cancellationToken)).Summarize();
                 }
@@ -129,6 +135,7 @@ public sealed class BackupTaker
         BackupManifest manifest = await LoadAsync(cancellationToken);
         await using var archive = new EntryArchive(_folder, manifest, _options.FileBytesMax);
         var rotation = new MemberRotation(_platform, _options);
+        await rotation.ChooseNewestAsync(cancellationToken);
         int cuts = 0;
         while (true)
         {
@@ -137,7 +144,8 @@ public sealed class BackupTaker
                 await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, rotation.Next(), cancellationToken);
                 EntriesOutcome outcome = await CheckAsync(source, archive, cancellationToken)
                     ?? await PullAsync(source, archive, AnswersPerChunk, cancellationToken);
-                while (outcome != EntriesOutcome.Cut)
+                bool isStale = false;
+                for (int idle = 0; !isStale && !rotation.CannotContinue(outcome, archive.End.Index);)
                 {
                     cuts = 0;
                     rotation.Succeeded();
@@ -147,10 +155,13 @@ public sealed class BackupTaker
                         await _platform.Clock.DelayAsync(_options.FollowInterval, cancellationToken);
                     }
 
+                    ulong end = archive.End.Index;
                     outcome = await PullAsync(source, archive, AnswersPerChunk, cancellationToken);
+                    idle = archive.End.Index > end ? 0 : idle + 1;
+                    isStale = idle > 0 && idle % IdlePollsMax == 0 && await rotation.ChooseNewestAsync(cancellationToken) > end;
                 }
 
-                if (++cuts >= _options.Addresses.Length)
+                if (!isStale && ++cuts >= _options.Addresses.Length)
                 {
                     throw Gap(archive);
                 }

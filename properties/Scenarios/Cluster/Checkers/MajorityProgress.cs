@@ -42,7 +42,7 @@ internal sealed class MajorityProgress
     /// <summary>Returns when each client has completed its operations, or when the cluster has been unhealthy for some elections.</summary>
     /// <param name="harness">The scenario's own platform.</param>
     /// <param name="clients">The clients.</param>
-    /// <param name="backupEnd">Returns the last index of a backup, which must reach what is committed now; null for no backup.</param>
+    /// <param name="backupEnd">Returns the last index of a backup, which must then reach their writes; null for none.</param>
     public async Task WatchAsync(IPlatform harness, IReadOnlyList<ClientWorkload> clients, Func<ulong>? backupEnd)
     {
         (ClientWorkload Client, long Goal, ProgressWatch Watch)[] watched =
@@ -50,12 +50,13 @@ internal sealed class MajorityProgress
             .. clients.Select((client, number) =>
                 (client, client.Acknowledged + _outage.Operations, WatchOf($"client {number + 1} receives no acknowledgements"))),
         ];
-        ulong committed = _cluster.Commits.Newest;
-        ProgressWatch backup = WatchOf($"the backup does not reach entry {committed}");
+        ulong? committed = null;
+        ProgressWatch backup = WatchOf("the backup does not reach the entries that were committed during the faults");
         for (TimeSpan unhealthy = TimeSpan.Zero; _faulty.Count > 0 && unhealthy < _plan.ElectionTimeout * 4;)
         {
+            committed ??= watched.All(static one => one.Client.Acknowledged >= one.Goal) ? _cluster.Commits.Newest : null;
             bool backupLags = backupEnd?.Invoke() < committed;
-            if (!backupLags && watched.All(static one => one.Client.Acknowledged >= one.Goal))
+            if (committed is not null && !backupLags)
             {
                 harness.Probes.Reachable(ClusterProbes.ServedByMajority);
                 return;

@@ -1,0 +1,106 @@
+using SimGraph.Properties;
+using SimGraph.Replication.Backup;
+using SimGraph.Replication.Client;
+using SimGraph.Replication.Node;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
+using SimGraph.Storage.Graph;
+using SimGraph.Tests.Simulation;
+using Xunit;
+
+namespace SimGraph.Tests.Replication.Backup;
+
+/// <summary>The first member is cut off from its peers, but still serves backups, while the majority commits more writes.</summary>
+public sealed class StaleMemberTests
+{
+    private const string Folder = "backup";
+    private const int Writes = 30;
+    private static readonly CancellationToken None = CancellationToken.None;
+
+    [Fact]
+    public void A_new_backup_has_the_writes_of_the_majority() => Run(flushEntries: 1_000, async (_, taker, isolate) =>
+    {
+        await isolate();
+        Assert.InRange((await taker.TakeAsync(None)).End.Index, (ulong)Writes, ulong.MaxValue);
+    });
+
+    [Fact]
+    public void A_continued_backup_has_the_writes_of_the_majority() => Run(flushEntries: 1_000, async (_, taker, isolate) =>
+    {
+        await taker.TakeAsync(None);
+        await isolate();
+        Assert.InRange((await taker.ContinueAsync(None)).End.Index, (ulong)Writes, ulong.MaxValue);
+    });
+
+    [Fact]
+    public void A_following_backup_leaves_the_member() => Run(flushEntries: 1_000, async (harness, taker, isolate) =>
+    {
+        await taker.TakeAsync(None);
+        await using (var scope = new TaskScope(harness.Tasks, "backup"))
+        {
+            scope.Run("follow", taker.FollowAsync);
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), None);
+            await isolate();
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(30), None);
+        }
+
+        Assert.InRange((await BackupVerification.DescribeAsync(harness.Disk, Folder, None)).End.Index, (ulong)Writes, ulong.MaxValue);
+    });
+
+    [Fact]
+    public void The_member_does_not_hide_a_gap() => Run(flushEntries: 5, async (_, taker, isolate) =>
+    {
+        await taker.TakeAsync(None);
+        await isolate();
+        await Assert.ThrowsAsync<BackupGapException>(() => taker.ContinueAsync(None));
+    });
+
+    private static void Run(int flushEntries, Func<IPlatform, BackupTaker, Func<Task>, Task> test) => Assert.Null(Worlds.Run(
+        1,
+        async (world, harness) =>
+        {
+            var cluster = new FixedCluster(3, flushEntries);
+            Machine[] members = [.. cluster.Hosts.Select(host => world.AddMachine(host, new MachineOptions()))];
+            foreach (Machine member in members)
+            {
+                member.Boot((platform, stop) => ServeAsync(new ReplicaNode(platform, cluster.Member(member.Name)), stop));
+            }
+
+            await WriteAsync(harness, cluster.Client(), 1);
+            var options = new BackupOptions { Addresses = cluster.Client().Addresses, ClusterId = FixedCluster.Id, Folder = Folder };
+            await test(harness, new BackupTaker(harness, options), () =>
+            {
+                world.Network.Partition(members[0], members[1], PartitionDirection.Both);
+                world.Network.Partition(members[0], members[2], PartitionDirection.Both);
+                return WriteAsync(harness, cluster.Client() with { OperationLimit = TimeSpan.FromMinutes(1) }, Writes);
+            });
+            foreach (Machine member in members)
+            {
+                await member.StopAsync(TimeSpan.FromMinutes(1));
+            }
+        }).Violation);
+
+    private static async Task ServeAsync(ReplicaNode node, CancellationToken stop)
+    {
+        await node.StartAsync(stop);
+        await HostedPrograms.UntilEitherAsync(node.Completion, stop);
+        await node.StopAsync();
+    }
+
+    private static async Task WriteAsync(IPlatform harness, ClientOptions options, int count)
+    {
+        var client = new GraphClient(harness, options);
+        for (int written = 0; written < count; written++)
+        {
+            await client.WriteAsync(new GraphCommand(new CreateNode(LabelSet.Of("item"), PropertyMap.Empty)), None);
+        }
+
+        await client.StopAsync();
+
+        // The followers learn the commit index with the next heartbeat.
+        await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), None);
+    }
+}
