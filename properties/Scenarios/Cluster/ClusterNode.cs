@@ -207,7 +207,16 @@ internal sealed class ClusterNode
             platform,
             async () =>
             {
-                await replica.StartAsync(stop);
+                try
+                {
+                    await replica.StartAsync(stop);
+                }
+                catch (StopTimeoutException) when (HasShortStopLimit)
+                {
+                    // A start that ends early closes what it has opened, within the same limit as a stop.
+                    return;
+                }
+
                 inspector.Run("inspect", InspectAsync);
                 await HostedPrograms.UntilEitherAsync(replica.Completion, stop);
             },

@@ -124,6 +124,7 @@ public sealed class ReplicaNode
     /// not complete.</exception>
     /// <exception cref="BootCounterException">Discovery's boot counter is damaged.</exception>
     /// <exception cref="Runtime.Network.NetworkException">The node cannot listen on the address.</exception>
+    /// <exception cref="StopTimeoutException">The start ended early, and closing took too long; call <see cref="StopAsync"/>.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (_stopRequested.IsCancellationRequested)
