@@ -5,8 +5,8 @@ using System.Runtime.InteropServices;
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>
-/// A growable, paged byte array. A page that was never written is not allocated and reads as zeros, as do bytes past the length. Copies
-/// share pages, copy-on-write.
+/// A growable, paged byte array. A page that was never written is not allocated and reads as zeros, as do bytes past the length. A page's
+/// array covers only its first bytes until more are written, because most simulated files are small. Copies share pages, copy-on-write.
 /// </summary>
 internal sealed class SparseBytes
 {
@@ -14,6 +14,8 @@ internal sealed class SparseBytes
 
     /// <summary>The maximum length. It bounds the page table, and is far above what a simulation writes.</summary>
     internal const long LengthMax = 1L << 36;
+
+    private const int ArrayBytesMin = 256;
 
     // Shared by all pages that were written with zeros only. It counts as held, but is never owned.
     private static readonly byte[] ZeroPage = new byte[PageBytes];
@@ -42,15 +44,9 @@ internal sealed class SparseBytes
             (int page, int within) = Locate(offset + done);
             int size = Math.Min(count - done, PageBytes - within);
             Span<byte> target = buffer.Slice(done, size);
-            if (PageOrNull(page) is { } bytes)
-            {
-                bytes.AsSpan(within, size).CopyTo(target);
-            }
-            else
-            {
-                target.Clear();
-            }
-
+            ReadOnlySpan<byte> held = HeldBytes(page, within, size);
+            held.CopyTo(target);
+            target[held.Length..].Clear();
             done += size;
         }
 
@@ -69,7 +65,7 @@ internal sealed class SparseBytes
             }
             else
             {
-                bytes[..size].CopyTo(HoldPage(page).AsSpan(within));
+                bytes[..size].CopyTo(HoldPage(page, within + size).AsSpan(within));
             }
 
             bytes = bytes[size..];
@@ -87,9 +83,9 @@ internal sealed class SparseBytes
         {
             (int page, int within) = Locate(offset);
             int size = (int)Math.Min(end - offset, PageBytes - within);
-            if (PageOrNull(page) is not null)
+            if (HeldBytes(page, within, size).Length is > 0 and int held)
             {
-                HoldPage(page).AsSpan(within, size).Clear();
+                HoldPage(page, within + held).AsSpan(within, held).Clear();
             }
 
             offset += size;
@@ -142,13 +138,13 @@ internal sealed class SparseBytes
         get
         {
             (int page, int within) = Locate(offset);
-            return PageOrNull(page)?[within] ?? 0;
+            return HeldBytes(page, within, 1) is [byte held] ? held : (byte)0;
         }
 
         set
         {
             (int page, int within) = Locate(offset);
-            HoldPage(page)[within] = value;
+            HoldPage(page, within + 1)[within] = value;
         }
     }
 
@@ -169,11 +165,14 @@ internal sealed class SparseBytes
         hash.Append(number);
         for (int page = 0; page < _pages.Count; page++)
         {
-            if (_pages[page] is { } bytes)
+            if (_pages[page] is not null)
             {
                 BinaryPrimitives.WriteInt64LittleEndian(number, page);
                 hash.Append(number);
-                hash.Append(bytes.AsSpan(0, (int)Math.Clamp(Length - ((long)page * PageBytes), 0, PageBytes)));
+                int count = (int)Math.Clamp(Length - ((long)page * PageBytes), 0, PageBytes);
+                ReadOnlySpan<byte> held = HeldBytes(page, 0, count);
+                hash.Append(held);
+                hash.Append(ZeroPage.AsSpan(0, count - held.Length));
             }
         }
     }
@@ -181,6 +180,10 @@ internal sealed class SparseBytes
     private static (int Page, int Within) Locate(long offset) => ((int)(offset / PageBytes), (int)(offset % PageBytes));
 
     private byte[]? PageOrNull(int page) => page < _pages.Count ? _pages[page] : null;
+
+    /// <summary>Returns the part of a range that the page's array covers. The rest of the range is zeros.</summary>
+    private ReadOnlySpan<byte> HeldBytes(int page, int within, int size) =>
+        PageOrNull(page) is { } bytes && within < bytes.Length ? bytes.AsSpan(within, Math.Min(size, bytes.Length - within)) : default;
 
     private void HoldZeros(int page)
     {
@@ -200,25 +203,23 @@ internal sealed class SparseBytes
         }
     }
 
-    private byte[] HoldPage(int page)
+    /// <summary>Returns an array of the page that may be written up to <paramref name="end"/>.</summary>
+    private byte[] HoldPage(int page, int end)
     {
         ListPage(page);
         byte[]? held = _pages[page];
-        if (held is null)
+        if (held is not null && held.Length >= end && _owned![page])
         {
-            held = new byte[PageBytes];
-            _pages[page] = held;
-            PagesHeld++;
-            _owned![page] = true;
-        }
-        else if (!_owned![page])
-        {
-            held = (byte[])held.Clone();
-            _pages[page] = held;
-            _owned[page] = true;
+            return held;
         }
 
-        return held;
+        int needed = Math.Max(end, held?.Length ?? 0);
+        var own = new byte[needed <= ArrayBytesMin ? ArrayBytesMin : needed <= 4 * ArrayBytesMin ? 4 * ArrayBytesMin : PageBytes];
+        held?.CopyTo(own, 0);
+        PagesHeld += held is null ? 1 : 0;
+        _pages[page] = own;
+        _owned![page] = true;
+        return own;
     }
 
     // Takes a private copy of the page list. The pages stay shared, and each is copied on its first write.

@@ -42,7 +42,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         _link = link;
         _sender = sender;
         _receiver = receiver;
-        _bytes = new ByteRing(network.Options.WindowBytes);
+        _bytes = new ByteRing(network.Options.WindowBytes, network.Buffers);
         _powerLosses = sender.Host.PowerLosses;
     }
 

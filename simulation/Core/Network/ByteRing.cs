@@ -2,10 +2,9 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Simulation.Network;
 
-/// <summary>A queue of bytes that grows up to a limit and copies in bulk.</summary>
-internal sealed class ByteRing(int capacityMax)
+/// <summary>A queue of bytes that grows up to a limit and copies in bulk. It holds a pooled buffer only while it has bytes.</summary>
+internal sealed class ByteRing(int capacityMax, BufferPool pool)
 {
-    private const int CapacityMin = 256;
     private byte[] _bytes = [];
     private int _start;
 
@@ -36,6 +35,10 @@ internal sealed class ByteRing(int capacityMax)
         _bytes.AsSpan(0, target.Length - first).CopyTo(target[first..]);
         Count -= target.Length;
         _start = Count == 0 ? 0 : (_start + target.Length) & (_bytes.Length - 1);
+        if (Count == 0)
+        {
+            Replace([]);
+        }
     }
 
     /// <summary>Discards the most recently written bytes.</summary>
@@ -47,21 +50,21 @@ internal sealed class ByteRing(int capacityMax)
 
     private void Grow(int needed)
     {
-        int capacity = Math.Max(CapacityMin, _bytes.Length);
-        while (capacity < needed)
-        {
-            capacity *= 2;
-        }
-
-        var grown = new byte[capacity];
+        byte[] grown = pool.Rent(needed);
         int count = Count;
         if (count > 0)
         {
             Read(grown.AsSpan(0, count));
         }
 
-        _bytes = grown;
+        Replace(grown);
         _start = 0;
         Count = count;
+    }
+
+    private void Replace(byte[] bytes)
+    {
+        pool.Return(_bytes);
+        _bytes = bytes;
     }
 }

@@ -44,6 +44,8 @@ public sealed class SimulatedNetwork : MachineDevice
 
     internal NetworkFaults Faults { get; }
 
+    internal BufferPool Buffers { get; } = new();
+
     /// <summary>
     /// Cuts the link between two machines in one or both directions. Bytes are held until the link heals or their sender times out.
     /// </summary>

@@ -10,7 +10,7 @@ namespace SimGraph.Replication.Wire;
 /// <summary>Reads frames from a connection; one read may yield several. Not thread-safe.</summary>
 internal sealed class FrameReader
 {
-    private const int InitialCapacity = 4096;
+    private const int InitialCapacity = 512;
     private const int RetainedCapacityMax = 512 * 1024;
 
     // While reads fill the buffer it grows up to this size, so that many small frames take few reads.
