@@ -31,6 +31,9 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     /// <summary>The acknowledged end index of the newest backup.</summary>
     public ulong End => _acknowledged[^1];
 
+    /// <summary>The highest end that a verification has found. Following the log extends a backup, but acknowledges nothing.</summary>
+    public ulong VerifiedEnd { get; private set; }
+
     /// <summary>When set, the keeper no longer follows the log, so every call either completes or fails.</summary>
     public bool IsEnding { get; set; }
 
@@ -59,6 +62,7 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
         {
             BackupSummary found = await BackupVerification.VerifyAsync(platform.Disk, Folders[folder], cancellationToken);
             world.Count("backup.verified");
+            VerifiedEnd = Math.Max(VerifiedEnd, found.End.Index);
             if (found.End.Index < _acknowledged[folder] || found.End.Index > commits.Newest)
             {
                 Fail("backup.wrong-end", $"{Folders[folder]} ends at {found.End}; it was acknowledged up to {_acknowledged[folder]}, and "

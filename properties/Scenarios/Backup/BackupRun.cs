@@ -42,7 +42,7 @@ internal sealed class BackupRun : ClusterPhases
     protected override async Task RecoverAsync()
     {
         _keeper.IsPatient = true;
-        await SurviveOutageAsync(() => _keeper.End);
+        await SurviveOutageAsync(() => _keeper.VerifiedEnd);
         await EndWorkAsync();
         _keeper.IsEnding = true;
         await UntilAsync(
