@@ -30,7 +30,7 @@ public sealed class PlanProperties
         new(
             new FanoutScenario(), 40, "crash", "wipe", "fanout.gap-found", "fanout.state-installed", "fanout.source-changed",
             "fanout.malformed"),
-        new(new BackupScenario(), 10, "script.Crash", "backup.taker-down", "backup.taken-while-writing"),
+        new(new BackupScenario(), 25, "script.Crash", "backup.taker-down", "backup.taken-while-writing"),
         new(new DiscoveryScenario(), 40, "script.Crash", "script.Split", "discovery.member-died", "discovery.member-came-back"),
         new(
             new QueryScenario(), 40, "query.abandoned-full", "query.cancelled-in-the-middle", "query.pool-stopped-with-work",

@@ -7,7 +7,6 @@ namespace SimGraph.Benchmarks;
 /// <summary>Writes and reads wire frames that each hold a 100-byte client request. Both directions include the checksum.</summary>
 public class FrameBenchmarks
 {
-    // This many frames fit into the reader's initial buffer.
     private const int Frames = 32;
     private readonly byte[] _body = new byte[100];
     private readonly FrameWriter _writer = new();
@@ -36,11 +35,15 @@ public class FrameBenchmarks
     [Benchmark(OperationsPerInvoke = Frames)]
     public async Task<int> ReadAsync()
     {
-        await _reader!.FillAsync(CancellationToken.None);
         int frames = 0;
-        while (_reader.TryRead(out FrameKind kind, out ReadOnlyMemory<byte> payload))
+        while (frames < Frames && await _reader!.FillAsync(CancellationToken.None))
         {
-            frames += kind == FrameKind.ClientRequest && payload.Length == ClientRequest.HeaderLength + _body.Length ? 1 : 0;
+            while (_reader.TryRead(out FrameKind kind, out ReadOnlyMemory<byte> payload))
+            {
+                Invariant.Check(
+                    kind == FrameKind.ClientRequest && payload.Length == ClientRequest.HeaderLength + _body.Length, "a frame is intact");
+                frames++;
+            }
         }
 
         Invariant.Check(frames == Frames, "each frame is read");

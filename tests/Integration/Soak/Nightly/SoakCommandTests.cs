@@ -101,7 +101,7 @@ public sealed class SoakCommandTests : IDisposable
         Assert.Matches(
             @"(?s)First bad commit: \w+ \(plant\).*repro \S+explore\.simgraph",
             await _project.SoakAsync(2, "--method", "explore", "--bisect", "9h", "--build", SoakProject.Build));
-        Assert.Contains("explore, seeds from 1: 1 runs, violations: test.lost", await _project.SoakAsync(2));
+        Assert.Contains("explore, seeds from 1: 1 run, violations: test.lost", await _project.SoakAsync(2));
     }
 
     [Theory]
