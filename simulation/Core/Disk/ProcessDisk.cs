@@ -1,4 +1,6 @@
+using System.Runtime.CompilerServices;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Pooling;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
@@ -119,6 +121,7 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
     private OpenHandle? Hold(DiskImage image, DiskInode inode, bool isLock) =>
         process.IsAlive && image == disk.Image ? new OpenHandle(disk, process, inode, isLock) : null;
 
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
     private async ValueTask<T> NamesAsync<T>(string path, bool changes, Func<DiskImage, T> apply, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();

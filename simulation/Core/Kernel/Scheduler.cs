@@ -4,6 +4,7 @@
 
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using SimGraph.Runtime.Pooling;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Trace;
@@ -70,6 +71,8 @@ public sealed class Scheduler
 
     /// <summary>True while another thread acts for the run's waiting thread, during a step of a hosted program.</summary>
     internal bool IsLent { get; set; }
+
+    internal StateMachinePool StateMachines { get; } = new();
 
     internal bool IsOwnerThread => IsLent || Environment.CurrentManagedThreadId == _ownerThread;
 

@@ -1,12 +1,13 @@
 // One task of a simulated machine, and the SynchronizationContext of everything it awaits. Every await inside its body captures this
 // object, so the owner of each continuation is known by construction, and wake-ups between tasks always pass through the scheduler.
 
+using SimGraph.Runtime.Pooling;
 using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>A task on the simulator's scheduler.</summary>
-public sealed class SimulatedTask : SynchronizationContext
+public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwner
 {
     internal SimulatedTask(Incarnation incarnation, string path, ulong instance, CancellationToken stopping)
     {
@@ -44,6 +45,8 @@ public sealed class SimulatedTask : SynchronizationContext
 
     /// <summary>True once the body has ended. A continuation that arrives later is orphaned work.</summary>
     internal bool HasEnded { get; set; }
+
+    StateMachinePool IStateMachinePoolOwner.StateMachines => Incarnation.World.Scheduler.StateMachines;
 
     /// <inheritdoc/>
     public override void Post(SendOrPostCallback d, object? state) => Incarnation.World.Scheduler.Post(this, d, state);

@@ -3,12 +3,14 @@
 //
 // Concurrency model: one caller at a time, enforced by the client's lock. The class starts no tasks.
 
+using System.Runtime.CompilerServices;
 using System.Text;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Pooling;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Client;
@@ -50,7 +52,8 @@ internal sealed class ClusterCaller
         (await TryCallAsync(kind, body, attempts, cancellationToken)).GetOrThrow();
 
     /// <summary>Acts as <see cref="CallAsync"/>, but returns the timeout and cancellation instead of throwing them.</summary>
-    public async Task<Fallible<ClientResponse>> TryCallAsync(
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
+    public async ValueTask<Fallible<ClientResponse>> TryCallAsync(
         RequestKind kind, ReadOnlyMemory<byte> body, Attempts attempts, CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested)
@@ -108,7 +111,8 @@ internal sealed class ClusterCaller
     }
 
     // Returns null if another attempt is needed, and a failure if the caller has cancelled.
-    private async Task<Fallible<ClientResponse?>> TryOnceAsync(
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
+    private async ValueTask<Fallible<ClientResponse?>> TryOnceAsync(
         RequestKind kind, ReadOnlyMemory<byte> body, Attempts attempts, CancellationToken cancellationToken)
     {
         bool sent = false;

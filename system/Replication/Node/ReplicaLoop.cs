@@ -4,10 +4,12 @@
 //
 // Fault model: any failure of the log or the tree, or any broken invariant, ends the loop; nothing is sent or acknowledged afterwards.
 
+using System.Runtime.CompilerServices;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Pooling;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Log;
 
@@ -208,7 +210,8 @@ internal sealed class ReplicaLoop
         }
     }
 
-    private async Task WorkAsync(Ready ready, CancellationToken cancellationToken)
+    [AsyncMethodBuilder(typeof(PooledBuilder))]
+    private async ValueTask WorkAsync(Ready ready, CancellationToken cancellationToken)
     {
         if (ready.Snapshot is { } position)
         {
@@ -234,6 +237,7 @@ internal sealed class ReplicaLoop
         ShowRole();
     }
 
+    [AsyncMethodBuilder(typeof(PooledBuilder))]
     private async ValueTask PersistAsync(Ready ready, CancellationToken cancellationToken)
     {
         if (ready.Hard is not null || ready.Entries.Count > 0)

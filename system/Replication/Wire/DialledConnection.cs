@@ -1,5 +1,7 @@
+using System.Runtime.CompilerServices;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Pooling;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Wire;
@@ -56,7 +58,8 @@ internal sealed record DialledConnection(IConnection Connection, FrameReader Rea
     }
 
     /// <summary>Connects within the timeout. Returns network failures, the timeout and cancellation instead of throwing them.</summary>
-    public static async Task<Fallible<IConnection>> TryConnectAsync(
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
+    public static async ValueTask<Fallible<IConnection>> TryConnectAsync(
         IPlatform platform, NetworkAddress address, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var deadline = Deadline.After(platform.Clock, timeout, cancellationToken);
@@ -66,7 +69,8 @@ internal sealed record DialledConnection(IConnection Connection, FrameReader Rea
             : connected;
     }
 
-    private static async Task<Fallible<DialledConnection>> ShakeHandsAsync(
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
+    private static async ValueTask<Fallible<DialledConnection>> ShakeHandsAsync(
         IConnection connection, NetworkAddress address, HandshakeRequest hello, int payloadMax, CancellationToken cancellationToken)
     {
         try

@@ -5,7 +5,9 @@
 // room only while the queue holds accepted appends, and the reader sleeps only while it holds none, so the reader never sleeps while a
 // caller waits.
 
+using System.Runtime.CompilerServices;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Pooling;
 
 namespace SimGraph.Storage.Log;
 
@@ -89,7 +91,8 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
     /// Waits until an append is accepted, then moves at most <paramref name="countMax"/> appends into the empty <paramref name="target"/>.
     /// Returns false when the queue is closed and empty. One caller at a time.
     /// </summary>
-    public async Task<bool> TakeAsync(List<PendingAppend> target, int countMax)
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
+    public async ValueTask<bool> TakeAsync(List<PendingAppend> target, int countMax)
     {
         while (true)
         {

@@ -6,11 +6,13 @@
 // the pages, and a second fsync would succeed without them. A batch is written only after the previous batch has been flushed. Recovery
 // relies on that (only the last batch can be torn), and so does a roll (a segment that has a successor is intact).
 
+using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Pooling;
 using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Storage.Log;
@@ -123,7 +125,8 @@ internal sealed class LogFlusher
         _taken.Clear();
     }
 
-    private async Task WriteBatchAsync()
+    [AsyncMethodBuilder(typeof(PooledBuilder))]
+    private async ValueTask WriteBatchAsync()
     {
         long bytesMax = 0;
         foreach (PendingAppend append in _taken)

@@ -3,8 +3,10 @@
 // zeros are written for many batches at once, and bandwidth is cheaper than a commit. A very large batch is written without preallocation,
 // and so is every batch when the disk has no room for the zeros.
 
+using System.Runtime.CompilerServices;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Pooling;
 
 namespace SimGraph.Storage.Log;
 
@@ -97,7 +99,8 @@ internal sealed class SegmentWriter : IAsyncDisposable
     }
 
     /// <summary>Writes a batch that was encoded for offset <see cref="Length"/> and makes it durable.</summary>
-    public async Task AppendAsync(ReadOnlyMemory<byte> batch)
+    [AsyncMethodBuilder(typeof(PooledBuilder))]
+    public async ValueTask AppendAsync(ReadOnlyMemory<byte> batch)
     {
         Invariant.Check(!batch.IsEmpty, "a batch that is written has records");
         long end = Length + batch.Length;

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using SimGraph.Runtime.Pooling;
 using SimGraph.Storage.Lsm.Memtables;
 using SimGraph.Storage.Lsm.Tables;
 using SimGraph.Storage.Lsm.Tree;
@@ -190,6 +192,7 @@ public sealed partial class LsmTree
     }
 
     // Tables are searched from newest to oldest, so the first answer is final.
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
     private async ValueTask<(Answer Answer, ReadOnlyMemory<byte> Value)> FindInTablesAsync(
         TreeVersion version, ReadOnlyMemory<byte> key, ulong sequence, CancellationToken cancellationToken)
     {
@@ -223,6 +226,7 @@ public sealed partial class LsmTree
         return (Answer.Nothing, default);
     }
 
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
     private async ValueTask<(Answer Answer, ReadOnlyMemory<byte> Value)> FindInTableAsync(
         LsmTable table, ReadOnlyMemory<byte> key, ulong hash, ulong sequence, CancellationToken cancellationToken)
     {

@@ -3,8 +3,10 @@
 // Faults: a table is durable before anything refers to it, so any inconsistency is corruption and is reported with its location. A failed
 // read throws the disk's exception, has no side effects, and may be retried.
 
+using System.Runtime.CompilerServices;
 using K4os.Compression.LZ4;
 using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Pooling;
 
 namespace SimGraph.Storage.Lsm.Tables;
 
@@ -63,6 +65,7 @@ internal sealed class TableReader : IAsyncDisposable
     public bool MayContain(ulong keyHash) => _parts.Filter.MayContain(keyHash);
 
     /// <summary>Finds the newest version of the key that is visible at the sequence. The hash is its <see cref="HashOf"/>.</summary>
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
     public async ValueTask<TableLookup> FindAsync(
         ReadOnlyMemory<byte> key, ulong keyHash, ulong sequence, CancellationToken cancellationToken)
     {
@@ -178,12 +181,14 @@ internal sealed class TableReader : IAsyncDisposable
         return !atEnd || index + 1 == Index.Count || !Index.KeyOf(index + 1).SequenceEqual(key);
     }
 
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
     private async ValueTask<TableBlock> ReadBlockAsync(int index, CancellationToken cancellationToken)
     {
         _blockCache.CountMiss();
         return _blockCache.Add(index, Decode(index, await ReadBytesAsync(index, 1, YieldsBeforeReads, cancellationToken), 0));
     }
 
+    [AsyncMethodBuilder(typeof(PooledBuilder<>))]
     private async ValueTask<byte[]> ReadBytesAsync(int first, int count, bool yields, CancellationToken cancellationToken)
     {
         if (yields)

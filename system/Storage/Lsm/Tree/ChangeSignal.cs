@@ -1,7 +1,9 @@
 // One condition variable for all tasks that wait for the tree to change: stalled writers, callers awaiting a flush, and idle workers. A
 // waiter reads the count first, inspects the state, and then waits for the count to increase, so it cannot miss a change.
 
+using System.Runtime.CompilerServices;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Pooling;
 using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Storage.Lsm.Tree;
@@ -40,7 +42,8 @@ internal sealed class ChangeSignal
     }
 
     /// <summary>Waits until the count exceeds <paramref name="seen"/>.</summary>
-    public async Task WaitBeyondAsync(long seen, CancellationToken cancellationToken)
+    [AsyncMethodBuilder(typeof(PooledBuilder))]
+    public async ValueTask WaitBeyondAsync(long seen, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
         TaskCompletionSource waiter;
