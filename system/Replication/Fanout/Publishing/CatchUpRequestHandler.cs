@@ -70,8 +70,12 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
 
     private async Task CatchUpAsync(CatchUpJob job, CancellationToken cancellationToken)
     {
+        // A complete transfer remains only in case its last chunk is lost. If it kept its place, a replica that often needs the state
+        // would exclude all others.
+        bool isFull = _transfers.Count >= options.TransfersMax;
+        StateTransfer? replaced = isFull ? _transfers.Find(static transfer => transfer.IsComplete) : null;
         var inspection = new CatchUpInspection(
-            job.FromIndex, Math.Min(options.CatchUpBytes, job.BytesMax), mayFreeze: _transfers.Count < options.TransfersMax);
+            job.FromIndex, Math.Min(options.CatchUpBytes, job.BytesMax), mayFreeze: !isFull || replaced is not null);
         if (!await node.InspectAsync(inspection, cancellationToken))
         {
             return;
@@ -88,6 +92,7 @@ internal sealed class CatchUpRequestHandler(IPlatform platform, PublisherOptions
             platform.Probes.Reachable("fanout.catch-up-by-state");
             var transfer = new StateTransfer(job.Replica, job.Request, state, Math.Min(options.ChunkBytes, job.BytesMax));
             _transfers.Add(transfer);
+            await EndAsync(replaced);
             await SendChunkAsync(job, transfer, cancellationToken);
         }
         else if (result.Reason != RefusalReason.None)

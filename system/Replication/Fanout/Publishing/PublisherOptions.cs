@@ -48,7 +48,7 @@ public sealed record PublisherOptions
     /// <summary>Size of one state chunk. Default 256 KiB.</summary>
     public int ChunkBytes { get; init; } = 256 * 1024;
 
-    /// <summary>Maximum number of concurrent state transfers. Default 2.</summary>
+    /// <summary>Maximum number of concurrent state transfers. Other replicas are refused and retry; there is no queue. Default 2.</summary>
     public int TransfersMax { get; init; } = 2;
 
     /// <summary>A state transfer is abandoned if its next chunk is not requested within this time. Default 10 s.</summary>

@@ -23,6 +23,9 @@ internal sealed class StateTransfer(ReadOnlyMemory<byte> replica, ulong request,
     /// <summary>When a chunk was last requested.</summary>
     public TimeSpan AskedAt { get; set; }
 
+    /// <summary>Whether the last chunk has been read.</summary>
+    public bool IsComplete { get; private set; }
+
     public bool IsFor(ReadOnlySpan<byte> identity) => replica.Span.SequenceEqual(identity);
 
     /// <summary>The payload of the next chunk, or of the previous one for a retry. Null for any other number.</summary>
@@ -52,7 +55,7 @@ internal sealed class StateTransfer(ReadOnlyMemory<byte> replica, ulong request,
         await FrozenState.ReadChunkAsync(_cursor, _pairs, chunkBytes, cancellationToken);
         _hash = StagedState.NextHash(_hash, _pairs.WrittenSpan);
         _length += (ulong)_pairs.WrittenCount;
-        bool isLast = !_cursor.IsValid;
+        bool isLast = IsComplete = !_cursor.IsValid;
         _lastPayload = new StateChunkMessage(
             request, state.Position, _next, isLast, isLast ? _length : 0, isLast ? _hash : 0, _pairs.WrittenMemory).Encode();
         _next++;

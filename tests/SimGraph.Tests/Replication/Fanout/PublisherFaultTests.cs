@@ -90,6 +90,36 @@ public sealed class PublisherFaultTests
         });
     }
 
+    [Fact]
+    public void A_complete_transfer_does_not_make_other_read_replicas_wait()
+    {
+        var cluster = new FixedCluster(1, flushEntries: 8);
+        Run(cluster, async (world, _, platform) =>
+        {
+            var client = new GraphClient(platform, cluster.Client());
+            for (int i = 0; i < 40; i++)
+            {
+                await client.WriteAsync(Create, None);
+            }
+
+            await client.StopAsync();
+            PublisherOptions limits = cluster.Publisher(cluster.Hosts.Single());
+            for (int number = 0; number <= limits.TransfersMax; number++)
+            {
+                string name = $"r{number}";
+                await world.AddMachine(name, new MachineOptions()).Boot(async (own, _) =>
+                {
+                    var replica = new ReadReplica(own, cluster.ReadReplica(name));
+                    await replica.StartAsync(None);
+                    await own.Clock.DelayAsync(limits.TransferIdleLimit / (limits.TransfersMax + 2), None);
+
+                    Assert.Equal(new CountAnswer(40), (await replica.AskAsync(new CountNodes(), None)).Answer);
+                    await replica.StopAsync();
+                }).Exited;
+            }
+        });
+    }
+
     private static void Run(FixedCluster cluster, Func<World, List<(Machine Machine, ReplicaNode Node)>, IPlatform, Task> test)
     {
         RunResult result = Worlds.Run(1, async (world, harness) =>
