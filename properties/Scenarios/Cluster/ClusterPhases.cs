@@ -16,6 +16,8 @@ namespace SimGraph.Properties.Cluster;
 /// <summary>The phases shared by all runs with a cluster: it starts the nodes, the clients and the faults of the plan.</summary>
 internal abstract class ClusterPhases : PhasedRun
 {
+    private const int HoldAfterElectionTimeouts = 5;
+    private static readonly TimeSpan HoldAfterMin = TimeSpan.FromSeconds(2);
     private readonly ClusterPlan _plan;
     private readonly List<(Machine Machine, ClientWorkload Workload)> _clients = [];
     private FaultInjector? _injector;
@@ -48,6 +50,15 @@ internal abstract class ClusterPhases : PhasedRun
         BootFounders(faults);
         BootClients();
         _injector.Start();
+        foreach ((Machine machine, ClientWorkload client) in _clients)
+        {
+            RequireProgress(new ProgressGoal(
+                MajorityProgress.Check, $"{machine.Name} receives no acknowledgements", () => client.Answered,
+                () => client.HasWork && CanServe(machine))
+            {
+                HoldAfter = HoldAfterMin + (_plan.ElectionTimeout * HoldAfterElectionTimeouts),
+            });
+        }
     }
 
     protected override void Heal()
@@ -99,6 +110,13 @@ internal abstract class ClusterPhases : PhasedRun
             await machine.StopAsync(Times.Stop);
         }
     }
+
+    private bool CanServe(Machine client) =>
+        Health.HasGroup(client, Machines, group => Cluster.HasMajority(node => group.Contains(node.Machine) && CanCatchUp(node)));
+
+    /// <summary>With a low limit for snapshots, a node can follow only by the entries that all others still have in their logs.</summary>
+    private bool CanCatchUp(ClusterNode node) => !_plan.Sets(ClusterOptionRanges.SnapshotBytesMax)
+        || Cluster.Nodes.All(other => !(other.Replica?.Status.LogStart.Index > node.Replica?.Status.CommitIndex));
 
     private void BootFounders(TaskScope scope)
     {

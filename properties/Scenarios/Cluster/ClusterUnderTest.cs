@@ -101,6 +101,27 @@ internal sealed class ClusterUnderTest
         }
     }
 
+    /// <summary>
+    /// Whether some of the nodes can commit without the others. A newer membership than the committed one may still take effect, so it
+    /// needs a majority too.
+    /// </summary>
+    public bool HasMajority(Func<ClusterNode, bool> takesPart)
+    {
+        if (Commits.Membership is not { } committed)
+        {
+            return Founders.Count(Counts) > Founders.Count / 2;
+        }
+
+        return IsMajorityOf(committed)
+            && Memberships.All.All(followed => followed.Index < Commits.MembershipIndex || IsMajorityOf(followed.Membership));
+
+        bool IsMajorityOf(Membership members) =>
+            members.Voters.Count(voter => committed.IsVoter(voter.Id) && Counts(Nodes[voter.Id.Value - 1])) > members.Voters.Length / 2;
+
+        bool Counts(ClusterNode node) =>
+            node is { IsGone: false, LostFolder: 0, HasUnreportedMove: false, ClockCrawls: false } && takesPart(node);
+    }
+
     public ClusterNode NodeOf(Machine machine) => Nodes.First(node => node.Machine == machine);
 
     /// <summary>The node that currently matches the target of a fault.</summary>

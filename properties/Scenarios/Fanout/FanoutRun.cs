@@ -13,6 +13,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Fanout;
 
@@ -23,6 +24,7 @@ internal sealed class FanoutRun : SupervisedRun
     private const string GoneName = "gone";
     private const int CentrePort = 9190;
     private const int ClosedPort = 9191;
+    private const int FastChunkBytes = 4096;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly FanoutPlan _plan;
@@ -52,6 +54,7 @@ internal sealed class FanoutRun : SupervisedRun
         AddNames();
         AddFollowers();
         AddWriters();
+        AddGoals();
         _stranger = plan.Stranger ? new FanoutStranger(AddMachine(StrangerName), _followers) : null;
         _foreigner = plan.Foreigner ? new FanoutForeigner(AddMachine(ForeignerName)) : null;
         world.DescribeState = () =>
@@ -196,6 +199,30 @@ internal sealed class FanoutRun : SupervisedRun
             {
                 _histories[i].Audit(follower.Machine.Name, follower.Answers[i].Value);
             }
+        }
+    }
+
+    private void AddGoals()
+    {
+        Machine[] members = [.. _members.Select(static member => member.Machine)];
+        foreach (FanoutWriter writer in _writers)
+        {
+            // With too few sessions, only some writer must succeed.
+            RequireProgress(new ProgressGoal(
+                "fanout.no-progress", $"{writer.Machine.Name} receives no acknowledgements",
+                () => _plan.EvictsSessions ? _writers.Sum(static any => any.Acknowledged) : writer.Acknowledged,
+                () => Health.HasMajority(writer.Machine, members)));
+        }
+
+        // If a transfer is so slow that its replica needs the next one at once, other replicas may never get its place.
+        bool mayCompete = _plan.Limits.TransfersMax < _followers.Count
+            && Math.Min(_plan.ChunkBytes, _plan.Limits.RequestedBytes) < FastChunkBytes;
+        foreach (FanoutFollower follower in _followers)
+        {
+            RequireProgress(new ProgressGoal(
+                "fanout.no-convergence", $"{follower.Machine.Name} applies none of the entries that it lacks",
+                () => mayCompete ? _followers.Sum(static any => (long)any.AppliedIndex) : (long)follower.AppliedIndex,
+                () => follower.AppliedIndex < _checker.Newest && Health.HasMajority(follower.Machine, members)));
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -12,8 +13,14 @@ internal sealed class HttpCaller(World world, IPlatform platform, HttpPlan plan)
     /// <summary>The maximum length of one part of a request or response.</summary>
     public const int MessageBytesMax = 1 << 24;
 
+    private int _turn;
+
     /// <summary>Marks a complete response, like HTTP's last chunk: a crash can also close the connection cleanly.</summary>
     public static ReadOnlyMemory<byte> EndOfAnswer { get; } = new byte[] { 0 };
+
+    /// <summary>While faults are held, the members take turns: random choices could hit a faulty one until the time is up.</summary>
+    public NetworkAddress ChooseMember(ImmutableArray<NetworkAddress> members, Random random) =>
+        members[world.Hold.IsActive ? _turn++ % members.Length : random.Next(members.Length)];
 
     /// <summary>Sends a request and returns the response, or the part of it that arrived before the timeout.</summary>
     public async Task<HttpReply> AskAsync(NetworkAddress address, HttpRequest request, TimeSpan patience, CancellationToken stop)

@@ -46,7 +46,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
             while (true)
             {
                 await platform.Clock.DelayAsync(plan.ThinkTimeMax * (1 + random.NextDouble()), stop);
-                await WriteAsync(caller, members[random.Next(members.Length)], stop);
+                await WriteAsync(caller, caller.ChooseMember(members, random), stop);
                 if (_writes.Count > 0)
                 {
                     await QueryAsync(caller, random.Next(2) == 0 ? _writes[^1].Index : 0, stop);

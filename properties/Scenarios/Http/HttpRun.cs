@@ -7,6 +7,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Audit;
 using SimGraph.Storage.Lsm;
 
@@ -71,6 +72,7 @@ internal sealed class HttpRun : SupervisedRun
         }
 
         _clients = [.. Machines.TakeLast(clients.Length + (graph is null ? 0 : 1))];
+        RequireProgress(GoalOf(_clients[..clients.Length], [.. Machines.TakeWhile(machine => machine != _members[0].Machine)]));
     }
 
     protected override async Task RecoverAsync()
@@ -104,6 +106,19 @@ internal sealed class HttpRun : SupervisedRun
         {
             _counters.ForEach(_audit.CheckUnanswered);
         }
+    }
+
+    /// <summary>The clients have one goal together, because a busy service does not refuse requests fairly.</summary>
+    /// <param name="clients">The clients.</param>
+    /// <param name="needed">The machines that they need besides a majority: the monitor and the read replica.</param>
+    private ProgressGoal GoalOf(Machine[] clients, Machine[] needed)
+    {
+        Machine[] servers = [.. needed, .. _members.Select(static member => member.Machine)];
+        return new ProgressGoal(
+            "http.no-progress", "no client's write succeeds",
+            () => _counters.Sum(static counter => counter.Acknowledged) + _replicaClients.Sum(static client => client.WritesSeen),
+            () => clients.Any(client => Health.HasGroup(
+                client, servers, group => needed.All(group.Contains) && group.Count - needed.Length > _members.Count / 2)));
     }
 
     private static HttpOptions ServiceOptions(HttpPlan plan) => new()

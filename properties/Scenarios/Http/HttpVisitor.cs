@@ -65,7 +65,7 @@ internal sealed class HttpVisitor(
         }
 
         // Progress is measured in increments. A slow reader may rarely get to send one, and a busy service does not refuse requests fairly.
-        if (world.Now > plan.SafetyTime + MixedWorkloadTimeMax)
+        if (world.Now > plan.SafetyTime + MixedWorkloadTimeMax || world.Hold.IsActive)
         {
             return IncrementAsync(node, stop);
         }
@@ -250,7 +250,7 @@ internal sealed class HttpVisitor(
             request = request with { Token = HttpTokens.TokenOf(machine.Name, HttpTokens.Ordinary) };
         }
 
-        HttpReply reply = await _caller!.AskAsync(members[_random!.Next(members.Length)], request, patience, stop);
+        HttpReply reply = await _caller!.AskAsync(_caller.ChooseMember(members, _random!), request, patience, stop);
         world.Count(reply.Status == 0 ? "http.unanswered" : $"http.answered-{reply.Status}");
         return reply;
     }

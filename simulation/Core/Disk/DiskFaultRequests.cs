@@ -8,6 +8,8 @@ internal sealed class DiskFaultRequests(int kinds)
     private readonly bool[] _always = new bool[kinds];
     private readonly long[] _opportunities = new long[kinds];
 
+    internal bool HasLasting => Array.IndexOf(_always, true) >= 0;
+
     internal long OpportunitiesOf(DiskFaultKind kind) => _opportunities[(int)kind];
 
     internal bool IsPending(DiskFaultKind kind) => _next[(int)kind] > 0 || _at[(int)kind] > 0 || _always[(int)kind];

@@ -2,9 +2,12 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Disk;
 
-/// <content>Lets native programs skip the latency of calls that Linux answers from its caches.</content>
+/// <content>Reports whether faults affect the disk, so that native programs can skip calls that Linux answers from its caches.</content>
 public sealed partial class SimulatedDisk
 {
+    /// <summary>Whether the disk is full or stalled, or fails every call of some kind.</summary>
+    internal bool IsFaulty => IsFull || _requests.HasLasting || _stalls.UntilTicks(string.Empty) > _world.Scheduler.NowTicks;
+
     /// <summary>Whether no fault can strike a call that starts now, so that skipping the call skips no fault.</summary>
     /// <param name="error">The fault that fails this kind of call.</param>
     /// <param name="path">The path of the call.</param>

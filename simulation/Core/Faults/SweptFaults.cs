@@ -59,6 +59,11 @@ internal sealed class SweptFaults(World world)
 
     public void Observe(SimulatedTask task, ulong site, ulong action, SiteKind kind)
     {
+        if (world.Hold.IsActive)
+        {
+            return;
+        }
+
         Machine machine = task.Incarnation.Machine;
         for (int i = 0; i < _armed.Count; i++)
         {

@@ -7,7 +7,9 @@ public sealed partial class Incarnation
     private static readonly TimeSpan StarvationDuringStop = TimeSpan.FromMilliseconds(5);
 
     private readonly List<Starvation> _starvations = [];
-    private bool _refusesStarvation;
+
+    /// <summary>Whether a graceful stop has been requested. No further starvation begins then.</summary>
+    internal bool IsStopping { get; private set; }
 
     /// <summary>Whether a starvation is in progress.</summary>
     internal bool IsStarving { get; private set; }
@@ -30,15 +32,21 @@ public sealed partial class Incarnation
     internal void Starve(StarvedWork work, TimeSpan duration)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(duration, TimeSpan.Zero);
-        if (IsAlive && !_refusesStarvation)
+        if (IsAlive && !IsStopping)
         {
-            var starvation = new Starvation(this, work);
             duration = duration < World.Options.VirtualTimeMax ? duration : World.Options.VirtualTimeMax;
-            _starvations.Add(starvation);
-            IsStarving = true;
             StarvedTime += duration;
-            starvation.EndWithin(duration);
+            Hold(work).EndWithin(duration);
         }
+    }
+
+    /// <summary>Holds back work until the caller ends the result. That counts as a fault only once it has a duration.</summary>
+    internal Starvation Hold(StarvedWork work)
+    {
+        var starvation = new Starvation(this, work);
+        _starvations.Add(starvation);
+        IsStarving = true;
+        return starvation;
     }
 
     internal bool TryHold(in ReadyItem item, bool followsRead)
@@ -57,7 +65,7 @@ public sealed partial class Incarnation
     /// <summary>Called when the process begins to stop. Returns the time after which none of its tasks is starved.</summary>
     internal TimeSpan EndStarvationForStop()
     {
-        _refusesStarvation = true;
+        IsStopping = true;
         _starvations.ForEach(static starvation => starvation.EndWithin(StarvationDuringStop));
         return IsStarving ? StarvationDuringStop : TimeSpan.Zero;
     }

@@ -57,7 +57,7 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
             _chancePoints.Add(site, fire);
         }
 
-        if (fire is null || world.ChancePointsHealed || world.Choose(fire, machine, 100) >= FirePercent)
+        if (fire is null || world.ChancePointsHealed || world.Hold.IsActive || world.Choose(fire, machine, 100) >= FirePercent)
         {
             return false;
         }

@@ -42,7 +42,7 @@ internal sealed class Starvation(Incarnation process, StarvedWork work) : Schedu
             _stops.Add(task, task.Stopping.UnsafeRegister(stopped => Release((SimulatedTask)stopped!), task));
         }
 
-        if (!_hasHeld)
+        if (!_hasHeld && _endTicks != long.MaxValue)
         {
             _hasHeld = true;
             Report(item.Cause);

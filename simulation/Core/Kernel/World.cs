@@ -47,6 +47,7 @@ public sealed partial class World
         Trace = new TraceRecorder(this, options.TraceListener);
         EventContext = new EventContext(this);
         Sweep = new SweptFaults(this);
+        Hold = new FaultHold(this);
         Network = new SimulatedNetwork(this, options.Network);
         Harness = AddMachine("world", new MachineOptions());
     }
@@ -87,8 +88,11 @@ public sealed partial class World
 
     internal SweptFaults Sweep { get; }
 
-    /// <summary>Whether a fault that would begin now must be left out, for a <see cref="RunVariation"/> or after a swept fault.</summary>
-    internal bool OmitsFaults => Options.Variation?.OmitsFaultsIn(Scheduler.Steps) is true || Sweep.OmitsFaultsIn(Scheduler.Steps);
+    internal FaultHold Hold { get; }
+
+    /// <summary>Whether a fault that begins now is left out: for a <see cref="RunVariation"/>, after a swept fault, or in a hold.</summary>
+    internal bool OmitsFaults =>
+        Options.Variation?.OmitsFaultsIn(Scheduler.Steps) is true || Sweep.OmitsFaultsIn(Scheduler.Steps) || Hold.IsActive;
 
     /// <summary>Adds a machine, initially off.</summary>
     public Machine AddMachine(string name, MachineOptions options)

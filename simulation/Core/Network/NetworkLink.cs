@@ -27,6 +27,9 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
 
     public bool IsCut => _isCut || ((from.IsIsolated || to.IsIsolated) && from != to);
 
+    /// <summary>Names the current fault; null if there is none.</summary>
+    public string? Fault => IsCut ? "cut" : network.World.Scheduler.NowTicks < Math.Max(_clogUntil, _slowUntil) ? "slow" : null;
+
     public void SetCut(bool cut)
     {
         _isCut = cut;

@@ -33,6 +33,8 @@ public sealed class SimulatedNames
     /// </summary>
     public TimeSpan StaleTime { get; set; }
 
+    internal bool IsHealthy => !IsFailing && Latency != Timeout.InfiniteTimeSpan;
+
     /// <summary>Maps a name to hosts. An empty list removes the name.</summary>
     public void Set(string name, params IEnumerable<string> hosts)
     {

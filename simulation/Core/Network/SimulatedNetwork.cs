@@ -148,6 +148,10 @@ public sealed class SimulatedNetwork : MachineDevice
         }
     }
 
+    internal bool IsIsolated(Machine machine) => HostOf(machine).IsIsolated;
+
+    internal string? FaultOfLink(Machine from, Machine to) => LinkBetween(from, to).Fault;
+
     internal INetwork Open(Incarnation process) => new ProcessNetwork(this, process);
 
     internal NetworkLink AddLink(NetworkHost from, NetworkHost to)

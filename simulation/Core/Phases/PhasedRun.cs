@@ -1,4 +1,4 @@
-// The phases of a distributed system test. During faults only safety can be checked, because the system may make no progress. Then
+// The phases of a distributed system test. During faults, the system must be safe, and make progress whenever it is healthy enough. Then
 // everything heals, and the system must work again within a time limit. Finally, every program is stopped and must leave no resources.
 
 using SimGraph.Runtime;
@@ -23,6 +23,8 @@ public abstract class PhasedRun : IFaultyMachines
     /// <summary>A fault that stops a program waits for it to exit, and the program's disk may be stalled for this long.</summary>
     private static readonly TimeSpan DiskHangMax = TimeSpan.FromMinutes(1);
 
+    private readonly ProgressCheck _progress;
+
     /// <summary>Describes the faults that continue during <see cref="DespiteAsync"/>.</summary>
     private string? _lasting;
 
@@ -37,6 +39,7 @@ public abstract class PhasedRun : IFaultyMachines
         World = world;
         Harness = harness;
         Times = times;
+        _progress = new ProgressCheck(world, harness.Clock, times.Recovery, () => WithState(Health.Describe(world, Machines)));
     }
 
     /// <inheritdoc/>
@@ -63,9 +66,9 @@ public abstract class PhasedRun : IFaultyMachines
     public async Task RunAsync()
     {
         Enter("safety");
-        var faults = new TaskScope(Harness.Tasks, "faults");
+        var faults = new TaskScope(Harness.Tasks, FaultHold.Scope);
         Start(faults);
-        await World.Sweep.WaitForEndAsync(Harness.Clock, Times.Faults);
+        await _progress.WatchAsync(World.Sweep.WaitForEndAsync(Harness.Clock, Times.Faults));
         await faults.StopAsync(FaultsStopLimit);
 
         Enter("liveness");
@@ -128,6 +131,12 @@ public abstract class PhasedRun : IFaultyMachines
     }
 
     /// <summary>
+    /// Requires progress during the faults. If a goal stalls although progress is possible, the current faults remain and no others begin.
+    /// The goal must then make progress within the recovery time. Call it in the constructor or in <see cref="Start"/>.
+    /// </summary>
+    protected void RequireProgress(ProgressGoal goal) => _progress.Add(goal);
+
+    /// <summary>
     /// Checks progress while faults continue on machines that the system does not need, such as a minority of its voters. Call it in
     /// <see cref="RecoverAsync"/>. Afterwards, the faults are healed and these machines run again.
     /// </summary>
@@ -180,13 +189,11 @@ public abstract class PhasedRun : IFaultyMachines
         {
             if (World.Now > deadline)
             {
-                string state = Describe();
                 string healed = _lasting is null ? "everything healed" : $"healing ({_lasting})";
                 World.Fail(
                     ViolationClass.Liveness,
                     check,
-                    $"{Times.Recovery.TotalSeconds:0} virtual seconds after {healed}, "
-                        + $"{problem()}{(state.Length == 0 ? state : $"; {state}")}");
+                    WithState($"{Times.Recovery.TotalSeconds:0} virtual seconds after {healed}, {problem()}"));
                 return;
             }
 
@@ -248,4 +255,6 @@ public abstract class PhasedRun : IFaultyMachines
         ArgumentException.ThrowIfNullOrEmpty(phase);
         World.Trace.Emit(TraceKind.Phase, null, phase.Length, 0, phase);
     }
+
+    private string WithState(string problem) => Describe() is { Length: > 0 } state ? $"{problem}; {state}" : problem;
 }

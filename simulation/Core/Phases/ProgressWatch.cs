@@ -14,7 +14,6 @@ public sealed class ProgressWatch
     private readonly string _check;
     private readonly TimeSpan _timeout;
     private readonly Func<string> _problem;
-    private TimeSpan? _waitingSince;
     private long _progress;
 
     /// <param name="world">The run's world.</param>
@@ -33,14 +32,17 @@ public sealed class ProgressWatch
         _problem = problem;
     }
 
+    /// <summary>When the timeout started; null while the system is unhealthy.</summary>
+    internal TimeSpan? WaitingSince { get; private set; }
+
     /// <summary>Reports the current state, and fails the run if progress is overdue. Call it regularly, and when a fault begins.</summary>
     /// <param name="isHealthy">Whether the system is expected to make progress now.</param>
     /// <param name="progress">Any number that changes with progress, such as a count of responses.</param>
     public void Observe(bool isHealthy, long progress)
     {
-        _waitingSince = !isHealthy ? null : progress != _progress ? _world.Now : _waitingSince ?? _world.Now;
+        WaitingSince = !isHealthy ? null : progress != _progress ? _world.Now : WaitingSince ?? _world.Now;
         _progress = progress;
-        if (_world.Now - _waitingSince > _timeout)
+        if (_world.Now - WaitingSince > _timeout)
         {
             _world.Fail(
                 ViolationClass.Liveness, _check,

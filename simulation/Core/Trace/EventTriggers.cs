@@ -157,6 +157,8 @@ public sealed class EventTriggers
 
     private sealed class Trigger(string name, Func<bool> condition, IReadOnlyList<Machine> machines)
     {
+        private readonly SimulatedTask? _owner = SynchronizationContext.Current as SimulatedTask;
+
         public string Name => name;
 
         public ulong Key { get; } = StableHash.Of(name);
@@ -170,7 +172,7 @@ public sealed class EventTriggers
 
         public void Count(Machine machine)
         {
-            if (!Fired.Task.IsCompleted && machines.Contains(machine) && condition())
+            if (!Fired.Task.IsCompleted && machines.Contains(machine) && !machine.World.Hold.Holds(_owner) && condition())
             {
                 machine.World.Scheduler.WakeFirst(Fired, machine);
             }

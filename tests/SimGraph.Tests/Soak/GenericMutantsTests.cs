@@ -27,7 +27,7 @@ public sealed class GenericMutantsTests
     [Fact]
     public void Every_namespace_of_the_system_is_in_an_area_whose_tests_exist()
     {
-        string[] namespaces = NamespacesIn("system");
+        string[] namespaces = [.. NamespacesIn("system").Except(["Microsoft.Coyote.Rewriting"])];
         Assert.Contains("SimGraph.Server", namespaces);
         Assert.All(namespaces, static name => Assert.NotNull(MutationArea.Of(name)));
         string[] tested = [.. UnitTests.Projects.SelectMany(static project => NamespacesIn(Path.GetDirectoryName(project)!))];

@@ -1,4 +1,3 @@
-using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Workload;
 using SimGraph.Runtime;
@@ -12,6 +11,7 @@ namespace SimGraph.Properties.Cluster.Checkers;
 /// <summary>Chooses the voters of an outage, and checks that the healthy majority serves clients meanwhile.</summary>
 internal sealed class MajorityProgress
 {
+    public const string Check = "liveness.majority-without-progress";
     private const int ElectionsMax = 20;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -84,15 +84,8 @@ internal sealed class MajorityProgress
     }
 
     private ProgressWatch WatchOf(string problem) => new(
-        _world, "liveness.majority-without-progress", _plan.LivenessLimit + (_plan.ElectionTimeout * ElectionsMax),
+        _world, Check, _plan.LivenessLimit + (_plan.ElectionTimeout * ElectionsMax),
         () => $"{problem}; {_outage.Faults.Describe(Faulty)}; {_cluster.Describe()}");
 
-    /// <summary>A newer membership than the committed one may still take effect, so it needs a healthy majority too.</summary>
-    private bool HasMajority() => _cluster.Commits.Membership is { } committed && _cluster.Memberships.All
-        .Where(followed => followed.Index >= _cluster.Commits.MembershipIndex).Select(static followed => followed.Membership)
-        .Append(committed)
-        .All(members => members.Voters.Count(voter => committed.IsVoter(voter.Id) && IsHealthy(voter)) > members.Voters.Length / 2);
-
-    private bool IsHealthy(Member voter) =>
-        _cluster.Nodes[voter.Id.Value - 1] is { IsGone: false, LostFolder: 0, HasUnreportedMove: false } node && !_faulty.Contains(node);
+    private bool HasMajority() => _cluster.Commits.Membership is not null && _cluster.HasMajority(node => !_faulty.Contains(node));
 }

@@ -54,7 +54,7 @@ internal sealed partial class ClientWorkload
 
         // Both that overload and ClusterDefault use the default of the nodes.
         int drawn = _acknowledgements!.Next(100);
-        return AvoidsAll && plan.Of(drawn) != WriteAcknowledgement.Asynchronous ? WriteAcknowledgement.Quorum
+        return (AvoidsAll || world.Hold.IsActive) && plan.Of(drawn) != WriteAcknowledgement.Asynchronous ? WriteAcknowledgement.Quorum
             : drawn < plan.DefaultPercent / 2 ? null : plan.Of(drawn);
     }
 
@@ -89,6 +89,7 @@ internal sealed partial class ClientWorkload
             using var deadline = Deadline.After(_platform!.Clock, options.OperationTimeout, stop);
             if (await SendAsync(command, acknowledgement, deadline.Token) is not { } outcome)
             {
+                _accepted++;
                 Note(command, null, "accepted, not yet replicated");
                 return new WriteResult(null, IsCertainlyNotApplied: false);
             }

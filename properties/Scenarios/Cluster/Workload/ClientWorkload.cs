@@ -27,9 +27,16 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
     private Random? _acknowledgements;
     private Random? _sizes;
     private (TimeSpan At, long Acknowledged)? _healed;
+    private long _accepted;
 
     /// <summary>The number of acknowledged operations.</summary>
     public long Acknowledged { get; private set; }
+
+    /// <summary>The number of operations that were acknowledged, or accepted as asynchronous writes.</summary>
+    public long Answered => Acknowledged + _accepted;
+
+    /// <summary>False while the client waits for <see cref="Resume"/>, or for another client's setup.</summary>
+    public bool HasWork { get; private set; } = true;
 
     /// <summary>Whether its writes wait for a quorum where the plan has them wait for all members.</summary>
     public bool AvoidsAll { get; set; }
@@ -52,7 +59,9 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
             {
                 if (done == options.OperationsMax)
                 {
+                    HasWork = false;
                     await _resumed.WaitAsync(stop);
+                    HasWork = true;
                 }
 
                 while (IsHeld)
@@ -60,6 +69,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
                     await platform.Clock.DelayAsync(HoldPollInterval, stop);
                 }
 
+                long answered = Answered;
                 await StepAsync(stop);
                 if (options.ThinkTimeMax > TimeSpan.Zero)
                 {
@@ -72,6 +82,8 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
                 {
                     await platform.Clock.DelayAsync((world.Now - healed.At) / 16, stop);
                 }
+
+                await platform.Clock.DelayAsync(Answered > answered ? world.Hold.Duration / 16 : TimeSpan.Zero, stop);
             }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -116,7 +128,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
 
         GraphOutcome root = await UntilDoneAsync(new GraphCommand(new CreateNode(LabelSet.Of("root"), PropertyMap.Empty)), stop);
         history.Roots[number] = root.Results[0].Element;
-        while (history.CounterNodes.Count == 0)
+        while (!(HasWork = history.CounterNodes.Count > 0))
         {
             await _platform!.Clock.DelayAsync(SetUpPollInterval, stop);
         }
