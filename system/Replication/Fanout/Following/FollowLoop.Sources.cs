@@ -11,6 +11,7 @@ internal sealed partial class FollowLoop
     private bool _isTrusted;
     private int _obstacles;
     private TimeSpan _followAgainAt;
+    private (int Link, ulong Known, TimeSpan Since) _withoutLeader;
 
     /// <summary>Called when a member has published under this cluster's name.</summary>
     private async Task TrustAsync(int link, CancellationToken cancellationToken)
@@ -53,6 +54,26 @@ internal sealed partial class FollowLoop
         _followAgainAt = Now + (pause < PauseMax ? pause : PauseMax);
     }
 
+    /// <summary>
+    /// A member that is cut off from the majority still sends beats, but never another entry. The replica takes what the member has, and
+    /// then tries the next one. It keeps its health, so that it stays ready for reads even if the whole cluster has no leader.
+    /// </summary>
+    private async Task TakeNoLeaderAsync(CancellationToken cancellationToken)
+    {
+        if (_withoutLeader.Link != _links || _withoutLeader.Known != _known || _known >= store.Next)
+        {
+            _withoutLeader = (_links, _known, Now);
+        }
+        else if (Now - _withoutLeader.Since >= options.SilenceLimit && options.Sources.Length > 1 && _link is { } link)
+        {
+            platform.Probes.Reachable("fanout.source-without-leader");
+            FanoutLog.SourceWithoutLeader(logger, options.Name, link.Source.ControlAddress);
+            _link = null;
+            await link.CloseAsync();
+            await FollowNextAsync(keepsHealth: true, cancellationToken);
+        }
+    }
+
     private async Task TickAsync(CancellationToken cancellationToken)
     {
         if (_link is null ? Now >= _followAgainAt : Silence >= options.SilenceLimit)
@@ -83,7 +104,9 @@ internal sealed partial class FollowLoop
         await _link!.SendAsync(new ReportMessage(++_reports, Machine.Applied, Machine.DurableIndex).Encode(), cancellationToken);
     }
 
-    private async Task FollowNextAsync(CancellationToken cancellationToken)
+    private Task FollowNextAsync(CancellationToken cancellationToken) => FollowNextAsync(keepsHealth: false, cancellationToken);
+
+    private async Task FollowNextAsync(bool keepsHealth, CancellationToken cancellationToken)
     {
         FanoutSource next = options.Sources[(_firstSource + _links) % options.Sources.Length];
         if (_link is { } silent)
@@ -112,7 +135,7 @@ internal sealed partial class FollowLoop
 
         _lastPublicationAt = Now;
         _lastAnswerAt = Now;
-        published.ShowSource(next.ControlAddress, _links);
+        published.ShowSource(next.ControlAddress, _links, keepsHealth);
         if (_isTrusted)
         {
             await ReportAsync(cancellationToken);

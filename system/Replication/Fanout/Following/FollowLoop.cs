@@ -166,7 +166,8 @@ internal sealed partial class FollowLoop(
                 await TakeChunkAsync(StateChunkMessage.Decode(payload), cancellationToken);
                 break;
             case FanoutKind.Refusal:
-                await TakeRefusalAsync(RefusalMessage.Decode(payload.Span));
+                var refusal = RefusalMessage.Decode(payload.Span);
+                await (refusal == RefusalMessage.NoLeader ? TakeNoLeaderAsync(cancellationToken) : TakeRefusalAsync(refusal));
                 break;
             default:
                 throw new ProtocolException("not for a replica");

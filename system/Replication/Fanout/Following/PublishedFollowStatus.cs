@@ -42,11 +42,11 @@ internal sealed class PublishedFollowStatus
         }
     }
 
-    public void ShowSource(NetworkAddress source, int links)
+    public void ShowSource(NetworkAddress source, int links, bool keepsHealth)
     {
         lock (_gate)
         {
-            _status = _status with { Source = source, SourceChanges = links - 1, Health = ReplicaHealth.None };
+            _status = _status with { Source = source, SourceChanges = links - 1, Health = keepsHealth ? _status.Health : ReplicaHealth.None };
         }
     }
 

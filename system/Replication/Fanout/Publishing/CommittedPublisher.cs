@@ -138,7 +138,7 @@ public sealed class CommittedPublisher
         }
 
         var catchUps = new CatchUpRequestHandler(_platform, _options, node, _replies);
-        var control = new ControlRequestHandler(_platform, router, _feed, _monitor, catchUps, _replies, _counters);
+        var control = new ControlRequestHandler(_platform, router, node, _feed, _monitor, catchUps, _replies, _counters);
         int self = node.Status.Self.Value;
         _scope.Run("publish", token => new PublishLoop(_feed, publishers, self, _options.Topic).RunAsync(token));
         _scope.Run("control.receive", control.ReceiveAsync);

@@ -5,6 +5,7 @@
 using System.Text;
 using SimGraph.Replication.Fanout.Health;
 using SimGraph.Replication.Fanout.Wire;
+using SimGraph.Replication.Node;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
@@ -15,9 +16,8 @@ namespace SimGraph.Replication.Fanout.Publishing;
 
 /// <summary>Receives reports and requests, sends answers.</summary>
 internal sealed class ControlRequestHandler(
-    IPlatform platform, IMessageSocket router, PublishFeed feed, HealthMonitor monitor, CatchUpRequestHandler catchUps,
-    Mailbox<Message> replies,
-    FanoutCounters counters)
+    IPlatform platform, IMessageSocket router, ReplicaNode node, PublishFeed feed, HealthMonitor monitor, CatchUpRequestHandler catchUps,
+    Mailbox<Message> replies, FanoutCounters counters)
 {
     private static readonly byte[] ReplicaPrefix = "r/"u8.ToArray();
 
@@ -99,6 +99,10 @@ internal sealed class ControlRequestHandler(
         platform.Probes.Always(after.IndexesBehind <= last, "fanout.lag-within-log");
         platform.Probes.Always(after.Health != ReplicaHealth.Unhealthy, "fanout.heard-just-now-is-not-unhealthy");
         replies.TryPost(new Message(replica, new StandingMessage(report.Number, last, after.Health).Encode()));
+        if (node.Status.Leader is null)
+        {
+            replies.TryPost(new Message(replica, RefusalMessage.NoLeader.Encode()));
+        }
     }
 
     private void Add(CatchUpJob job)

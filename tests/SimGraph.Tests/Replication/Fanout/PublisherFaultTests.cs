@@ -3,6 +3,7 @@ using SimGraph.Properties;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Forwarding;
+using SimGraph.Replication.Fanout.Health;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
@@ -117,6 +118,49 @@ public sealed class PublisherFaultTests
                     await replica.StopAsync();
                 }).Exited;
             }
+        });
+    }
+
+    [Fact]
+    public void A_read_replica_leaves_a_member_that_is_cut_off_from_the_majority()
+    {
+        var cluster = new FixedCluster(3, flushEntries: 1000);
+        Run(cluster, async (world, members, platform) =>
+        {
+            var replica = new ReadReplica(platform, cluster.ReadReplica("r"));
+            await replica.StartAsync(None);
+            await platform.Clock.DelayAsync(Settle, None);
+            Machine source = members.Single(member => member.Machine.Name == replica.Status.Source?.Host).Machine;
+            members.FindAll(member => member.Machine != source).ForEach(member => world.Network.Partition(source, member.Machine));
+            var client = new GraphClient(platform, cluster.Client());
+            await client.WriteAsync(Create, None);
+            await client.StopAsync();
+            await platform.Clock.DelayAsync(TimeSpan.FromSeconds(30), None);
+
+            Assert.Equal(new CountAnswer(1), (await replica.AskAsync(new CountNodes(), None)).Answer);
+            Assert.Equal(1, replica.Status.SourceChanges);
+            await replica.StopAsync();
+        });
+    }
+
+    [Fact]
+    public void A_read_replica_stays_healthy_while_no_member_has_a_leader()
+    {
+        var cluster = new FixedCluster(2, flushEntries: 1000);
+        Run(cluster, async (world, members, platform) =>
+        {
+            var replica = new ReadReplica(platform, cluster.ReadReplica("r"));
+            await replica.StartAsync(None);
+            await platform.Clock.DelayAsync(Settle, None);
+            world.Network.Partition(members[0].Machine, members[1].Machine);
+            for (int check = 0; check < 300; check++)
+            {
+                await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(100), None);
+                Assert.NotEqual(ReplicaHealth.None, replica.Status.Health);
+            }
+
+            Assert.InRange(replica.Status.SourceChanges, 2, 6);
+            await replica.StopAsync();
         });
     }
 
