@@ -41,6 +41,8 @@ public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> m
         foreach (TriggeredFault<TKind> fault in script)
         {
             ArgumentOutOfRangeException.ThrowIfNegative(fault.Machine);
+            ArgumentOutOfRangeException.ThrowIfNegative(fault.Skip);
+            ArgumentException.ThrowIfNullOrEmpty(fault.Event);
             ArgumentOutOfRangeException.ThrowIfZero(machines.Count);
             IReadOnlyList<Machine> watched = fault.Machine == 0 ? machines : [machines[(fault.Machine - 1) % machines.Count]];
             World world = watched[0].World;
@@ -53,8 +55,12 @@ public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> m
             world.Trace.Triggers.Expect(fault.Event);
             scope.Run($"trigger-{keyOf(fault.Kind)}", async token =>
             {
-                await clock.DelayAsync(fault.From, token);
-                await InjectAsync(await world.Trace.Triggers.WhenAsync(fault.Event, fault.Skip, watched, token), token);
+                int skip = fault.Skip;
+                if (await clock.TryDelayAsync(fault.From, token)
+                    && await world.Trace.Triggers.TryWhenAsync(fault.Event, () => skip-- == 0, watched, token) is { } machine)
+                {
+                    await InjectAsync(machine, token);
+                }
             });
 
             Task InjectAsync(Machine machine, CancellationToken token)

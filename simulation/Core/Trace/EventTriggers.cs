@@ -63,20 +63,8 @@ public sealed class EventTriggers
         ArgumentException.ThrowIfNullOrEmpty(name);
         ArgumentNullException.ThrowIfNull(condition);
         ArgumentNullException.ThrowIfNull(machines);
-        var trigger = new Trigger(name, condition, machines);
-        List<Trigger> armed = IsSite(name) ? _armedAtSites : _armed;
-        Expect(name);
-        armed.Add(trigger);
-        try
-        {
-            await using CancellationTokenRegistration registration =
-                cancellationToken.Register(() => trigger.Fired.TrySetCanceled(cancellationToken));
-            return await trigger.Fired.Task;
-        }
-        finally
-        {
-            armed.Remove(trigger);
-        }
+        return await TryWhenAsync(name, condition, machines, cancellationToken)
+            ?? throw new TaskCanceledException(null, null, cancellationToken);
     }
 
     /// <summary>Reports a scenario-defined event on a machine.</summary>
@@ -89,6 +77,20 @@ public sealed class EventTriggers
                 trigger.Count(machine);
             }
         }
+    }
+
+    /// <summary>Returns null if the wait is cancelled. Most triggers of a run never fire, and exceptions are slow.</summary>
+    internal async Task<Machine?> TryWhenAsync(
+        string name, Func<bool> condition, IReadOnlyList<Machine> machines, CancellationToken cancellationToken)
+    {
+        var trigger = new Trigger(name, condition, machines);
+        List<Trigger> armed = IsSite(name) ? _armedAtSites : _armed;
+        Expect(name);
+        armed.Add(trigger);
+        await using CancellationTokenRegistration registration = cancellationToken.Register(() => trigger.Fired.TrySetResult(null));
+        Machine? machine = await trigger.Fired.Task;
+        armed.Remove(trigger);
+        return machine;
     }
 
     /// <summary>
@@ -168,7 +170,7 @@ public sealed class EventTriggers
         public TraceKind? Kind { get; } =
             Array.FindAll(Enum.GetValues<TraceKind>(), kind => EventLine.NameOf(kind) == name) is [var found] ? found : null;
 
-        public TaskCompletionSource<Machine> Fired { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<Machine?> Fired { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public void Count(Machine machine)
         {

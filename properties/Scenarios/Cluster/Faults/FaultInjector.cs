@@ -52,9 +52,8 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
 
     private async Task SuperviseAsync(ClusterNode node, CancellationToken cancellationToken)
     {
-        while (true)
+        while (await harness.Clock.TryDelayAsync(SupervisorPause, cancellationToken))
         {
-            await harness.Clock.DelayAsync(SupervisorPause, cancellationToken);
             node.CheckMemory();
             _duplicates.Check(node.Machine);
             if (!node.IsHeldDown && !node.Machine.IsOn)
