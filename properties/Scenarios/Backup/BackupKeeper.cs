@@ -37,14 +37,19 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     /// <summary>When set, the keeper no longer follows the log, so every call either completes or fails.</summary>
     public bool IsEnding { get; set; }
 
-    /// <summary>When set, the keeper uses long timeouts. The short ones of the faulty phase may never suffice for a backup.</summary>
-    public bool IsPatient { get; set; }
+    /// <summary>
+    /// From then on, the keeper uses long timeouts, and follows the log for longer and longer. The short times of the faulty phase may
+    /// never suffice for a backup.
+    /// </summary>
+    public TimeSpan? PatientSince { get; set; }
 
     /// <summary>Whether a member's disk hangs. A new backup is started then, so that its request for the state has to wait.</summary>
     public required Func<bool> MemberDiskHangs { get; init; }
 
     /// <summary>The reason for the most recent failure in <see cref="TakeFromEachAsync"/>.</summary>
     public string LastRefusal { get; private set; } = "nothing";
+
+    private bool IsPatient => PatientSince is not null;
 
     public void Boot() => machine.Boot(RunAsync);
 
@@ -176,7 +181,8 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
         }
         else
         {
-            using var deadline = Deadline.After(platform.Clock, plan.PauseMax * (1 + random.NextDouble()), stop);
+            TimeSpan extension = (world.Now - PatientSince) / 4 ?? TimeSpan.Zero;
+            using var deadline = Deadline.After(platform.Clock, (plan.PauseMax * (1 + random.NextDouble())) + extension, stop);
             try
             {
                 await taker.FollowAsync(deadline.Token);

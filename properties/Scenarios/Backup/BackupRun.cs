@@ -41,7 +41,7 @@ internal sealed class BackupRun : ClusterPhases
 
     protected override async Task RecoverAsync()
     {
-        _keeper.IsPatient = true;
+        _keeper.PatientSince = World.Now;
         await SurviveOutageAsync(() => _keeper.VerifiedEnd);
         await EndWorkAsync();
         _keeper.IsEnding = true;
