@@ -130,7 +130,7 @@ public sealed class PublisherFaultTests
             var replica = new ReadReplica(platform, cluster.ReadReplica("r"));
             await replica.StartAsync(None);
             await platform.Clock.DelayAsync(Settle, None);
-            Machine source = members.Single(member => member.Machine.Name == replica.Status.Source?.Host).Machine;
+            Machine source = members.Single(member => member.Machine.Name == replica.Status.Source.Host).Machine;
             members.FindAll(member => member.Machine != source).ForEach(member => world.Network.Partition(source, member.Machine));
             var client = new GraphClient(platform, cluster.Client());
             await client.WriteAsync(Create, None);
