@@ -46,7 +46,8 @@ internal sealed class PublishedFollowStatus
     {
         lock (_gate)
         {
-            _status = _status with { Source = source, SourceChanges = links - 1, Health = keepsHealth ? _status.Health : ReplicaHealth.None };
+            ReplicaHealth health = keepsHealth ? _status.Health : ReplicaHealth.None;
+            _status = _status with { Source = source, SourceChanges = links - 1, Health = health };
         }
     }
 
