@@ -1,5 +1,6 @@
-// A folder keeps two sets of names, the visible ones and the durable ones, and the list of changes between them. The file system journals
-// its metadata, so a folder's changes become durable in order: power loss keeps a prefix of them.
+// A folder keeps two sets of names, the visible ones and the durable ones, and the list of changes between them. Most file systems journal
+// their metadata, so a folder's changes become durable in order: power loss keeps a prefix of them. POSIX does not promise that order, and
+// a disk that reorders names may also lose one change within the prefix (Pillai et al., OSDI 2014).
 
 namespace SimGraph.Simulation.Disk;
 
@@ -146,6 +147,35 @@ internal sealed class DiskDirectory : DiskNode
         }
 
         return false;
+    }
+
+    /// <summary>
+    /// May drop one of the changes up to <see cref="SurvivesTo"/>, unless a later one of them concerns the same name. One is enough to
+    /// show a missing flush between two changes. Returns true if a change was dropped.
+    /// </summary>
+    internal bool LoseOvertakenChange(DiskChooser choose)
+    {
+        var candidates = new List<int>();
+        var laterNames = new HashSet<string>(StringComparer.Ordinal);
+        for (int index = _unflushed.FindLastIndex(change => change.Sequence <= SurvivesTo); index >= 0; index--)
+        {
+            UnflushedName change = _unflushed[index];
+            string[] names = [.. new[] { change.Removed, change.Added }.OfType<string>()];
+            if (laterNames.Count > 0 && change.Rename is null && !laterNames.Overlaps(names))
+            {
+                candidates.Add(index);
+            }
+
+            laterNames.UnionWith(names);
+        }
+
+        int chosen = candidates.Count == 0 ? 0 : (int)choose("disk.loss.overtaken-name", (uint)candidates.Count + 1);
+        if (chosen > 0)
+        {
+            _unflushed.RemoveAt(candidates[chosen - 1]);
+        }
+
+        return chosen > 0;
     }
 
     /// <summary>Keeps the changes up to <see cref="SurvivesTo"/> and forgets the rest.</summary>

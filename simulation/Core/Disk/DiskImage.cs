@@ -37,6 +37,7 @@ internal sealed partial class DiskImage
         CapacityBytes = original.CapacityBytes;
         IsFull = original.IsFull;
         HasFailedFlush = original.HasFailedFlush;
+        ReordersNames = original.ReordersNames;
     }
 
     internal long CapacityBytes { get; set; } = long.MaxValue;
@@ -46,6 +47,9 @@ internal sealed partial class DiskImage
 
     /// <summary>True from a failed flush until power loss: readers may see data that no later flush makes durable.</summary>
     internal bool HasFailedFlush { get; set; }
+
+    /// <summary>Whether a power loss may undo a change of a name, and keep later changes of other names in the same folder.</summary>
+    internal bool ReordersNames { get; set; }
 
     /// <summary>Bytes used by files, rounded up to full pages.</summary>
     internal long BytesUsed => _pagesUsed * SparseBytes.PageBytes;
@@ -231,6 +235,7 @@ internal sealed partial class DiskImage
         Collect(_root, directories);
         foreach (DiskDirectory directory in directories)
         {
+            namesLost += ReordersNames && directory.LoseOvertakenChange(choose) ? 1 : 0;
             directory.LosePower();
         }
 

@@ -133,9 +133,7 @@ public sealed partial class SimulatedDisk : MachineDevice
     {
         ArgumentNullException.ThrowIfNull(snapshot);
         Invariant.Check(!HasProcesses && _inFlight.All.Count == 0, "a disk is exchanged while its machine is off");
-        Image = snapshot.Image.Fork(out _);
-        Image.CapacityBytes = Faults.CapacityBytes;
-        Image.IsFull = IsFull;
+        Exchange(snapshot.Image.Fork(out _));
     }
 
     /// <summary>Fails every operation that needs space for the given time. Zero ends the condition.</summary>
@@ -322,10 +320,7 @@ public sealed partial class SimulatedDisk : MachineDevice
     protected internal override void PowerLost(Machine machine) => LosePower(ChooserOfLoss());
 
     /// <inheritdoc/>
-    protected internal override void Wiped(Machine machine)
-    {
-        Image = new DiskImage { CapacityBytes = Faults.CapacityBytes, IsFull = IsFull };
-    }
+    protected internal override void Wiped(Machine machine) => Exchange(new DiskImage());
 
     internal static uint LoseAll(string what, uint bound) => what switch
     {
@@ -335,6 +330,9 @@ public sealed partial class SimulatedDisk : MachineDevice
     };
 
     internal static uint LoseNothing(string what, uint bound) => 0;
+
+    private void Exchange(DiskImage image) =>
+        (Image, image.CapacityBytes, image.IsFull, image.ReordersNames) = (image, Faults.CapacityBytes, IsFull, Image.ReordersNames);
 
     private void CheckChangesAreAwaited(DiskOperation operation)
     {

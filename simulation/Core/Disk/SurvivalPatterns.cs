@@ -106,7 +106,7 @@ public sealed class SurvivalPatterns(DiskSnapshot snapshot, int subsetsMax, int 
     private static uint Restrict(string what, uint bound, Func<uint, uint> digit) => what switch
     {
         "disk.loss.file" => EachAlone,
-        "disk.loss.names" => digit(bound),
+        "disk.loss.names" or "disk.loss.overtaken-name" => digit(bound),
         "disk.loss.write" or "disk.loss.length" => digit(2),
         _ when what.StartsWith("disk.orphan", StringComparison.Ordinal) => digit(2) * (bound - 1),
         _ => 0,

@@ -32,7 +32,7 @@ public sealed class Machine
         Clock = new MachineClock(world, options);
         Random = new SimulatedRandomSource(this);
         Probes = new SimulatedProbes(this);
-        Disk = options.SharesDiskOf?.Disk ?? new SimulatedDisk(this, options.Disk);
+        Disk = options.SharesDiskOf?.Disk ?? new SimulatedDisk(this, options.Disk) { Image = { ReordersNames = options.ReordersNames } };
     }
 
     /// <summary>The world that contains the machine.</summary>

@@ -27,6 +27,12 @@ public sealed record MachineOptions
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 
     /// <summary>
+    /// Whether a power loss may undo the creation, deletion or renaming of a file, although a later change of another name in the same
+    /// folder survives. POSIX allows that, so it reveals a missing flush of the folder between the two. Default false, as on ext4 and XFS.
+    /// </summary>
+    public bool ReordersNames { get; init; }
+
+    /// <summary>
     /// Whether disk reads, and network calls that may wait for a peer, must use a token that is cancelled when their task is stopped. Any
     /// other token causes the violation <c>liveness.stop-unheard</c>, because a slow disk or a silent peer would delay the stop. Suitable
     /// for programs that make no such calls while stopping. Default false.

@@ -150,6 +150,35 @@ public sealed class PowerLossTests
     }
 
     [Theory]
+    [InlineData(false, false, "new", "new old", "new.tmp old", "old")]
+    [InlineData(true, true, "new", "new old")]
+    [InlineData(true, false, "new", "new old", "new.tmp", "new.tmp old", "old")]
+    public void Only_a_disk_that_reorders_names_needs_a_flush_between_two_changes(bool reorders, bool flushes, params string[] outcomes)
+    {
+        var left = new SortedSet<string>(StringComparer.Ordinal);
+        for (ulong seed = 1; seed <= Seeds; seed++)
+        {
+            RunResult result = Worlds.Run(seed, async (world, _) =>
+            {
+                Machine machine = world.AddMachine("m", new MachineOptions { ReordersNames = reorders });
+                machine.Wipe();
+                await machine.LosePowerAfterAsync(async disk =>
+                {
+                    await disk.PutDurablyAsync("old", Old);
+                    await disk.PutAsync("new.tmp", New);
+                    await disk.RenameAsync("new.tmp", "new", CancellationToken.None);
+                    await (flushes ? disk.FlushDirectoryAsync("", CancellationToken.None) : ValueTask.CompletedTask);
+                    await disk.DeleteAsync("old", CancellationToken.None);
+                });
+                left.Add(string.Join(' ', machine.Disk.Files()));
+            });
+            Assert.Null(result.Violation);
+        }
+
+        Assert.Equal(outcomes, left);
+    }
+
+    [Theory]
     [InlineData(PowerLossPolicy.LosesAll, 0)]
     [InlineData(PowerLossPolicy.LosesNothing, 2)]
     public void A_scenario_can_choose_the_power_loss_policy(PowerLossPolicy policy, int filesLeft) =>
