@@ -32,6 +32,17 @@ public sealed partial class ConsensusCoreTests
     }
 
     [Fact]
+    public void An_old_snapshot_acknowledges_only_committed_entries()
+    {
+        // The follower's entries 3 and 4 may differ from the leader's.
+        ConsensusCore core = Create(Log(1, 1, 2, 2));
+        core.Step(From(Two, MessageKind.AppendRequest, 3) with { Previous = new LogPosition(2, 1), Commit = 2 });
+        Run(core);
+        core.Step(From(Two, MessageKind.InstallSnapshot, 3) with { Snapshot = new LogPosition(1, 1) });
+        Assert.Equal(2ul, Assert.Single(Run(core).Messages).Previous.Index);
+    }
+
+    [Fact]
     public void A_read_is_not_confirmed_by_duplicate_responses_or_responses_to_earlier_rounds()
     {
         ConsensusCore core = Leader(5, out CountingProbes _);
@@ -328,6 +339,8 @@ public sealed partial class ConsensusCoreTests
     {
         public LogPosition Previous { get; init; }
 
+        public LogPosition Snapshot { get; init; }
+
         public LogEntry[] Entries { get; init; } = [];
 
         public ulong Commit { get; init; }
@@ -343,6 +356,7 @@ public sealed partial class ConsensusCoreTests
             To = One,
             Term = draft.Term,
             Previous = draft.Previous,
+            Snapshot = draft.Snapshot,
             Entries = draft.Entries,
             Commit = draft.Commit,
             ReadContext = draft.ReadContext,

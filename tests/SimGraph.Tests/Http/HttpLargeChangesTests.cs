@@ -70,6 +70,25 @@ public sealed class HttpLargeChangesTests
         Assert.Equal(5, (await lab.AskAsync(1, "GET", "/nodes?property=number&is=1")).Json.GetProperty("nodes").GetArrayLength());
     });
 
+    [Fact]
+    public void A_deletion_that_exceeds_the_time_limit_does_not_claim_that_nothing_was_applied()
+    {
+        // Some limits end during a write, and others during the read of the next edge.
+        for (int moment = 0; moment < 30; moment++)
+        {
+            TimeSpan limit = TimeSpan.FromMicroseconds(100_000 + (1_370 * moment));
+            HttpLab.Run(2, DeleteUntilTheLimitAsync, options => options with { ForcedStepSize = 1, RequestLimit = limit });
+        }
+    }
+
+    private static async Task DeleteUntilTheLimitAsync(HttpLab lab)
+    {
+        string[] nodes = await lab.CreateAsync(1, 2, "a");
+        await ConnectAsync(lab, nodes[0], nodes[1], 200);
+        MemoryExchange interrupted = await lab.AskAsync(1, "DELETE", $"/nodes/{nodes[0]}?acknowledgement=quorum");
+        Assert.Equal((503, "unfinished"), (interrupted.Status, interrupted.Code));
+    }
+
     private static async Task<string[]> CreateManyAsync(HttpLab lab)
     {
         var ids = new List<string>();

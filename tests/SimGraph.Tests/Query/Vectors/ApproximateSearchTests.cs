@@ -54,6 +54,29 @@ public sealed class ApproximateSearchTests
             await graph.StopAsync();
         }).Violation);
 
+    [Fact]
+    public void A_change_during_the_build_reaches_the_index() => Assert.Null(Worlds.Run(1, async (_, platform) =>
+    {
+        // The build reads many small blocks from the disk, so it takes longer than the change.
+        await using var storage = new TaskScope(platform.Tasks, "store");
+        var plan = new GraphPlan(new LsmOptions { BlockBytes = 64 }, 1 << 20, []);
+        LoggedGraph graph = await LoggedGraph.OpenAsync(platform, storage, plan, None);
+        await graph.ApplyAsync(new GraphCommand([.. Enumerable.Range(1, 200).Select(NodeAt)]), None);
+        await graph.Tree.FlushAsync(None);
+        await using var feed = new ChangeFeed(platform, storage, graph.Applied, new ChangeFeedOptions());
+        var live = new LiveVectorIndex(Nearest("v").Nearest!);
+        Task running = live.RunAsync(graph.Store, feed, None);
+
+        var added = new GraphCommand(NodeAt(290));
+        feed.Applied(2, added, await graph.ApplyAsync(added, None));
+        Assert.True(live.IsBuilding);
+        await platform.Clock.DelayAsync(TimeSpan.FromSeconds(10), None);
+        Assert.Equal(201, live.Index!.Count);
+        live.Close();
+        await running;
+        await graph.StopAsync();
+    }).Violation);
+
     private static CreateNode NodeAt(int x) => new(LabelSet.Empty, PropertyMap.Of(("v", PropertyValue.FromVector([x]))));
 
     private static GraphSearch Nearest(string key)

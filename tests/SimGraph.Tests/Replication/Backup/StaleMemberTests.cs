@@ -35,14 +35,16 @@ public sealed class StaleMemberTests
         Assert.InRange((await taker.ContinueAsync(None)).End.Index, (ulong)Writes, ulong.MaxValue);
     });
 
-    [Fact]
-    public void A_following_backup_leaves_the_member() => Run(flushEntries: 1_000, async (harness, taker, isolate) =>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(30)]
+    public void A_following_backup_leaves_the_member(int idleSeconds) => Run(flushEntries: 1_000, async (harness, taker, isolate) =>
     {
         await taker.TakeAsync(None);
         await using (var scope = new TaskScope(harness.Tasks, "backup"))
         {
             scope.Run("follow", taker.FollowAsync);
-            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), None);
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(idleSeconds), None);
             await isolate();
             await harness.Clock.DelayAsync(TimeSpan.FromSeconds(30), None);
         }
