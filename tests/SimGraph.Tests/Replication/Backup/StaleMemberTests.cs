@@ -35,10 +35,21 @@ public sealed class StaleMemberTests
         Assert.InRange((await taker.ContinueAsync(None)).End.Index, (ulong)Writes, ulong.MaxValue);
     });
 
-    [Theory]
-    [InlineData(1)]
-    [InlineData(30)]
-    public void A_following_backup_leaves_the_member(int idleSeconds) => Run(flushEntries: 1_000, async (harness, taker, isolate) =>
+    [Fact]
+    public void A_following_backup_leaves_the_member() => FollowAndIsolate(idleSeconds: 1);
+
+    [Fact]
+    public void A_following_backup_leaves_the_member_after_a_quiet_time() => FollowAndIsolate(idleSeconds: 30);
+
+    [Fact]
+    public void The_member_does_not_hide_a_gap() => Run(flushEntries: 5, async (_, taker, isolate) =>
+    {
+        await taker.TakeAsync(None);
+        await isolate();
+        await Assert.ThrowsAsync<BackupGapException>(() => taker.ContinueAsync(None));
+    });
+
+    private static void FollowAndIsolate(int idleSeconds) => Run(flushEntries: 1_000, async (harness, taker, isolate) =>
     {
         await taker.TakeAsync(None);
         await using (var scope = new TaskScope(harness.Tasks, "backup"))
@@ -50,14 +61,6 @@ public sealed class StaleMemberTests
         }
 
         Assert.InRange((await BackupVerification.DescribeAsync(harness.Disk, Folder, None)).End.Index, (ulong)Writes, ulong.MaxValue);
-    });
-
-    [Fact]
-    public void The_member_does_not_hide_a_gap() => Run(flushEntries: 5, async (_, taker, isolate) =>
-    {
-        await taker.TakeAsync(None);
-        await isolate();
-        await Assert.ThrowsAsync<BackupGapException>(() => taker.ContinueAsync(None));
     });
 
     private static void Run(int flushEntries, Func<IPlatform, BackupTaker, Func<Task>, Task> test) => Assert.Null(Worlds.Run(
