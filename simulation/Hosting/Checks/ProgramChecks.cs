@@ -17,7 +17,7 @@ internal static class ProgramChecks
     private static void Report(string method, bool condition, string name, string? details, string? file, int line)
     {
         // Finalizers run at no particular moment of a run.
-        if (SystemCalls.Caller is not { } process)
+        if (Caller.Process is not { } process)
         {
             return;
         }

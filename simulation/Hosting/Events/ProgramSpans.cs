@@ -41,11 +41,11 @@ internal static class ProgramSpans
         return null;
     }
 
-    private static bool IsOfFramework(object source) => SystemCalls.Unsimulated(() =>
+    private static bool IsOfFramework(object source) => Caller.Unsimulated(() =>
         Members.Read(source, "<Name>k__BackingField") is string name
         && (StackText.IsFramework(name) || name.StartsWith("Experimental.", StringComparison.Ordinal)));
 
-    private static (TimeSpan Duration, string Text) Describe(object activity) => SystemCalls.Unsimulated(() =>
+    private static (TimeSpan Duration, string Text) Describe(object activity) => Caller.Unsimulated(() =>
     {
         const int Error = 2;
         object? name = Members.Read(activity, "_displayName") ?? Members.Read(activity, "<OperationName>k__BackingField");

@@ -17,7 +17,7 @@ internal sealed class ProgramStacks : IDisposable
     private readonly List<Code> _programs = [];
 
     /// <summary>Returns null outside the threads of .NET programs, and if no frame belongs to the program's own code.</summary>
-    public string? Capture() => SystemCalls.Caller is { } process ? SystemCalls.Unsimulated(() => CodeOf(process).Capture(process)) : null;
+    public string? Capture() => Caller.Process is { } process ? Caller.Unsimulated(() => CodeOf(process).Capture(process)) : null;
 
     public void Dispose() => _programs.ForEach(static code => code.Dispose());
 

@@ -41,7 +41,7 @@ internal static unsafe partial class SystemCalls
             new("ftruncate ftruncate64", "fl", static (a, ref real) => FTruncate(a.Int(0), a[1], ref real)),
             new("fallocate fallocate64", "fill", static (a, ref real) => Allocate(a.Int(0), a.Int(1), a[2], a[3], ref real)),
             new("posix_fallocate posix_fallocate64", "fll", static (a, ref real) =>
-                Allocate(a.Int(0), 0, a[1], a[2], ref real) == 0 ? 0 : t_error),
+                Allocate(a.Int(0), 0, a[1], a[2], ref real) == 0 ? 0 : Caller.Error),
             new("flock", "fi", static (a, ref real) => Lock(a.Int(0), a.Int(1), ref real)),
             new("fcntl fcntl64", "fiL", Control),
             new("fchmod", "fi", static (a, ref real) => FChMod(a.Int(0), a.Int(1), ref real)),
@@ -78,7 +78,7 @@ internal static unsafe partial class SystemCalls
                 | ((flags & (Create | Exclusive)) == (Create | Exclusive) ? CreatedNew : 0) | ((flags & DataSync) != 0 ? Synchronous : 0)
                 | ((flags & KeepsLink) != 0 ? NoFollow : 0);
             int descriptor = (int)Open(path, converted, mode, ref real);
-            Caller!.Descriptors.File(descriptor)?.LibcFlags = flags & ~(Create | Exclusive | Truncate);
+            Caller.Process!.Descriptors.File(descriptor)?.LibcFlags = flags & ~(Create | Exclusive | Truncate);
             return descriptor;
         }
 
@@ -87,7 +87,7 @@ internal static unsafe partial class SystemCalls
         private static int OpenUnnamed(int flags, int mode)
         {
             bool real = false;
-            fixed (byte* path = Encoding.UTF8.GetBytes($"/{Caller!.Files.UnnamedPlace()}\0"))
+            fixed (byte* path = Encoding.UTF8.GetBytes($"/{Caller.Process!.Files.UnnamedPlace()}\0"))
             {
                 int descriptor = OpenFile(path, flags | Create, mode, ref real);
                 _ = descriptor < 0 ? 0 : Unlink(path, ref real);
@@ -96,7 +96,7 @@ internal static unsafe partial class SystemCalls
         }
 
         private static int Allocate(int descriptor, int mode, long offset, long length, ref bool real) =>
-            File(descriptor, ref real) is { } open ? Run(Caller!.Files.Allocate(open, mode, offset, length)) : 0;
+            File(descriptor, ref real) is { } open ? Run(Caller.Process!.Files.Allocate(open, mode, offset, length)) : 0;
 
         private static int Lock(int descriptor, int operation, ref bool real)
         {
@@ -105,7 +105,7 @@ internal static unsafe partial class SystemCalls
             while ((result = FLock(descriptor, operation | WithoutWaiting, ref real)) != 0 && (operation & WithoutWaiting) == 0)
             {
                 // The owner may be a process of another machine, whose steps do not wake this one.
-                s_threads!.Wait(static () => false, RetryMilliseconds, "a file lock");
+                Caller.Threads.Wait(static () => false, RetryMilliseconds, "a file lock");
             }
 
             return result;

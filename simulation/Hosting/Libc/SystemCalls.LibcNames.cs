@@ -77,7 +77,7 @@ internal static unsafe partial class SystemCalls
         private static int DescribeDisk(NativeArguments a)
         {
             const long Inodes = 1 << 20, NameLengthMax = 255;
-            DiskImage image = Caller!.Machine.Disk.Image;
+            DiskImage image = Caller.Process!.Machine.Disk.Image;
             long blocks = image.CapacityBytes / BlockBytes;
             long free = image.BytesFree / BlockBytes;
             long[] fields = [BlockBytes, BlockBytes, blocks, free, free, Inodes, Inodes, Inodes, 0, 0, NameLengthMax];

@@ -74,14 +74,14 @@ internal static unsafe partial class SystemCalls
         // Advice can discard the pages of an anonymous mapping, which the program then expects to read as zeros.
         private static long Advise(NativeArguments a, ref bool real)
         {
-            real = Caller!.Mappings.Find((nint)a[0]) is null;
+            real = Caller.Process!.Mappings.Find((nint)a[0]) is null;
             return 0;
         }
 
         private static int Exit(int code)
         {
-            Caller!.Exit(code & byte.MaxValue);
-            s_threads!.Wait(static () => false, Timeout.Infinite, "its process to end");
+            Caller.Process!.Exit(code & byte.MaxValue);
+            Caller.Threads.Wait(static () => false, Timeout.Infinite, "its process to end");
             return 0;
         }
 
@@ -125,7 +125,7 @@ internal static unsafe partial class SystemCalls
             const int WallClock = 0, CoarseWallClock = 5, BootTime = 7;
             bool real = false;
             return clock is WallClock or CoarseWallClock ? GetSystemTimeAsTicks(ref real) * NanosecondsPerTick
-                : (long)GetTimestamp(ref real) + (clock == BootTime ? Caller!.Machine.Clock.MissedTicks * NanosecondsPerTick : 0);
+                : (long)GetTimestamp(ref real) + (clock == BootTime ? Caller.Process!.Machine.Clock.MissedTicks * NanosecondsPerTick : 0);
         }
 
         /// <summary>Fills a <c>timespec</c> or a <c>timeval</c>.</summary>
@@ -149,7 +149,7 @@ internal static unsafe partial class SystemCalls
                 return Fail(ErrorNumber.InvalidArgument);
             }
 
-            s_threads!.Wait(static () => false, (int)Math.Ceiling(nanoseconds / NanosecondsPerMillisecond), "the end of a sleep");
+            Caller.Threads.Wait(static () => false, (int)Math.Ceiling(nanoseconds / NanosecondsPerMillisecond), "the end of a sleep");
             return 0;
         }
     }

@@ -26,7 +26,7 @@ internal static unsafe partial class SystemCalls
         string library, string name, string declaration, RuntimeMethodHandle original, RuntimeTypeHandle signature, out int token)
     {
         token = 0;
-        if (Caller is not { AllowedCalls: var allowed, Assemblies.Sqlite: var sqlite } || sqlite.Provides(name))
+        if (Caller.Process is not { AllowedCalls: var allowed, Assemblies.Sqlite: var sqlite } || sqlite.Provides(name))
         {
             return null;
         }
@@ -78,15 +78,15 @@ internal static unsafe partial class SystemCalls
         long result = ExecuteGuarded(function, values);
 
         // For DllImport, the runtime reads the real errno; for LibraryImport, the framework reads the simulated one.
-        int error = t_error;
+        int error = Caller.Error;
         Marshal.SetLastSystemError(error);
-        t_error = error;
+        Caller.Error = error;
         return result;
     }
 
     private static long ExecuteGuarded(NativeFunction function, long* values)
     {
-        t_error = 0;
+        Caller.Error = 0;
         try
         {
             return Execute(function, values);
@@ -147,15 +147,15 @@ internal static unsafe partial class SystemCalls
             }
 
             path = Path.Combine(folder, path);
-            paths.Add(Marshal.StringToCoTaskMemUTF8(Caller!.Statics.Content?.Map(Path.GetFullPath(path)) ?? path));
+            paths.Add(Marshal.StringToCoTaskMemUTF8(Caller.Process!.Statics.Content?.Map(Path.GetFullPath(path)) ?? path));
             values[i] = paths[^1];
         }
 
         return 0;
     }
 
-    private static string? PathOfDescriptor(int descriptor) => Caller!.Descriptors.File(descriptor) is { } file ? $"/{file.Path}"
-        : Unsimulated(() => new FileInfo($"/proc/self/fd/{descriptor}").LinkTarget);
+    private static string? PathOfDescriptor(int descriptor) => Caller.Process!.Descriptors.File(descriptor) is { } file ? $"/{file.Path}"
+        : Caller.Unsimulated(() => new FileInfo($"/proc/self/fd/{descriptor}").LinkTarget);
 
     private static long CallRealLibrary(NativeFunction function, NativeArguments a)
     {
@@ -170,16 +170,16 @@ internal static unsafe partial class SystemCalls
         int* errno = ErrorLocation();
         *errno = 0;
         long result = call(a[0], a[1], a[2], a[3], a[4], a[5]);
-        t_error = *errno;
+        Caller.Error = *errno;
 
         // A result of the type int leaves the upper half of the register undefined.
-        return result == uint.MaxValue && t_error != 0 ? -1 : result;
+        return result == uint.MaxValue && Caller.Error != 0 ? -1 : result;
     }
 
     /// <summary>Ends the run on a use of a simulated function that is not simulated, unless the user allows the function.</summary>
     private static void RefuseLibc(string name, string use)
     {
-        if (!Caller!.AllowedCalls.Select(static allowed => allowed.Split('!'))
+        if (!Caller.Process!.AllowedCalls.Select(static allowed => allowed.Split('!'))
             .Any(parts => NativeLibraries.NameOf(parts[0]) == NativeLibraries.C && (parts.Length == 1 || parts[1] == name)))
         {
             EndAsUnsupported($"libc!{name}", $" {use}");
@@ -188,7 +188,7 @@ internal static unsafe partial class SystemCalls
 
     /// <summary>Includes the standard streams, because the real ones belong to the simulator.</summary>
     private static bool IsSimulatedDescriptor(int descriptor) =>
-        descriptor is >= 0 and <= ProcessDescriptors.StandardError || Caller!.Descriptors.Get<object>(descriptor) is not null;
+        descriptor is >= 0 and <= ProcessDescriptors.StandardError || Caller.Process!.Descriptors.Get<object>(descriptor) is not null;
 
     [LibraryImport("libc", EntryPoint = "__errno_location")]
     private static partial int* ErrorLocation();

@@ -26,7 +26,7 @@ internal static unsafe partial class SystemCalls
             new("NativeDevice_NumIoContexts", "", static (_, ref _) => 1),
             new("NativeDevice_GetLastError", "", static (_, ref _) => 0),
             new("NativeDevice_CreateWithBackend", "siiiili", static (a, ref _) =>
-                Caller!.Descriptors.Add(new TsavoriteDevice(a.Text(0), a.Int(2) != 0, a.Int(3) != 0, (ulong)a[5], a.Int(6) != 0))),
+                Caller.Process!.Descriptors.Add(new TsavoriteDevice(a.Text(0), a.Int(2) != 0, a.Int(3) != 0, (ulong)a[5], a.Int(6) != 0))),
             new("NativeDevice_GetSegmentSize", "l", static (a, ref _) => (long)Of(a).SegmentBytes),
             new("NativeDevice_ReadAsync", "llpipl", static (a, ref _) => Of(a).Submit(new(false, (ulong)a[1], a[2], a.Int(3), a[4], a[5]))),
             new("NativeDevice_WriteAsync", "lplipl", static (a, ref _) => Of(a).Submit(new(true, (ulong)a[2], a[1], a.Int(3), a[4], a[5]))),
@@ -38,13 +38,13 @@ internal static unsafe partial class SystemCalls
             new("NativeDevice_RemoveSegment", "ll", static (a, ref _) => Of(a).CloseSegment((ulong)a[1], deletes: true)),
             new("NativeDevice_Reset", "l", static (a, ref _) => Of(a).CloseSegments()),
             new("NativeDevice_Destroy", "l", static (a, ref _) =>
-                Caller!.Descriptors.Remove(a.Int(0), out object? device) ? ((TsavoriteDevice)device!).CloseSegments() : 0),
+                Caller.Process!.Descriptors.Remove(a.Int(0), out object? device) ? ((TsavoriteDevice)device!).CloseSegments() : 0),
         ];
 
         private ulong SegmentBytes => segmentBytes;
 
         private static TsavoriteDevice Of(NativeArguments a) =>
-            Caller!.Descriptors.Get<TsavoriteDevice>(a.Int(0)) ?? throw new ArgumentException("the device is not open");
+            Caller.Process!.Descriptors.Get<TsavoriteDevice>(a.Int(0)) ?? throw new ArgumentException("the device is not open");
 
         private byte[] PathOf(ulong segment) => Encoding.UTF8.GetBytes(isOneFile ? $"{path}\0" : $"{path}.{segment}\0");
 
@@ -78,7 +78,7 @@ internal static unsafe partial class SystemCalls
         {
             if (_requests.Count == 0 && seconds > 0)
             {
-                s_threads!.Wait(() => _requests.Count > 0 || _isWoken, seconds * 1000, "a request to the device");
+                Caller.Threads.Wait(() => _requests.Count > 0 || _isWoken, seconds * 1000, "a request to the device");
                 _isWoken = false;
             }
 
@@ -93,7 +93,7 @@ internal static unsafe partial class SystemCalls
             int count = descriptor < 0 ? Fail(ErrorNumber.BadDescriptor)
                 : request.Writes ? PWrite(descriptor, (byte*)request.Buffer, request.Count, offset, ref real)
                 : PRead(descriptor, (byte*)request.Buffer, request.Count, offset, ref real);
-            ((delegate* unmanaged<long, int, long, void>)request.Callback)(request.Context, count < 0 ? t_error : 0, Math.Max(count, 0));
+            ((delegate* unmanaged<long, int, long, void>)request.Callback)(request.Context, count < 0 ? Caller.Error : 0, Math.Max(count, 0));
             return 1;
         }
 

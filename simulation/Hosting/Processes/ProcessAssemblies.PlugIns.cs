@@ -33,7 +33,7 @@ internal sealed partial class ProcessAssemblies
         context as ProcessAssemblies ?? PlugInContexts.FirstOrDefault(known => known.Context == context).Owner;
 
     /// <summary>Returns null for the simulator's assemblies and the core library.</summary>
-    public static ProcessAssemblies? Of(Assembly assembly) => Of(SystemCalls.Unsimulated(() => GetLoadContext(assembly)));
+    public static ProcessAssemblies? Of(Assembly assembly) => Of(Caller.Unsimulated(() => GetLoadContext(assembly)));
 
     /// <summary>The path that a process asked for, not that of the patched copy; empty for memory, and null for other assemblies.</summary>
     public static string? Locate(Assembly assembly) => Of(assembly)?._loaded.FirstOrDefault(known => known.Assembly == assembly).Location;
@@ -45,7 +45,7 @@ internal sealed partial class ProcessAssemblies
 
     /// <summary>Loads an assembly of the program or its frameworks, without raising events. Returns null if there is none.</summary>
     public Assembly? FindDependency(AssemblyName name) =>
-        SystemCalls.Unsimulated(() => name.Name != CoreName && PathOf(name) is not null ? LoadFromAssemblyName(name) : null);
+        Caller.Unsimulated(() => name.Name != CoreName && PathOf(name) is not null ? LoadFromAssemblyName(name) : null);
 
     /// <summary>Called when the method <c>Load</c> of this context, or of one that the program has created, returns null.</summary>
     /// <exception cref="FileNotFoundException">The runtime would continue with an assembly of the simulator.</exception>
@@ -64,7 +64,7 @@ internal sealed partial class ProcessAssemblies
     /// <param name="context">This context, or one that the program has created.</param>
     /// <param name="path">A real file.</param>
     /// <param name="location">The path as the program knows it.</param>
-    public Assembly LoadPlugIn(AssemblyLoadContext context, string path, string location) => SystemCalls.Unsimulated(() =>
+    public Assembly LoadPlugIn(AssemblyLoadContext context, string path, string location) => Caller.Unsimulated(() =>
     {
         // The default context prefers its own assembly of the same name.
         AssemblyName name = AssemblyName.GetAssemblyName(path);
@@ -83,7 +83,7 @@ internal sealed partial class ProcessAssemblies
     });
 
     /// <summary>Loads from memory, or from the simulated disk. The patches work on real files.</summary>
-    public Assembly LoadPlugIn(AssemblyLoadContext context, byte[] code, byte[] symbols, string location) => SystemCalls.Unsimulated(() =>
+    public Assembly LoadPlugIn(AssemblyLoadContext context, byte[] code, byte[] symbols, string location) => Caller.Unsimulated(() =>
     {
         DirectoryInfo folder = Directory.CreateTempSubdirectory("simgraph-plug-in-");
         try

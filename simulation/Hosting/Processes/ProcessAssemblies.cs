@@ -61,7 +61,7 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     /// <summary>Makes the program the entry assembly of the running process.</summary>
     public Assembly LoadEntry(VisibleAssemblies visible)
     {
-        Assembly program = Entry ??= SystemCalls.Unsimulated(() => LoadProgram(_program));
+        Assembly program = Entry ??= Caller.Unsimulated(() => LoadProgram(_program));
         Assembly.SetEntryAssembly(program);
         visible.Add(program);
         return program;
@@ -83,12 +83,12 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
         }
 
         // The runtime may load an assembly between a system call and the read of its errno.
-        return SystemCalls.Unsimulated(() => PathOf(assemblyName) is { } path ? LoadProgram(path) : null);
+        return Caller.Unsimulated(() => PathOf(assemblyName) is { } path ? LoadProgram(path) : null);
     }
 
     // The framework keeps its own native libraries, also in a self-contained program.
     protected override nint LoadUnmanagedDll(string unmanagedDllName) =>
-        unmanagedDllName.StartsWith("libSystem.", StringComparison.Ordinal) ? 0 : SystemCalls.Unsimulated(() =>
+        unmanagedDllName.StartsWith("libSystem.", StringComparison.Ordinal) ? 0 : Caller.Unsimulated(() =>
         {
             string? path = _resolver.ResolveUnmanagedDllToPath(unmanagedDllName);
             path = path is null ? Sqlite.Search(unmanagedDllName, Path.GetDirectoryName(_program)!) : Sqlite.PathOfCopy(path) ?? path;

@@ -17,7 +17,7 @@ internal static class ProcessCalls
     /// <summary>The entry point that the private runtime's hook calls.</summary>
     public static object? Answer(int call, object? first, object? second, object? third)
     {
-        HostedProcess? process = SystemCalls.Caller;
+        HostedProcess? process = Caller.Process;
         return (ProcessCall)call switch
         {
             ProcessCall.GetVariable when process is not null && first is string name => process.Statics.Variables.GetValueOrDefault(name),
@@ -60,7 +60,7 @@ internal static class ProcessCalls
     }
 
     /// <summary>The entry point for the paths of system calls.</summary>
-    public static nint MapPath(nint path) => SystemCalls.Caller?.Statics.Content?.Map(path) ?? path;
+    public static nint MapPath(nint path) => Caller.Process?.Statics.Content?.Map(path) ?? path;
 
     private static object? SetVariable(HostedProcess process, string name, string? value)
     {

@@ -30,7 +30,7 @@ internal sealed class ProgramContent(HostedCommand command, params string[] fold
         string name = path[prefix.Length..end];
         if (!_targets.TryGetValue(name, out string? target))
         {
-            _targets[name] = target = SystemCalls.Unsimulated(() => TargetOf(name));
+            _targets[name] = target = Caller.Unsimulated(() => TargetOf(name));
         }
 
         return target is null ? null : target + path[end..];

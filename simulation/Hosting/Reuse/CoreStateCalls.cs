@@ -24,19 +24,19 @@ internal static unsafe class CoreStateCalls
         Set(CoreStateStubs.HidesFrame, (delegate*<object, bool>)&HidesFrame);
     }
 
-    private static int HashCodeOf(object? subject) => subject is null ? 0 : ObjectHashes.Of(subject, SystemCalls.Caller?.Core);
+    private static int HashCodeOf(object? subject) => subject is null ? 0 : ObjectHashes.Of(subject, Caller.Process?.Core);
 
-    private static int ThreadIdOf(object thread) => SystemCalls.Caller?.Core.IdOf((Thread)thread) ?? 0;
+    private static int ThreadIdOf(object thread) => Caller.Process?.Core.IdOf((Thread)thread) ?? 0;
 
-    private static int NextTaskId(object? unused) => SystemCalls.Caller?.Core.NextTaskId() ?? 0;
+    private static int NextTaskId(object? unused) => Caller.Process?.Core.NextTaskId() ?? 0;
 
-    private static object? ArrayPoolOf(object element) => SystemCalls.Caller?.Core.ArrayPoolOf((Type)element);
+    private static object? ArrayPoolOf(object element) => Caller.Process?.Core.ArrayPoolOf((Type)element);
 
     // Types and string literals outlive a process, and so would a lock that it holds when it crashes.
     private static object? LockObjectOf(object? subject) =>
-        subject is string or Type && SystemCalls.Caller is { } process ? process.Core.LockObjectOf(subject) : subject;
+        subject is string or Type && Caller.Process is { } process ? process.Core.LockObjectOf(subject) : subject;
 
-    private static bool HidesFrame(object method) => SystemCalls.Caller is not null && !StableFrames.Contains((MethodBase)method);
+    private static bool HidesFrame(object method) => Caller.Process is not null && !StableFrames.Contains((MethodBase)method);
 
     // Without a private runtime there is no such field, which SimulatorHook reports.
     private static void Set(string name, void* handler) =>

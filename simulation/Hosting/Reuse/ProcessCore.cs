@@ -58,7 +58,7 @@ internal sealed class ProcessCore(Machine machine)
     {
         if (!_arrayPools.TryGetValue(element.TypeHandle.Value, out object? pool))
         {
-            pool = SystemCalls.Unsimulated(Create(element));
+            pool = Caller.Unsimulated(Create(element));
             _arrayPools.Add(element.TypeHandle.Value, pool);
         }
 

@@ -20,5 +20,5 @@ internal static class StableFrames
         || IsOwnCode.GetValue(method.Module.Assembly, static assembly => new StrongBox<bool>(HasSymbolFile(assembly))).Value;
 
     private static bool HasSymbolFile(Assembly assembly) =>
-        ProcessAssemblies.Locate(assembly) is { Length: > 0 } path && !SystemCalls.Unsimulated(() => SwitchPoints.IsPackage(path));
+        ProcessAssemblies.Locate(assembly) is { Length: > 0 } path && !Caller.Unsimulated(() => SwitchPoints.IsPackage(path));
 }

@@ -67,7 +67,7 @@ internal sealed unsafe class UsedStatics
         {
             Initialize(statics);
         }
-        else if (statics.Initializer == Thread.CurrentThread || (statics.Initializer is not null && SystemCalls.Caller is null))
+        else if (statics.Initializer == Thread.CurrentThread || (statics.Initializer is not null && Caller.Process is null))
         {
             return false;
         }
@@ -80,7 +80,7 @@ internal sealed unsafe class UsedStatics
     }
 
     private static void WaitFor(Statics statics) =>
-        SystemCalls.Caller!.WaitUntil(() => statics.Initializer is null, $"the static constructor of {statics.Name}");
+        Caller.Process!.WaitUntil(() => statics.Initializer is null, $"the static constructor of {statics.Name}");
 
     private static void Initialize(Statics statics)
     {

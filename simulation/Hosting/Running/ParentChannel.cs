@@ -63,7 +63,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
             // The parent parses the line: here, that would load assemblies on the thread of a program.
             if (_hasHistory && !isError && line.AsSpan().TrimStart('\uFEFF').TrimStart() is ['{', ..])
             {
-                string? boot = SystemCalls.Caller?.Machine.Process!.Number.ToString(CultureInfo.InvariantCulture);
+                string? boot = Caller.Process?.Machine.Process!.Number.ToString(CultureInfo.InvariantCulture);
                 _unsent.Append(MayBeEvent).Append(boot).Append(MayBeEvent);
             }
 
@@ -80,7 +80,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     {
         if (happened.Number == _stackAtEvent)
         {
-            happened = happened with { Text = SystemCalls.Caller is null ? null : SystemCalls.Unsimulated(FirstDifference.StackOfProgram) };
+            happened = happened with { Text = Caller.Process is null ? null : Caller.Unsimulated(FirstDifference.StackOfProgram) };
         }
 
         Send(Event, RecordCodec.Encode(happened));

@@ -111,7 +111,7 @@ internal static partial class RunWatchdog
             {
                 if (raised.Exception is ThreadAbortException)
                 {
-                    string stack = SystemCalls.Unsimulated(StackText.OfCaller);
+                    string stack = Caller.Unsimulated(StackText.OfCaller);
                     string[] frames = StackText.OwnFrames(stack) is [_, ..] own ? own : [stack];
                     ParentChannel.SendStuck(stuck with { Message = string.Join('\n', frames.Prepend(stuck.Message)) });
                     Exit(1);

@@ -20,7 +20,7 @@ internal static class SimulatorHook
             ?? throw new InvalidOperationException("hosted programs need a private runtime: start them with 'simgraph host'");
         int[] processor = [0];
         var threads = new ThreadControl(world, processor);
-        SystemCalls.Begin(threads);
+        Caller.Begin(threads);
         ThreadCalls.Begin(threads);
         hook.GetField("Processor")!.SetValue(null, processor);
         if ((bool)hook.GetField("IsActive")!.GetValue(null)!)

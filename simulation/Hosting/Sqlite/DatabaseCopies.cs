@@ -48,7 +48,7 @@ internal static class DatabaseCopies
                     return false;
                 }
 
-                machine.Disk.Image.Preload(place, SystemCalls.Unsimulated(() => VolumeContent.Read(real, status)));
+                machine.Disk.Image.Preload(place, Caller.Unsimulated(() => VolumeContent.Read(real, status)));
             }
         }
 

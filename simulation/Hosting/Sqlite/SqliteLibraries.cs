@@ -26,7 +26,7 @@ internal sealed class SqliteLibraries
          select PathOfCopy(Path.Combine(place, file))).FirstOrDefault(static path => path is not null);
 
     /// <summary>Returns null unless the path, as <c>dlopen</c> takes it, refers to SQLite.</summary>
-    public string? PathOfCopy(string path) => SystemCalls.Unsimulated(() =>
+    public string? PathOfCopy(string path) => Caller.Unsimulated(() =>
     {
         // The original stays loaded, so that the dynamic linker finds it, and not a copy, when it searches by name.
         if (_copies.Values.Any(known => known.Path == path) || !NativeLibrary.TryLoad(path, out nint library))

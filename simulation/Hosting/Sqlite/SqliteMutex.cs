@@ -41,7 +41,7 @@ internal unsafe struct SqliteMutex
         return 0;
     }
 
-    private static void WaitFor(SqliteMutex* mutex) => SystemCalls.Caller!.WaitUntil(() => mutex->_depth == 0, "a mutex of SQLite");
+    private static void WaitFor(SqliteMutex* mutex) => Caller.Process!.WaitUntil(() => mutex->_depth == 0, "a mutex of SQLite");
 
     private bool TryEnter()
     {

@@ -41,7 +41,7 @@ internal static unsafe partial class SystemCalls
         private static int* Scratch =>
             (int*)Marshal.UnsafeAddrOfPinnedArrayElement(t_scratch ??= GC.AllocateArray<int>(16, pinned: true), 0);
 
-        private static SqliteHeap Heap => Caller!.Assemblies.Sqlite.Heap;
+        private static SqliteHeap Heap => Caller.Process!.Assemblies.Sqlite.Heap;
 
         /// <summary>Returns the function that replaces an import, or 0 for a pure function such as <c>memcpy</c>.</summary>
         public static nint Find(string name) => name switch
@@ -87,7 +87,7 @@ internal static unsafe partial class SystemCalls
             {
                 long* values = stackalloc[] { a, b, c, d, e, f, 0 };
                 long result = ExecuteGuarded(function, values);
-                (*Scratch, t_error) = (t_error != 0 ? t_error : *Scratch, 0);
+                (*Scratch, Caller.Error) = (Caller.Error != 0 ? Caller.Error : *Scratch, 0);
                 return result;
             };
         }
@@ -108,7 +108,7 @@ internal static unsafe partial class SystemCalls
                 return RandomDevice;
             }
 
-            if (!DatabaseCopies.TryCopy(Caller!.Machine, DatabaseCopies.Map(Caller, a.Text(0))))
+            if (!DatabaseCopies.TryCopy(Caller.Process!.Machine, DatabaseCopies.Map(Caller.Process, a.Text(0))))
             {
                 EndAsUnsupported("open", $" for a real database of more than {VolumeContent.BytesMax >> 20} MiB, such as {a.Text(0)}");
             }
@@ -118,7 +118,7 @@ internal static unsafe partial class SystemCalls
 
         private static long CallWithPath(NativeFunction function, NativeArguments a)
         {
-            fixed (byte* path = Encoding.UTF8.GetBytes($"{DatabaseCopies.Map(Caller!, a.Text(0))}\0"))
+            fixed (byte* path = Encoding.UTF8.GetBytes($"{DatabaseCopies.Map(Caller.Process!, a.Text(0))}\0"))
             {
                 long* values = stackalloc[] { (long)path, a[1], a[2], 0, 0, 0, 0 };
                 return Execute(function, values);
@@ -127,7 +127,7 @@ internal static unsafe partial class SystemCalls
 
         private static long ReadRandom(NativeArguments a)
         {
-            Caller!.Randomness.NextBytes(new Span<byte>(a.Bytes(1), a.Count(2)));
+            Caller.Process!.Randomness.NextBytes(new Span<byte>(a.Bytes(1), a.Count(2)));
             return a.Count(2);
         }
 
@@ -144,7 +144,7 @@ internal static unsafe partial class SystemCalls
         // An extension is a native library like any other: its own calls would reach the real system.
         private static long LoadExtension(NativeArguments a, ref bool real)
         {
-            Refuse($"{Caller!.Assemblies.Sqlite.Name}!dlopen");
+            Refuse($"{Caller.Process!.Assemblies.Sqlite.Name}!dlopen");
             real = true;
             return 0;
         }

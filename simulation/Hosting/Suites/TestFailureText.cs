@@ -19,7 +19,7 @@ internal static class TestFailureText
         "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
     ];
 
-    public static (string Signature, string Message) Of(Exception exception) => SystemCalls.Unsimulated(() =>
+    public static (string Signature, string Message) Of(Exception exception) => Caller.Unsimulated(() =>
     {
         Exception cause = exception.GetBaseException();
         return cause == exception ? Of(exception.GetType().FullName, exception.Message, exception.StackTrace) : Of(

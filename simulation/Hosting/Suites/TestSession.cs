@@ -78,7 +78,7 @@ internal sealed class TestSession
     {
         Process.Assemblies.SearchesOwnFolder = true;
         Assembly tests = Process.Assemblies.LoadEntry(Process.Statics.Loaded);
-        var run = SystemCalls.Unsimulated(() => Process.Assemblies.LoadFromAssemblyPath(_runner)
+        var run = Caller.Unsimulated(() => Process.Assemblies.LoadFromAssemblyPath(_runner)
             .GetType("SimGraph.TestRunner.EntryPoint", throwOnError: true)!.GetMethod("Run")!
             .CreateDelegate<Action<Assembly, string[][], bool, Action<string, string?[]>>>());
         run(tests, [.. Run.Tests.Select(static test => new[] { test.Class, test.Method, test.Key })], Run.IsParallel, Receive);

@@ -55,14 +55,14 @@ internal static unsafe partial class SystemCalls
     public static int FStat(nint descriptor, FileStatus* status, ref bool real)
     {
         const int PipeType = 0x1000, SocketType = 0xC000;
-        if (Caller?.Descriptors.Socket(descriptor) is { } socket)
+        if (Caller.Process?.Descriptors.Socket(descriptor) is { } socket)
         {
             int type = socket is UnixSocket { IsPipe: true } ? PipeType : SocketType;
             *status = new FileStatus { Mode = type | OwnerPermissions, Uid = RealUser(), Ino = descriptor };
             return 0;
         }
 
-        return File(descriptor, ref real) is { } file ? FillStatus(Caller!.Files.NodeOf(file), file.Path, status) : 0;
+        return File(descriptor, ref real) is { } file ? FillStatus(Caller.Process!.Files.NodeOf(file), file.Path, status) : 0;
     }
 
     public static int Stat(byte* path, FileStatus* status, ref bool real) => StatPath(path, followsLast: true, status, ref real);
@@ -100,7 +100,7 @@ internal static unsafe partial class SystemCalls
             return -1;
         }
 
-        DiskImage image = Caller!.Machine.Disk.Image;
+        DiskImage image = Caller.Process!.Machine.Disk.Image;
         *space = new SpaceInformation { Available = image.BytesFree, Free = image.BytesFree, Total = image.CapacityBytes };
         return Exists(place) ? 0 : Fail(ErrorNumber.NoSuchFile);
     }
@@ -112,9 +112,9 @@ internal static unsafe partial class SystemCalls
             return -1;
         }
 
-        if (MachineFiles.Node(Caller!.Machine, place) is { } node)
+        if (MachineFiles.Node(Caller.Process!.Machine, place) is { } node)
         {
-            return Caller.Shared.Faults.FailsStat(Caller.Machine, place) ? Fail(ErrorNumber.InputOutput) : FillStatus(node, place, status);
+            return Caller.Process.Shared.Faults.FailsStat(Caller.Process.Machine, place) ? Fail(ErrorNumber.InputOutput) : FillStatus(node, place, status);
         }
 
         if (IsDeletedCopy(place))
@@ -128,14 +128,14 @@ internal static unsafe partial class SystemCalls
 
     private static int ChangeAttributes(byte* path, bool followsLast, Action<DiskNode> change, ref bool real) =>
         !TryResolve(path, followsLast, ref real, out string place) ? -1
-            : Run(FileOperation.Ends(Caller!.Files.ChangeAttributes(MachineFiles.Node(Caller.Machine, place), place, change)));
+            : Run(FileOperation.Ends(Caller.Process!.Files.ChangeAttributes(MachineFiles.Node(Caller.Process.Machine, place), place, change)));
 
     private static int ChangeAttributes(nint descriptor, Action<DiskNode> change, ref bool real)
     {
-        real = Caller is null;
+        real = Caller.Process is null;
         return real ? 0
-            : Caller!.Descriptors.File(descriptor) is { } file && Caller.Files.NodeOf(file) is { } node
-                ? Run(FileOperation.Ends(Caller.Files.ChangeAttributes(node, file.Path, change)))
+            : Caller.Process!.Descriptors.File(descriptor) is { } file && Caller.Process.Files.NodeOf(file) is { } node
+                ? Run(FileOperation.Ends(Caller.Process.Files.ChangeAttributes(node, file.Path, change)))
             : Fail(ErrorNumber.ReadOnlyFileSystem);
     }
 
@@ -150,7 +150,7 @@ internal static unsafe partial class SystemCalls
     private static int FillStatus(DiskNode? node, string place, FileStatus* status)
     {
         NodeStatus known = FileOverlay.StatusOf(node, place);
-        int device = Caller!.Machine.Index;
+        int device = Caller.Process!.Machine.Index;
         *status = new FileStatus { Mode = known.Mode, Uid = RealUser(), Size = known.Length, Dev = device, Ino = known.Number };
         (status->ATime, status->ATimeNsec) = Split(known.AccessedAt);
         (status->MTime, status->MTimeNsec) = Split(known.WrittenAt);
@@ -159,7 +159,7 @@ internal static unsafe partial class SystemCalls
 
         static (long, long) Split(DateTimeOffset? known)
         {
-            DateTimeOffset time = known ?? Caller!.Machine.World.Options.Start;
+            DateTimeOffset time = known ?? Caller.Process!.Machine.World.Options.Start;
             return (time.ToUnixTimeSeconds(), time.UtcTicks % TimeSpan.TicksPerSecond * NanosecondsPerTick);
         }
     }

@@ -26,7 +26,7 @@ internal static unsafe partial class SystemCalls
 
     public static int SymLink(byte* target, byte* path, ref bool real) =>
         TryResolve(path, followsLast: false, ref real, out string place)
-            ? Run(Caller!.Files.CreateSymbolicLink(place, Marshal.PtrToStringUTF8((nint)target)!)) : -1;
+            ? Run(Caller.Process!.Files.CreateSymbolicLink(place, Marshal.PtrToStringUTF8((nint)target)!)) : -1;
 
     public static int ReadLink(byte* path, byte* buffer, int length, ref bool real)
     {
@@ -35,9 +35,9 @@ internal static unsafe partial class SystemCalls
             return -1;
         }
 
-        if (MachineFiles.Find(Caller!.Machine, place)?.LinkTarget is not { } target)
+        if (MachineFiles.Find(Caller.Process!.Machine, place)?.LinkTarget is not { } target)
         {
-            real = !MachineFiles.Exists(Caller.Machine, place) && !IsRedirected(path, place);
+            real = !MachineFiles.Exists(Caller.Process.Machine, place) && !IsRedirected(path, place);
             return real ? 0 : Fail(Exists(place) ? ErrorNumber.InvalidArgument : ErrorNumber.NoSuchFile);
         }
 
@@ -48,14 +48,14 @@ internal static unsafe partial class SystemCalls
     }
 
     public static int MkDir(byte* path, int mode, ref bool real) =>
-        TryResolve(path, followsLast: false, ref real, out string place) ? Run(Caller!.Files.CreateFolder(place, mode & ~Umask)) : -1;
+        TryResolve(path, followsLast: false, ref real, out string place) ? Run(Caller.Process!.Files.CreateFolder(place, mode & ~Umask)) : -1;
 
     public static int Unlink(byte* path, ref bool real) =>
-        TryResolve(path, followsLast: false, ref real, out string place) ? Run(Caller!.Files.Unlink(place)) : -1;
+        TryResolve(path, followsLast: false, ref real, out string place) ? Run(Caller.Process!.Files.Unlink(place)) : -1;
 
     public static int Rename(byte* oldPath, byte* newPath, ref bool real) =>
         TryResolve(oldPath, followsLast: false, ref real, out string source)
-            && TryResolve(newPath, followsLast: false, ref real, out string target) ? Run(Caller!.Files.Rename(source, target)) : -1;
+            && TryResolve(newPath, followsLast: false, ref real, out string target) ? Run(Caller.Process!.Files.Rename(source, target)) : -1;
 
     public static nint OpenDir(byte* path, ref bool real)
     {
@@ -64,7 +64,7 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        HostedProcess process = Caller!;
+        HostedProcess process = Caller.Process!;
         real = place.Length > 0 && !MachineFiles.Exists(process.Machine, place) && !IsRedirected(path, place);
         if (real)
         {
@@ -86,7 +86,7 @@ internal static unsafe partial class SystemCalls
     {
         // Makes the framework call lstat, which covers both file systems.
         const int UnknownType = 0;
-        if (Caller?.Descriptors.Listing(listing) is not { } found)
+        if (Caller.Process?.Descriptors.Listing(listing) is not { } found)
         {
             real = true;
             return 0;
@@ -110,31 +110,31 @@ internal static unsafe partial class SystemCalls
 
     public static int CloseDir(nint listing, ref bool real)
     {
-        if (Caller?.Descriptors.Listing(listing) is not { } found)
+        if (Caller.Process?.Descriptors.Listing(listing) is not { } found)
         {
             real = true;
             return 0;
         }
 
-        Caller.Descriptors.Remove(listing, out _);
+        Caller.Process.Descriptors.Remove(listing, out _);
         NativeMemory.Free((void*)found.NameBuffer);
         return 0;
     }
 
-    private static string[] RealNames(string folder) => Unsimulated<string[]>(() =>
+    private static string[] RealNames(string folder) => Caller.Unsimulated<string[]>(() =>
     {
         var all = new EnumerationOptions { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = true };
         return Directory.Exists(folder) ? [.. new DirectoryInfo(folder).GetFileSystemInfos("*", all).Select(entry => entry.Name)] : [];
     });
 
-    private static bool IsDeletedCopy(string place) => ReplacedFiles.Hides(Caller!.Machine, place) && !Exists(place);
+    private static bool IsDeletedCopy(string place) => ReplacedFiles.Hides(Caller.Process!.Machine, place) && !Exists(place);
 
-    private static bool Exists(string place) => Caller!.Files.Exists(place);
+    private static bool Exists(string place) => Caller.Process!.Files.Exists(place);
 
     /// <summary>Returns the path on the simulated disk, or null if the real file system handles the call.</summary>
     private static string? SimulatedPath(byte* path, ref bool real)
     {
-        if (Caller is { } process
+        if (Caller.Process is { } process
             && MachineFiles.Resolve(process.Machine, Marshal.PtrToStringUTF8((nint)path)!, followsLast: true, out string place) == 0
             && MachineFiles.Exists(process.Machine, place))
         {
@@ -151,8 +151,8 @@ internal static unsafe partial class SystemCalls
     private static bool TryResolve(byte* path, bool followsLast, ref bool real, out string place)
     {
         place = string.Empty;
-        real = Caller is null;
-        int error = real ? 0 : MachineFiles.Resolve(Caller!.Machine, Marshal.PtrToStringUTF8((nint)path)!, followsLast, out place);
+        real = Caller.Process is null;
+        int error = real ? 0 : MachineFiles.Resolve(Caller.Process!.Machine, Marshal.PtrToStringUTF8((nint)path)!, followsLast, out place);
         return !real && (error == 0 || Fail(error) == 0);
     }
 

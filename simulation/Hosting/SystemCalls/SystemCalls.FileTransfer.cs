@@ -12,13 +12,13 @@ internal static unsafe partial class SystemCalls
 
     public static int Read(nint descriptor, byte* buffer, int count, ref bool real)
     {
-        if (Caller?.Descriptors.Socket(descriptor) is StreamSocket socket)
+        if (Caller.Process?.Descriptors.Socket(descriptor) is StreamSocket socket)
         {
             return ReceiveBytes(socket, new Span<byte>(buffer, count), flags: 0, out int received) is var error and not 0 ? Fail(error)
                 : received;
         }
 
-        if (Caller?.Descriptors.Watcher(descriptor) is { } watcher)
+        if (Caller.Process?.Descriptors.Watcher(descriptor) is { } watcher)
         {
             return ReadChanges(watcher, new Span<byte>(buffer, count));
         }
@@ -26,7 +26,7 @@ internal static unsafe partial class SystemCalls
         if (File(descriptor, ref real) is not { } file)
         {
             // Standard input is always at end of file.
-            real = Caller?.Descriptors.IsInput(descriptor) != true;
+            real = Caller.Process?.Descriptors.IsInput(descriptor) != true;
             return 0;
         }
 
@@ -37,15 +37,15 @@ internal static unsafe partial class SystemCalls
 
     public static int Write(nint descriptor, byte* buffer, int count, ref bool real)
     {
-        if (Caller?.Descriptors.Socket(descriptor) is StreamSocket socket)
+        if (Caller.Process?.Descriptors.Socket(descriptor) is StreamSocket socket)
         {
             return SendBytes(socket, new ReadOnlySpan<byte>(buffer, count), flags: 0, out int sent) is var error and not 0 ? Fail(error)
                 : sent;
         }
 
-        if (Caller?.Descriptors.Console(descriptor) is { } console)
+        if (Caller.Process?.Descriptors.Console(descriptor) is { } console)
         {
-            Caller.WaitDuring(SystemCallFault.OutputStall);
+            Caller.Process.WaitDuring(SystemCallFault.OutputStall);
             console.Write(new ReadOnlySpan<byte>(buffer, count));
             return count;
         }
@@ -62,14 +62,14 @@ internal static unsafe partial class SystemCalls
 
     public static nint Dup(nint descriptor, ref bool real)
     {
-        if (Caller is { } process && process.Descriptors.Console(descriptor) is { } console)
+        if (Caller.Process is { } process && process.Descriptors.Console(descriptor) is { } console)
         {
             return process.Descriptors.Add(console);
         }
 
         // The real standard input is the channel to the simulator's parent.
-        real = Caller?.Descriptors.IsInput(descriptor) != true;
-        return real ? 0 : Caller!.Descriptors.Add(System.IO.Stream.Null);
+        real = Caller.Process?.Descriptors.IsInput(descriptor) != true;
+        return real ? 0 : Caller.Process!.Descriptors.Add(System.IO.Stream.Null);
     }
 
     /// <summary>The source may be a real file.</summary>
@@ -91,7 +91,7 @@ internal static unsafe partial class SystemCalls
             }
         }
 
-        if (Caller!.Descriptors.File(source)?.Inode is { } from && to.Inode is { } copy)
+        if (Caller.Process!.Descriptors.File(source)?.Inode is { } from && to.Inode is { } copy)
         {
             (copy.WrittenAt, copy.AccessedAt, copy.Mode) = (from.WrittenAt, from.AccessedAt, from.Mode);
         }
@@ -150,7 +150,7 @@ internal static unsafe partial class SystemCalls
     }
 
     private static int ReadAnyFile(nint descriptor, byte* buffer, int count, long offset) =>
-        Caller!.Descriptors.File(descriptor) is { } file ? ReadAt(file, buffer, count, offset)
+        Caller.Process!.Descriptors.File(descriptor) is { } file ? ReadAt(file, buffer, count, offset)
             : RealRead(descriptor, buffer, count, offset);
 
     private static int ReadAt(HostedFile open, byte* buffer, int count, long offset)
@@ -161,7 +161,7 @@ internal static unsafe partial class SystemCalls
         }
 
         byte[] bytes = new byte[count];
-        int read = Run(Caller!.Files.Read(open, offset, bytes));
+        int read = Run(Caller.Process!.Files.Read(open, offset, bytes));
         bytes.AsSpan(0, Math.Max(0, read)).CopyTo(new Span<byte>(buffer, count));
         return read;
     }
@@ -169,7 +169,7 @@ internal static unsafe partial class SystemCalls
     private static int WriteAt(HostedFile open, byte* buffer, int count, long offset) =>
         open.IsWritable && FileOverlay.CheckAlignment(open, writes: true, (long)buffer, count, offset) is var invalid and not 0
             ? Fail(invalid)
-            : Run(Caller!.Files.Write(open, offset, new ReadOnlySpan<byte>(buffer, count).ToArray(), mayBeShort: false));
+            : Run(Caller.Process!.Files.Write(open, offset, new ReadOnlySpan<byte>(buffer, count).ToArray(), mayBeShort: false));
 
     [LibraryImport("libSystem.Native", EntryPoint = "SystemNative_PRead")]
     private static partial int RealRead(nint descriptor, byte* buffer, int count, long offset);

@@ -25,9 +25,9 @@ internal static unsafe partial class SystemCalls
             return -1;
         }
 
-        if (MachineFiles.Exists(Caller!.Machine, place) || !Caller.Files.Lower.Exists(place))
+        if (MachineFiles.Exists(Caller.Process!.Machine, place) || !Caller.Process.Files.Lower.Exists(place))
         {
-            return OpenSimulated(Caller, place, flags, mode);
+            return OpenSimulated(Caller.Process, place, flags, mode);
         }
 
         bool isDevice = place.StartsWith("dev/", StringComparison.Ordinal) && !place.StartsWith("dev/shm", StringComparison.Ordinal);
@@ -57,9 +57,9 @@ internal static unsafe partial class SystemCalls
 
     public static int Close(nint descriptor, ref bool real)
     {
-        if (Caller is not { } process || !process.Descriptors.Remove(descriptor, out object? closed))
+        if (Caller.Process is not { } process || !process.Descriptors.Remove(descriptor, out object? closed))
         {
-            real = Caller is null || descriptor != ProcessDescriptors.EventPortNumber;
+            real = Caller.Process is null || descriptor != ProcessDescriptors.EventPortNumber;
             return 0;
         }
 
@@ -95,17 +95,17 @@ internal static unsafe partial class SystemCalls
 
     private static int Release(HostedFile open) => --open.References == 0 ? Run(FileOverlay.Close(open)) : 0;
 
-    private static int Flush(HostedFile open) => Run(Caller!.Files.Flush(open));
+    private static int Flush(HostedFile open) => Run(Caller.Process!.Files.Flush(open));
 
     public static int FTruncate(nint descriptor, long length, ref bool real) =>
-        File(descriptor, ref real) is { File: not null } open ? Run(Caller!.Files.Truncate(open, length))
+        File(descriptor, ref real) is { File: not null } open ? Run(Caller.Process!.Files.Truncate(open, length))
             : real ? 0 : Fail(ErrorNumber.BadDescriptor);
 
     public static long LSeek(nint descriptor, long offset, int whence, ref bool real)
     {
         const int FromStart = 0;
         const int FromHere = 1;
-        if (Caller?.Descriptors.Socket(descriptor) is not null)
+        if (Caller.Process?.Descriptors.Socket(descriptor) is not null)
         {
             return Fail(ErrorNumber.NotSeekable);
         }
@@ -120,13 +120,13 @@ internal static unsafe partial class SystemCalls
     }
 
     public static int FLock(nint descriptor, int operation, ref bool real) =>
-        File(descriptor, ref real) is not { Inode: not null } file || Caller!.Shared.Locks.TryChange(Caller, file, operation) ? 0
+        File(descriptor, ref real) is not { Inode: not null } file || Caller.Process!.Shared.Locks.TryChange(Caller.Process, file, operation) ? 0
             : Fail(ErrorNumber.TryAgain);
 
     // A region lock excludes only other processes, and a machine has just one process.
     public static int LockFileRegion(nint descriptor, long offset, long length, short type, ref bool real)
     {
-        real = Caller is null;
+        real = Caller.Process is null;
         return 0;
     }
 
@@ -134,7 +134,7 @@ internal static unsafe partial class SystemCalls
 
     /// <summary>Checks that the space is free, but does not reserve it.</summary>
     public static int FAllocate(nint descriptor, long offset, long length, ref bool real) =>
-        File(descriptor, ref real) is { File: { } file } && offset + length - file.Length > Caller!.Machine.Disk.Image.BytesFree
+        File(descriptor, ref real) is { File: { } file } && offset + length - file.Length > Caller.Process!.Machine.Disk.Image.BytesFree
             ? Fail(ErrorNumber.NoSpace) : 0;
 
     public static uint GetFileSystemType(nint descriptor, ref bool real)
@@ -145,7 +145,7 @@ internal static unsafe partial class SystemCalls
 
     private static HostedFile? File(nint descriptor, ref bool real)
     {
-        HostedFile? file = Caller?.Descriptors.File(descriptor);
+        HostedFile? file = Caller.Process?.Descriptors.File(descriptor);
         real = file is null;
         return file;
     }
@@ -158,7 +158,7 @@ internal static unsafe partial class SystemCalls
 
     /// <summary>Completes an operation. Returns its count, or -1 after setting the errno.</summary>
     private static int Run(FileOperation operation) =>
-        (int)Caller!.Disk.Run(operation) is var result && result < 0 ? Fail(-result) : result;
+        (int)Caller.Process!.Disk.Run(operation) is var result && result < 0 ? Fail(-result) : result;
 
     private static bool IsReal(string path) => RealFiles.Exists(path);
 

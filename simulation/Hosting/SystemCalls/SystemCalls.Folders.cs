@@ -7,7 +7,7 @@ namespace SimGraph.Hosting;
 internal static unsafe partial class SystemCalls
 {
     public static int RmDir(byte* path, ref bool real) =>
-        TryResolve(path, followsLast: false, ref real, out string place) ? Run(Caller!.Files.RemoveFolder(place)) : -1;
+        TryResolve(path, followsLast: false, ref real, out string place) ? Run(Caller.Process!.Files.RemoveFolder(place)) : -1;
 
     // The framework makes each path absolute before using it, so the real working folder need not change.
     public static int ChDir(byte* path, ref bool real)
@@ -22,13 +22,13 @@ internal static unsafe partial class SystemCalls
             return Fail(Exists(place) ? ErrorNumber.NotDirectory : ErrorNumber.NoSuchFile);
         }
 
-        Caller!.Descriptors.WorkingFolder = MachineFiles.Decode($"/{place}");
+        Caller.Process!.Descriptors.WorkingFolder = MachineFiles.Decode($"/{place}");
         return 0;
     }
 
     public static byte* GetCwd(byte* buffer, int length, ref bool real)
     {
-        if (Caller?.Descriptors.WorkingFolder is not { } folder)
+        if (Caller.Process?.Descriptors.WorkingFolder is not { } folder)
         {
             real = true;
             return null;

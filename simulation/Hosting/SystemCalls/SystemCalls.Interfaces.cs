@@ -36,7 +36,7 @@ internal static unsafe partial class SystemCalls
     public static int GetNetworkInterfaces(
         int* interfaceCount, InterfaceInfo** interfaces, int* addressCount, InterfaceAddress** addresses, ref bool real)
     {
-        if (Caller is not { } process)
+        if (Caller.Process is not { } process)
         {
             real = true;
             return 0;

@@ -12,7 +12,7 @@ internal static unsafe partial class SystemCalls
             return 0;
         }
 
-        nint view = file.Inode is null ? 0 : Caller!.Mappings.Map(file, offset, (long)length, protection, flags);
+        nint view = file.Inode is null ? 0 : Caller.Process!.Mappings.Map(file, offset, (long)length, protection, flags);
         if (view == 0)
         {
             Fail(file.Inode is null ? ErrorNumber.BadDescriptor : ErrorNumber.NoMemory);
@@ -23,7 +23,7 @@ internal static unsafe partial class SystemCalls
 
     public static int MSync(nint address, ulong length, int flags, ref bool real)
     {
-        if (Caller?.Mappings.Find(address) is not { IsShared: true } view)
+        if (Caller.Process?.Mappings.Find(address) is not { IsShared: true } view)
         {
             real = true;
             return 0;
@@ -34,9 +34,9 @@ internal static unsafe partial class SystemCalls
 
     public static int MUnmap(nint address, ulong length, ref bool real)
     {
-        if (Caller?.Mappings.Find(address) is { } view)
+        if (Caller.Process?.Mappings.Find(address) is { } view)
         {
-            Caller.Mappings.Remove(view);
+            Caller.Process.Mappings.Remove(view);
             _ = Release(view.File);
         }
 

@@ -22,7 +22,7 @@ internal static unsafe partial class SystemCalls
 
     public static int GetHostName(byte* name, int length, ref bool real)
     {
-        if (Caller is not { } process)
+        if (Caller.Process is not { } process)
         {
             real = true;
             return 0;
@@ -34,7 +34,7 @@ internal static unsafe partial class SystemCalls
 
     public static int GetDomainName(byte* name, int length, ref bool real)
     {
-        real = Caller is null;
+        real = Caller.Process is null;
         if (!real)
         {
             PutText(string.Empty, name, length);
@@ -47,7 +47,7 @@ internal static unsafe partial class SystemCalls
     public static int GetNameInfo(
         byte* address, int length, byte isV6, byte* host, int hostLength, byte* service, int serviceLength, int flags, ref bool real)
     {
-        if (Caller is not { } process)
+        if (Caller.Process is not { } process)
         {
             real = true;
             return 0;
@@ -65,7 +65,7 @@ internal static unsafe partial class SystemCalls
         // The size of one entry: the address, an IPv6 flag and the scope.
         const int AddressBytes = 24;
         const int TryAgain = 1;
-        if (Caller is not { } process)
+        if (Caller.Process is not { } process)
         {
             real = true;
             return 0;
@@ -95,7 +95,7 @@ internal static unsafe partial class SystemCalls
 
     public static void FreeHostEntry(HostEntry* entry, ref bool real)
     {
-        if (Caller is null)
+        if (Caller.Process is null)
         {
             real = true;
             return;

@@ -25,7 +25,7 @@ internal static unsafe partial class SystemCalls
 
     public static int Poll(PollEvent* events, uint count, int milliseconds, uint* triggered, ref bool real)
     {
-        if (Caller is not { } process || count == 0
+        if (Caller.Process is not { } process || count == 0
             || (process.Descriptors.Socket(events->FileDescriptor) is null && process.Descriptors.Watcher(events->FileDescriptor) is null))
         {
             real = true;
@@ -34,7 +34,7 @@ internal static unsafe partial class SystemCalls
 
         if (UpdateTriggered(process, events, count) == 0 && milliseconds != 0)
         {
-            s_threads!.Wait(() => UpdateTriggered(process, events, count) > 0, milliseconds, "a socket to be ready");
+            Caller.Threads.Wait(() => UpdateTriggered(process, events, count) > 0, milliseconds, "a socket to be ready");
         }
 
         *triggered = UpdateTriggered(process, events, count);
@@ -43,7 +43,7 @@ internal static unsafe partial class SystemCalls
 
     public static int CreateSocketEventPort(nint* port, ref bool real)
     {
-        real = Caller is null;
+        real = Caller.Process is null;
         *port = ProcessDescriptors.EventPortNumber;
         return 0;
     }
@@ -62,7 +62,7 @@ internal static unsafe partial class SystemCalls
 
     public static int WaitForSocketEvents(nint port, SocketEvent* buffer, int* count, ref bool real)
     {
-        if (Caller is not { } process)
+        if (Caller.Process is not { } process)
         {
             real = true;
             return 0;

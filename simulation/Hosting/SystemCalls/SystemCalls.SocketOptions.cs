@@ -78,7 +78,7 @@ internal static unsafe partial class SystemCalls
         int error = (level, name) == (TcpLevel, TcpInfo) ? Zero(socket, value, *length, ref real)
             : GetOption(socket, SocketOption.OfLinux(level, name), value, length, ref real);
         if ((level, name) == (TcpLevel, TcpInfo) && *length >= BytesReceivedOffset + sizeof(long)
-            && Caller?.Descriptors.Socket(socket) is TcpSocket tcp)
+            && Caller.Process?.Descriptors.Socket(socket) is TcpSocket tcp)
         {
             BitConverter.TryWriteBytes(new Span<byte>(value + BytesReceivedOffset, sizeof(long)), tcp.BytesReceived);
         }
@@ -99,7 +99,7 @@ internal static unsafe partial class SystemCalls
 
     public static int FcntlSetIsNonBlocking(nint descriptor, int isNonBlocking, ref bool real)
     {
-        if (Caller?.Descriptors.Socket(descriptor) is not { } found)
+        if (Caller.Process?.Descriptors.Socket(descriptor) is not { } found)
         {
             real = true;
             return 0;
@@ -111,7 +111,7 @@ internal static unsafe partial class SystemCalls
 
     public static int FcntlGetIsNonBlocking(nint descriptor, int* isNonBlocking, ref bool real)
     {
-        if (Caller?.Descriptors.Socket(descriptor) is not { } found)
+        if (Caller.Process?.Descriptors.Socket(descriptor) is not { } found)
         {
             real = true;
             return 0;

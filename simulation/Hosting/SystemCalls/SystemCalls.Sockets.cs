@@ -18,7 +18,7 @@ internal static unsafe partial class SystemCalls
     public static int Socket(int addressFamily, int socketType, int protocolType, nint* socket, ref bool real)
     {
         *socket = -1;
-        if (Caller is not { } process)
+        if (Caller.Process is not { } process)
         {
             real = true;
             return 0;
@@ -50,7 +50,7 @@ internal static unsafe partial class SystemCalls
 
     public static int Listen(nint socket, int backlog, ref bool real)
     {
-        Caller?.OnListen();
+        Caller.Process?.OnListen();
         return Find(socket, ref real) is { } found ? Result(found.Listen(backlog)) : Missing(real);
     }
 
@@ -72,7 +72,7 @@ internal static unsafe partial class SystemCalls
 
         if (next is not null)
         {
-            *accepted = Caller!.Descriptors.Add(next);
+            *accepted = Caller.Process!.Descriptors.Add(next);
             PutAddress(SocketAddress.Of(next, ofPeer: true), address, length);
         }
 
@@ -97,14 +97,14 @@ internal static unsafe partial class SystemCalls
     private static int BindTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {
         int error = socket.Bind(address);
-        Caller!.Observer?.Outside.OnBound(socket.LocalPort);
+        Caller.Process!.Observer?.Outside.OnBound(socket.LocalPort);
         return error;
     }
 
     private static int ConnectTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {
         int error = socket.Connect(address);
-        Caller!.Observer?.Outside.OnConnect(SocketAddress.ReadTarget(address), error);
+        Caller.Process!.Observer?.Outside.OnConnect(SocketAddress.ReadTarget(address), error);
         return error == ErrorNumber.InProgress && WaitUntil(socket, () => !socket.IsConnecting, socket.SendTimeout, "a peer to answer")
             ? socket.Connect(address)
             : error;
@@ -158,7 +158,7 @@ internal static unsafe partial class SystemCalls
 
     private static HostedSocket? Find(nint socket, ref bool real)
     {
-        HostedProcess? process = Caller;
+        HostedProcess? process = Caller.Process;
         real = process is null;
         return process?.Descriptors.Socket(socket);
     }
@@ -172,13 +172,13 @@ internal static unsafe partial class SystemCalls
         socket.Close();
         if (socket is TcpSocket { IsLingering: true, Linger: { } seconds } tcp)
         {
-            s_threads!.Wait(() => !tcp.IsLingering, seconds * 1000, "a peer to receive the last bytes");
+            Caller.Threads.Wait(() => !tcp.IsLingering, seconds * 1000, "a peer to receive the last bytes");
         }
     }
 
     /// <summary>Blocks as a call on the socket does. Returns false if the socket must not block, or after the timeout.</summary>
     private static bool WaitUntil(HostedSocket socket, Func<bool> until, int timeout, string what) =>
-        !socket.IsNonBlocking && s_threads!.Wait(until, timeout, what);
+        !socket.IsNonBlocking && Caller.Threads.Wait(until, timeout, what);
 
-    private static void WaitFor(Func<bool> until, string what) => s_threads!.Wait(until, Timeout.Infinite, what);
+    private static void WaitFor(Func<bool> until, string what) => Caller.Threads.Wait(until, Timeout.Infinite, what);
 }

@@ -16,7 +16,7 @@ internal static unsafe partial class SystemCalls
     private static bool TryChooseName(byte* template, int suffixLength, ref bool real)
     {
         const int RandomLetters = 6;
-        real = Caller is null;
+        real = Caller.Process is null;
         if (real)
         {
             return false;
@@ -26,7 +26,7 @@ internal static unsafe partial class SystemCalls
         var letters = new Span<byte>(template + end - RandomLetters, RandomLetters);
         do
         {
-            Caller!.Randomness.GetItems("abcdefghijklmnopqrstuvwxyz0123456789"u8, letters);
+            Caller.Process!.Randomness.GetItems("abcdefghijklmnopqrstuvwxyz0123456789"u8, letters);
         }
         while (TryResolve(template, followsLast: false, ref real, out string place) && Exists(place));
 

@@ -14,25 +14,25 @@ internal static unsafe partial class SystemCalls
 
     public static ulong GetTimestamp(ref bool real)
     {
-        real = Caller is null;
+        real = Caller.Process is null;
         return real ? 0 : (ulong)((ReadClock().GetTimestamp() + UptimeTicks) * NanosecondsPerTick);
     }
 
     public static long GetLowResolutionTimestamp(ref bool real)
     {
-        real = Caller is null;
+        real = Caller.Process is null;
         if (real)
         {
             return 0;
         }
 
-        s_threads!.CountBusyTime(ClockReadNanoseconds);
-        return (Caller!.Timing.CoarseTicks + UptimeTicks) / TimeSpan.TicksPerMillisecond;
+        Caller.Threads.CountBusyTime(ClockReadNanoseconds);
+        return (Caller.Process!.Timing.CoarseTicks + UptimeTicks) / TimeSpan.TicksPerMillisecond;
     }
 
     public static long GetSystemTimeAsTicks(ref bool real)
     {
-        real = Caller is null;
+        real = Caller.Process is null;
         return real ? 0 : (ReadClock().GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks;
     }
 
@@ -41,7 +41,7 @@ internal static unsafe partial class SystemCalls
     {
         // A warm process runs some class constructors only in its first run, such as that of the cache of regular expressions. They must
         // not consume the program's random numbers.
-        if (Caller is not null && Unsimulated(IsInInitializerThatRunsOnce))
+        if (Caller.Process is not null && Caller.Unsimulated(IsInInitializerThatRunsOnce))
         {
             new Span<byte>(buffer, length).Fill(1);
             return;
@@ -65,8 +65,8 @@ internal static unsafe partial class SystemCalls
 
     private static void FillRandomly(byte* buffer, int length, ref bool real)
     {
-        real = Caller is null;
-        Caller?.Randomness.NextBytes(new Span<byte>(buffer, length));
+        real = Caller.Process is null;
+        Caller.Process?.Randomness.NextBytes(new Span<byte>(buffer, length));
     }
 
     private static bool IsInInitializerThatRunsOnce() =>
@@ -76,7 +76,7 @@ internal static unsafe partial class SystemCalls
     // Each read costs virtual time, so that a loop that only polls the clock terminates.
     private static TimeProvider ReadClock()
     {
-        s_threads!.CountBusyTime(ClockReadNanoseconds);
-        return Caller!.Platform.Clock;
+        Caller.Threads.CountBusyTime(ClockReadNanoseconds);
+        return Caller.Process!.Platform.Clock;
     }
 }

@@ -9,7 +9,7 @@ internal static unsafe partial class SystemCalls
     public static int SslWrite(nint session, byte* plaintext, int count, int* error, ref bool real)
     {
         real = true;
-        if (Caller is { Machine.World.Trace.IsRecording: true } process)
+        if (Caller.Process is { Machine.World.Trace.IsRecording: true } process)
         {
             process.Tls.Plaintext = count > 0 ? new ReadOnlySpan<byte>(plaintext, count).ToArray() : null;
         }
@@ -19,7 +19,7 @@ internal static unsafe partial class SystemCalls
 
     public static int BioRead(nint buffer, byte* ciphertext, int room, ref bool real)
     {
-        if (Caller is not { Tls: { Plaintext: not null } records })
+        if (Caller.Process is not { Tls: { Plaintext: not null } records })
         {
             real = true;
             return 0;
@@ -31,7 +31,7 @@ internal static unsafe partial class SystemCalls
     }
 
     // The first call loads the library.
-    private static int ReadCiphertext(nint buffer, nint target, int room) => Unsimulated(() => ReadRealBuffer(buffer, target, room));
+    private static int ReadCiphertext(nint buffer, nint target, int room) => Caller.Unsimulated(() => ReadRealBuffer(buffer, target, room));
 
     [LibraryImport("libSystem.Security.Cryptography.Native.OpenSsl", EntryPoint = "CryptoNative_BioRead")]
     private static partial int ReadRealBuffer(nint buffer, nint target, int room);

@@ -145,7 +145,7 @@ internal static unsafe partial class SystemCalls
 
         if (error == 0 && socket.IsSpinning)
         {
-            s_threads!.Wait(static () => false, (int)StreamSocket.SpinTime.TotalMilliseconds, "a read after the end of a stream");
+            Caller.Threads.Wait(static () => false, (int)StreamSocket.SpinTime.TotalMilliseconds, "a read after the end of a stream");
         }
 
         return error;

@@ -20,8 +20,8 @@ internal static unsafe partial class SystemCalls
 
     public static int Pipe(int* ends, int flags, ref bool real)
     {
-        real = Caller is null;
-        if (Caller is { } process)
+        real = Caller.Process is null;
+        if (Caller.Process is { } process)
         {
             (UnixSocket reader, UnixSocket writer) = UnixSocket.CreatePipe(process);
             (ends[0], ends[1]) = ((int)process.Descriptors.Add(reader), (int)process.Descriptors.Add(writer));
@@ -46,14 +46,14 @@ internal static unsafe partial class SystemCalls
     /// <summary>Close-on-exec has no effect, because a hosted program starts no child process.</summary>
     public static int FcntlSetFD(nint descriptor, int flags, ref bool real)
     {
-        real = Caller is null;
+        real = Caller.Process is null;
         return 0;
     }
 
     private static int BindUnix(UnixSocket socket, string name)
     {
         RequireStream(socket);
-        return Result((int)-Caller!.Disk.Run(socket.Bind(name, PathOfSocket(name), Umask)));
+        return Result((int)-Caller.Process!.Disk.Run(socket.Bind(name, PathOfSocket(name), Umask)));
     }
 
     private static string PathOfSocket(string name) => name is [] or ['\0', ..] ? name : Path.GetFullPath(name);
@@ -72,7 +72,7 @@ internal static unsafe partial class SystemCalls
         // The named pipes of .NET are Unix sockets, and their clients try until the server exists.
         if (error == ErrorNumber.NoSuchFile && !name.StartsWith(Path.GetTempPath(), StringComparison.Ordinal))
         {
-            Caller!.Observer?.Outside.OnMissingSocket(name);
+            Caller.Process!.Observer?.Outside.OnMissingSocket(name);
         }
 
         return error == ErrorNumber.NoSuchFile && IsReal(name) ? ErrorNumber.ConnectionRefused : error;

@@ -9,7 +9,7 @@ internal static unsafe partial class SystemCalls
 {
     public static nint INotifyInit(ref bool real)
     {
-        if (Caller is not { } process)
+        if (Caller.Process is not { } process)
         {
             real = true;
             return 0;
@@ -24,21 +24,21 @@ internal static unsafe partial class SystemCalls
 
     public static int INotifyAddWatch(nint descriptor, byte* path, uint mask, ref bool real)
     {
-        if (Caller?.Descriptors.Watcher(descriptor) is not { } watcher)
+        if (Caller.Process?.Descriptors.Watcher(descriptor) is not { } watcher)
         {
             real = true;
             return 0;
         }
 
         return !TryResolve(path, followsLast: true, ref real, out string place) ? -1
-            : MachineFiles.Find(Caller.Machine, place) is not null ? Fail(ErrorNumber.NotDirectory)
+            : MachineFiles.Find(Caller.Process.Machine, place) is not null ? Fail(ErrorNumber.NotDirectory)
             : Exists(place) ? watcher.Add(place, (FileChanges)mask)
             : Fail(ErrorNumber.NoSuchFile);
     }
 
     public static int INotifyRemoveWatch(nint descriptor, int watch, ref bool real)
     {
-        FileWatcher? watcher = Caller?.Descriptors.Watcher(descriptor);
+        FileWatcher? watcher = Caller.Process?.Descriptors.Watcher(descriptor);
         real = watcher is null;
         return watcher is null || watcher.Remove(watch) ? 0 : Fail(ErrorNumber.InvalidArgument);
     }

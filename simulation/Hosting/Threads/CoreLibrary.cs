@@ -106,7 +106,7 @@ internal static class CoreLibrary
         }
     }
 
-    public static object? StateOfTimer(object timer) => SystemCalls.Unsimulated(() => TimerState.GetValue(timer));
+    public static object? StateOfTimer(object timer) => Caller.Unsimulated(() => TimerState.GetValue(timer));
 
     public static IEnumerable<Action<PosixSignalContext>> HandlersOf(PosixSignal signal)
     {

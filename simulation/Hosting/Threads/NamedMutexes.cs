@@ -25,7 +25,7 @@ internal sealed class NamedMutexes
     /// <param name="creation">1 creates a missing mutex and takes it, 0 only creates it, and -1 does not create it.</param>
     public static object? Answer(object? subject, int isOfUser, int creation)
     {
-        if (subject is not string name || SystemCalls.Caller is not { } process || process.AllowedCalls.Contains(Call))
+        if (subject is not string name || Caller.Process is not { } process || process.AllowedCalls.Contains(Call))
         {
             return null;
         }

@@ -33,7 +33,7 @@ internal sealed record SourceAccess(Strand Strand, string Verb, string Target, s
     }
 
     /// <summary>Returns the innermost line of the tested code on the calling thread's stack, if there is one. This is slow.</summary>
-    public static string? LineOfCaller() => SystemCalls.Unsimulated(static () => new StackTrace(fNeedFileInfo: true).GetFrames()
+    public static string? LineOfCaller() => Caller.Unsimulated(static () => new StackTrace(fNeedFileInfo: true).GetFrames()
         .Where(static frame => frame.GetFileName() is not null && frame.GetMethod()?.Module.Assembly is { } assembly
             && ProcessAssemblies.Of(assembly) is not null && !TestFrameworks.Contains(assembly.GetName().Name!))
         .Select(static frame => $"{frame.GetFileName()!.Split('/', '\\')[^1]}:{frame.GetFileLineNumber()}")

@@ -17,7 +17,7 @@ internal static class StackText
     /// <summary>The text of an exception without the frames of the simulator.</summary>
     public static string Of(Exception exception) => string.Join(
         Environment.NewLine,
-        SystemCalls.Unsimulated(exception.ToString).Split(Environment.NewLine).Where(static line => !IsCallOfMain(line)));
+        Caller.Unsimulated(exception.ToString).Split(Environment.NewLine).Where(static line => !IsCallOfMain(line)));
 
     /// <summary>Applies <see cref="OfProgram"/> to the stack of the current thread.</summary>
     public static string OfCaller() => OfProgram(new StackTrace(fNeedFileInfo: true));
@@ -25,7 +25,7 @@ internal static class StackText
     /// <summary>Returns the frames of the program and its libraries, innermost first.</summary>
     public static string OfProgram(StackTrace stack)
     {
-        List<string> lines = SystemCalls.Unsimulated(stack.ToString).Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)
+        List<string> lines = Caller.Unsimulated(stack.ToString).Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)
             .TakeWhile(static line => !line.Contains(" SimGraph.Simulation.", StringComparison.Ordinal))
             .Where(static line => !IsCallOfMain(line))
             .SkipWhile(static line => line.Contains(" System.Threading.", StringComparison.Ordinal) && !IsTaskWait(line))

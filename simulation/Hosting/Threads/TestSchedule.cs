@@ -100,7 +100,7 @@ internal sealed class TestSchedule
     /// <summary>Adds something that the calling thread does to the timeline of a described run, such as "sets a timer".</summary>
     public void Note(HostedThread self, string action)
     {
-        if (_log is not null && _session.IsInTest && self is { Initializers: 0, Strand: { } strand } && SystemCalls.Caller is not null)
+        if (_log is not null && _session.IsInTest && self is { Initializers: 0, Strand: { } strand } && Caller.Process is not null)
         {
             _log.OnCall(strand, action);
         }

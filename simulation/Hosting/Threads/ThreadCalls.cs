@@ -41,7 +41,7 @@ internal static class ThreadCalls
             return (ThreadCall)call == ThreadCall.Begin ? BeginThread(subject!) : Unanswered;
         }
 
-        if (process.Observer is { } observer && SystemCalls.Caller is not null)
+        if (process.Observer is { } observer && Caller.Process is not null)
         {
             observer.OnCall(ThreadControl.Self!, (ThreadCall)call, subject);
         }

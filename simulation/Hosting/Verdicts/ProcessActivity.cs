@@ -44,7 +44,7 @@ internal sealed class ProcessActivity
     public void ObserveRequests(HostedProcess process)
     {
         _hasListened = true;
-        _observesRequests = _observesRequests || SystemCalls.Unsimulated(() => RequestObserver.TryAttach(process.Assemblies, Escaped));
+        _observesRequests = _observesRequests || Caller.Unsimulated(() => RequestObserver.TryAttach(process.Assemblies, Escaped));
     }
 
     public void OnResume(Task method, TimeSpan now)

@@ -32,10 +32,10 @@ internal sealed class RequestObserver(List<EscapedException> escaped) : IObserve
         return true;
     }
 
-    void IObserver<object>.OnNext(object value) => SystemCalls.Unsimulated(() => Subscribe(value));
+    void IObserver<object>.OnNext(object value) => Caller.Unsimulated(() => Subscribe(value));
 
     void IObserver<KeyValuePair<string, object?>>.OnNext(KeyValuePair<string, object?> value) =>
-        SystemCalls.Unsimulated(() => Examine(value.Key, value.Value));
+        Caller.Unsimulated(() => Examine(value.Key, value.Value));
 
     public void OnCompleted()
     {

@@ -49,7 +49,7 @@ internal sealed class StaticFields
 
     public IReadOnlyList<string> Written() => NamesOf(static use => use.IsWritten || use.Value?.MayHaveChanged() == true);
 
-    private static ObjectSnapshot Capture(object value) => SystemCalls.Unsimulated(() => new ObjectSnapshot(value));
+    private static ObjectSnapshot Capture(object value) => Caller.Unsimulated(() => new ObjectSnapshot(value));
 
     private string[] NamesOf(Func<Use, bool> matches) =>
         [.. _fields.Where(field => matches(field.Value)).Select(static field => field.Key).Order(StringComparer.Ordinal)];

@@ -56,7 +56,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
     }
 
     /// <summary>Called shortly before <see cref="Collect"/>. A method that is ready now and has not resumed by then never will.</summary>
-    public void NoteReadyMethods() => _ready = SystemCalls.Unsimulated(() => _methods
+    public void NoteReadyMethods() => _ready = Caller.Unsimulated(() => _methods
         .Where(method => !method.Task.IsCompleted && own.Contains(MachineOf(method.Task)))
         .Select(static method => AwaitedBy(method.Task)).OfType<Task>().Where(static awaited => awaited.IsCompleted).ToArray());
 
@@ -92,7 +92,7 @@ internal sealed class TestLeaks(TestSession session, ThreadControl threads, OwnC
 
     private static object? AwaitedBy(Task method) => AwaitChains.AwaitedBy(Members.Read(method, "StateMachine"));
 
-    private StackTrace Capture() => SystemCalls.Unsimulated(() => new StackTrace(session.Run.IsDescribed));
+    private StackTrace Capture() => Caller.Unsimulated(() => new StackTrace(session.Run.IsDescribed));
 
     private IEnumerable<Leak> Resources() =>
         from created in _created
