@@ -1,3 +1,4 @@
+using System.Text;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
@@ -15,6 +16,11 @@ internal sealed class ConnectionTurns(Machine client, Machine server)
     /// <summary>The event of either a request or an answer.</summary>
     public const string Message = "message";
 
+    /// <summary>The length of the beginning of a request in which <see cref="RequestContains"/> searches.</summary>
+    public const int HeadBytes = 512;
+
+    private readonly byte[] _head = new byte[HeadBytes];
+    private int _headLength;
     private Func<bool>? _confirmLoss;
     private bool _losesRequest;
 
@@ -30,13 +36,16 @@ internal sealed class ConnectionTurns(Machine client, Machine server)
 
     public static bool IsEvent(string name) => name is Request or Answer or Message;
 
+    /// <summary>Whether a text is near the beginning of the latest request, within its first write.</summary>
+    public bool RequestContains(string text) => _head.AsSpan(0, _headLength).IndexOf(Encoding.UTF8.GetBytes(text)) >= 0;
+
     /// <summary>Loses the current request or its answer, and resets the connection. Called during the event of a message.</summary>
     /// <param name="request">Whether the request is lost. Otherwise the answer is, whenever the server begins it.</param>
     /// <param name="confirm">Called at that moment. Returns false if the faults have ended in the meantime.</param>
     public void Lose(bool request, Func<bool> confirm) => (_losesRequest, _confirmLoss) = (request, _confirmLoss + confirm);
 
     /// <summary>Reports the event of a message if these bytes, which are in transit now, are its first.</summary>
-    public void OnSent(SimulatedConnection end, SystemCallFaults faults)
+    public void OnSent(SimulatedConnection end, ReadOnlySpan<byte> bytes, SystemCallFaults faults)
     {
         Machine sender = end.Host.Machine;
         if (client == server || AwaitsAnswer == (sender == client))
@@ -45,6 +54,12 @@ internal sealed class ConnectionTurns(Machine client, Machine server)
         }
 
         AwaitsAnswer = sender == client;
+        if (AwaitsAnswer)
+        {
+            _headLength = Math.Min(bytes.Length, HeadBytes);
+            bytes[.._headLength].CopyTo(_head);
+        }
+
         faults.Sending = this;
         sender.World.Trace.Triggers.Report(sender, AwaitsAnswer ? Request : Answer);
         sender.World.Trace.Triggers.Report(sender, Message);

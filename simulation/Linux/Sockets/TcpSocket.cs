@@ -178,7 +178,7 @@ internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : Str
         if (sent > 0)
         {
             _keepAlive!.OnTraffic();
-            _turns?.OnSent(_connection, Process.Shared.Faults);
+            _turns?.OnSent(_connection, bytes[..sent], Process.Shared.Faults);
         }
 
         _isBlocked = _connection.IsWriteWaiting;
