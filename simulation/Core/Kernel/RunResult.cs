@@ -37,4 +37,7 @@ public sealed record RunResult
 
     /// <summary>The intermediate hashes of the run.</summary>
     public required IReadOnlyList<HashCheckpoint> Checkpoints { get; init; }
+
+    /// <summary>The positions in a hosted plan of the faults that have begun.</summary>
+    internal IReadOnlyList<int> BegunFaults { get; init; } = [];
 }

@@ -73,8 +73,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     public ShrinkReport? Shrink(FailingCase failing)
     {
         var options = new ShrinkOptions { Time = ShrinkTime, Jobs = Jobs };
-        return scenario is IShrinkingScenario own ? own.Shrink(failing, options, Progress, StopShrinking)
-            : new Shrinker((IPlannedScenario)scenario, failing, options) { Progress = Progress }.Run(StopShrinking);
+        return new Shrinker((IPlannedScenario)scenario, failing, options) { Progress = Progress }.Run(StopShrinking);
     }
 
     /// <summary>Runs a shrunk case, and writes its recording and its page. Returns null if it does not fail as expected.</summary>

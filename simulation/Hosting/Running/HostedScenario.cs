@@ -169,15 +169,14 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         }
     }
 
-    public ShrinkReport? Shrink(
-        FailingCase failing, ShrinkOptions options, Action<ScenarioOutcome, long, long>? progress, CancellationToken cancellation)
+    public ShrinkReport? Shrink(ShrinkLoop loop, CancellationToken cancellation)
     {
         WarmPool? ofCampaign = Warm;
         using WarmPool? own = ofCampaign is null && ShrinksWarm ? new WarmPool(Console.Error.WriteLine) : null;
         Warm = ofCampaign ?? own;
         try
         {
-            return new HostedShrinker(this, failing, options) { Progress = progress }.Run(cancellation);
+            return loop.Run(new HostedPasses(), cancellation);
         }
         finally
         {

@@ -33,7 +33,7 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
         };
         using var pool = new WarmPool(Assert.Fail);
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool };
-        ShrinkReport report = new HostedShrinker(scenario, FailingCase.Of(1, plan), new() { Jobs = 1, Time = TimeSpan.MaxValue })
+        ShrinkReport report = new Shrinker(scenario, FailingCase.Of(1, plan), new() { Jobs = 1, Time = TimeSpan.MaxValue })
             .Run(Cancellation)!;
         var shrunk = HostedCase.Of(report.Smallest.Seed, (HostedPlan)report.Smallest.Plan);
         Assert.Equal([lost], shrunk.Faults);

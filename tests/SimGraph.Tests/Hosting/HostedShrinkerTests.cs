@@ -8,7 +8,6 @@ using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
-using SimGraph.Simulation.Trace;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -70,8 +69,8 @@ public sealed class HostedShrinkerTests
         new(MachineFaultKind.Crash, "db", TimeSpan.FromSeconds(seconds)) { Event = "flush", Skip = skip };
 
     private static ShrinkReport Shrink(int jobs, Func<ulong, HostedPlan, bool> fails) =>
-        new HostedShrinker(new ByPlan(fails), FailingCase.Of(42, Drawn), new ShrinkOptions { Jobs = jobs, Time = TimeSpan.MaxValue })
-            .Run(TestContext.Current.CancellationToken)!;
+        new ShrinkLoop(new ByPlan(fails), FailingCase.Of(42, Drawn), new ShrinkOptions { Jobs = jobs, Time = TimeSpan.MaxValue })
+            .Run(new HostedPasses(), TestContext.Current.CancellationToken)!;
 
     private sealed class ByPlan(Func<ulong, HostedPlan, bool> fails) : PlannedScenario<HostedPlan>
     {
@@ -85,11 +84,6 @@ public sealed class HostedShrinkerTests
         {
             RunResult result = new World(request.ToWorldOptions()).Run((world, _) =>
             {
-                foreach (HostedFault fault in plan.Faults!.Where(static fault => fault.Skip < Events))
-                {
-                    world.Trace.Emit(TraceKind.Fault, null, text: fault.ToString());
-                }
-
                 for (int i = 0; i < plan.Network.ResetPartsPerMillion / 20; i++)
                 {
                     world.CountFault("network.reset");
@@ -102,7 +96,8 @@ public sealed class HostedShrinkerTests
 
                 return Task.CompletedTask;
             });
-            return new ScenarioOutcome(result, []);
+            int[] begun = [.. plan.Faults!.Index().Where(static fault => fault.Item.Skip < Events).Select(static fault => fault.Index)];
+            return new ScenarioOutcome(result with { BegunFaults = begun }, []);
         }
 
         protected override HostedPlan Draw(PlanChoices choices, string profile) => Drawn;

@@ -1,9 +1,8 @@
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>A scenario whose failures need another search than that of <see cref="Shrinker"/>.</summary>
+/// <summary>A scenario whose failures need other passes than <see cref="PlanPasses"/>.</summary>
 internal interface IShrinkingScenario : IPlannedScenario
 {
-    /// <summary>Like <see cref="Shrinker.Run"/>.</summary>
-    ShrinkReport? Shrink(
-        FailingCase failing, ShrinkOptions options, Action<ScenarioOutcome, long, long>? progress, CancellationToken cancellation);
+    /// <summary>Calls <see cref="ShrinkLoop.Run"/> with the passes of this scenario.</summary>
+    ShrinkReport? Shrink(ShrinkLoop loop, CancellationToken cancellation);
 }

@@ -16,13 +16,16 @@ internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, C
     public ScenarioOutcome? Find(FailingCase variant, long stepsMax) =>
         Find(variant.Seed, variant.CreateChoices(), variant.Plan, stepsMax);
 
-    public ScenarioOutcome? Find(ulong seed, IChoiceSource choices, object plan, long stepsMax)
+    public ScenarioOutcome? Find(ulong seed, IChoiceSource choices, object plan, long stepsMax) =>
+        TryRun(scenario, new ScenarioRequest { Seed = seed, Choices = choices, StopAtStep = stepsMax, Abort = abort }, plan)
+            is { Result.Violation: { } violation } outcome && IsSame(violation, wanted) ? outcome : null;
+
+    /// <summary>Runs an edited plan. Returns null if the scenario throws.</summary>
+    public static ScenarioOutcome? TryRun(IPlannedScenario scenario, ScenarioRequest request, object plan)
     {
         try
         {
-            ScenarioOutcome outcome = scenario.Run(
-                new ScenarioRequest { Seed = seed, Choices = choices, StopAtStep = stepsMax, Abort = abort }, plan);
-            return outcome.Result.Violation is { } violation && IsSame(violation, wanted) ? outcome : null;
+            return scenario.Run(request, plan);
         }
 #pragma warning disable CA1031 // An invalid plan can throw any exception; such a variant does not reproduce the failure.
         catch (Exception)

@@ -1,0 +1,62 @@
+using SimGraph.Simulation.Choices;
+
+namespace SimGraph.Simulation.Exploration.Shrinking;
+
+/// <summary>The passes for any plan, which they edit by reflection, and for the choices of its run.</summary>
+internal sealed class PlanPasses : IShrinkPasses
+{
+    private const int StepsFactor = 2;
+    private const long StepsMin = 5_000;
+    private const int Seeds = 16;
+    private const int SeedsOfSmallPlans = 8;
+
+    public long StepsMax(ShrinkLoop loop) => Math.Max(StepsMin, loop.FewestSteps * StepsFactor);
+
+    public void Apply(ShrinkLoop loop)
+    {
+        bool Repeat(Func<object, IEnumerable<ShrinkCandidate>> pass) =>
+            loop.Repeat(() => pass(loop.Smallest.Plan), (_, outcome) => FaultsOf(outcome) <= FaultsOf(loop.First));
+
+        // One run of the full plan takes as long as many of these.
+        Repeat(plan => loop.WithSeeds(PlanEdits.ToFraction(plan), SeedsOfSmallPlans));
+        for (bool isSmaller = true; isSmaller;)
+        {
+            isSmaller = Repeat(plan => loop.With(PlanEdits.ToLess(plan)));
+            isSmaller |= Repeat(plan => loop.With(PlanEdits.ToPlainer(plan)));
+            isSmaller |= Repeat(plan => loop.WithSeeds(PlanEdits.ToLess(plan), Seeds));
+
+            // A constant answer can cause faults itself, so fixing a site must not add faults to the smallest run so far.
+            isSmaller |= loop.Repeat(() => WithFixedSites(loop), (_, outcome) => FaultsOf(outcome) <= FaultsOf(loop.Last));
+        }
+
+        // Runs once, at the end: rounding can make a number larger, so alternating with the earlier passes might never terminate.
+        Repeat(plan => loop.With(PlanEdits.ToReadable(plan)));
+    }
+
+    private static long FaultsOf(ScenarioOutcome outcome) => outcome.Result.Faults.Values.Sum();
+
+    /// <summary>Fixes choice sites to constant answers: all remaining sites, then halves, and so on down to single sites.</summary>
+    private static IEnumerable<ShrinkCandidate> WithFixedSites(ShrinkLoop loop)
+    {
+        FailingCase smallest = loop.Smallest;
+        var sites = new SiteCollector(smallest.CreateChoices());
+        if (loop.Observe(smallest, request => request with { Choices = sites }) is null)
+        {
+            yield break;
+        }
+
+        string[] open = [.. sites.Sites.Where(site => !smallest.Fixed.ContainsKey(site))];
+        foreach (FixedAnswer answer in (FixedAnswer[])[FixedAnswer.Largest, FixedAnswer.Least])
+        {
+            for (int length = open.Length; length >= 1; length /= 2)
+            {
+                foreach (string[] some in open.Chunk(length))
+                {
+                    yield return new ShrinkCandidate(
+                        $"{string.Join(' ', some)} {answer}",
+                        smallest with { Fixed = smallest.Fixed.AddRange(some.Select(site => KeyValuePair.Create(site, answer))) });
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,164 @@
+// Makes a failing run smaller: it takes the first smaller variant that still fails in the same way, and repeats from there until none does
+// (delta debugging, Zeller and Hildebrandt 2002, over plans instead of lines). Candidates have a fixed order, and the first successful one
+// in that order wins, whichever thread finishes first. The result therefore does not depend on the number of threads, unless the time runs
+// out.
+using System.Diagnostics;
+
+namespace SimGraph.Simulation.Exploration.Shrinking;
+
+/// <summary>Runs the candidates that <see cref="IShrinkPasses"/> propose, and keeps the smallest failure. It runs only once.</summary>
+/// <param name="scenario">The scenario that the case belongs to.</param>
+/// <param name="failing">The run that fails.</param>
+/// <param name="options">Valid limits.</param>
+internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing, ShrinkOptions options)
+{
+    private const int WarmUpFactor = 6;
+
+    private static readonly TimeSpan TimeMax = TimeSpan.FromDays(1);
+    private static readonly TimeSpan WarmUpMax = TimeSpan.FromSeconds(30);
+
+    /// <summary>The most that begun runs may continue after the time limit. One hosted run can take as long as a short search.</summary>
+    private static readonly TimeSpan GraceMax = TimeSpan.FromSeconds(10);
+
+    private readonly Stopwatch _clock = new();
+    private readonly TimeSpan _time = Min(options.Time, TimeMax);
+    private IShrinkPasses _passes = null!;
+    private CancellationToken _cancellation;
+    private TimeSpan _deadline;
+    private long _candidates;
+    private long _accepted;
+    private bool _isWarmingUp;
+
+    /// <summary>Like <see cref="Shrinker.Progress"/>.</summary>
+    public Action<ScenarioOutcome, long, long>? Progress { get; init; }
+
+    /// <summary>The number of runs after which the search ends.</summary>
+    public long RunsMax { get; init; } = long.MaxValue;
+
+    /// <summary>The outcome of the original case. A caller that knows it saves a run.</summary>
+    public ScenarioOutcome First { get; set; } = null!;
+
+    public FailingCase Smallest { get; private set; } = failing;
+
+    /// <summary>The outcome of <see cref="Smallest"/>.</summary>
+    public ScenarioOutcome Last { get; private set; } = null!;
+
+    /// <summary>The steps of the shortest failure so far.</summary>
+    public long FewestSteps { get; private set; } = long.MaxValue;
+
+    public bool CanContinue => _clock.Elapsed < _deadline && _candidates < RunsMax && !_cancellation.IsCancellationRequested;
+
+    /// <summary>Returns null if the case does not fail. After a cancellation, it returns the smallest case so far.</summary>
+    public ShrinkReport? Run(IShrinkPasses passes, CancellationToken cancellation)
+    {
+        if (_clock.IsRunning)
+        {
+            throw new InvalidOperationException("a shrinker runs once");
+        }
+
+        _clock.Start();
+        (_passes, _cancellation, _isWarmingUp) = (passes, cancellation, passes.StartsProcesses);
+        First ??= scenario.Run(RequestOf(Smallest) with { Abort = cancellation }, Smallest.Plan);
+        if (First.Result.Violation is null)
+        {
+            return null;
+        }
+
+        _deadline = _isWarmingUp ? _clock.Elapsed + Min(_time * WarmUpFactor, _time + WarmUpMax) : _time;
+        Keep(Smallest, First);
+        passes.Apply(this);
+        return new ShrinkReport(Smallest, First, Last, _candidates, _accepted, _clock.Elapsed, IsFinished: CanContinue);
+    }
+
+    /// <summary>Accepts candidates of a pass until it has no untried ones. Returns whether it has accepted any.</summary>
+    /// <param name="pass">Lists the variants of <see cref="Smallest"/>. Is called again after each success.</param>
+    /// <param name="accepts">A further condition for a candidate that fails in the same way.</param>
+    public bool Repeat(Func<IEnumerable<ShrinkCandidate>> pass, Func<FailingCase, ScenarioOutcome, bool>? accepts = null)
+    {
+        long before = _accepted;
+        HashSet<string> tried = [];
+        while (CanContinue && TryFirst(pass(), tried, accepts))
+        {
+        }
+
+        return _accepted > before;
+    }
+
+    /// <summary>Accepts a case if it fails in the same way.</summary>
+    public bool Try(FailingCase candidate) => TryFirst([new ShrinkCandidate(string.Empty, candidate)], []);
+
+    /// <summary>Accepts the first candidate that fails in the same way, and whose key is not in <paramref name="tried"/>.</summary>
+    public bool TryFirst(
+        IEnumerable<ShrinkCandidate> candidates, HashSet<string> tried, Func<FailingCase, ScenarioOutcome, bool>? accepts = null)
+    {
+        foreach (ShrinkCandidate[] batch in candidates.Where(one => !tried.Contains(one.Key)).Chunk(options.Jobs))
+        {
+            if (!CanContinue)
+            {
+                return false;
+            }
+
+            ScenarioOutcome?[] outcomes = Execute([.. batch.Select(static one => (RequestOf(one.Case), one.Case.Plan))]);
+            foreach (((string key, FailingCase candidate), ScenarioOutcome? outcome) in batch.Zip(outcomes))
+            {
+                tried.Add(key);
+                if (outcome is not null && IsSame(outcome) && accepts?.Invoke(candidate, outcome) != false)
+                {
+                    Keep(candidate, outcome);
+                    _accepted++;
+                    Progress?.Invoke(outcome, _candidates, _accepted);
+                    return true;
+                }
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Runs a case without accepting it. Returns null if the search has ended, or the scenario throws.</summary>
+    /// <param name="variant">The case.</param>
+    /// <param name="view">Adds observers to its request.</param>
+    public ScenarioOutcome? Observe(FailingCase variant, Func<ScenarioRequest, ScenarioRequest>? view = null) =>
+        CanContinue ? Execute([(view?.Invoke(RequestOf(variant)) ?? RequestOf(variant), variant.Plan)])[0] : null;
+
+    /// <summary>Whether a run fails in the same way as the original.</summary>
+    public bool IsSame(ScenarioOutcome outcome) =>
+        outcome.Result.Violation is { } violation && SameFailure.IsSame(violation, First.Result.Violation!);
+
+    /// <summary>Returns <see cref="Smallest"/> with each of the plans.</summary>
+    public IEnumerable<ShrinkCandidate> With(IEnumerable<PlanEdit> edits) =>
+        edits.Select(edit => new ShrinkCandidate(edit.Key, Smallest with { Plan = edit.Plan }));
+
+    /// <summary>Tries each plan with other seeds: what one seed hits in its thousandth operation, another may hit in its first.</summary>
+    public IEnumerable<ShrinkCandidate> WithSeeds(IEnumerable<PlanEdit> edits, int seeds) => edits.SelectMany(
+        _ => Enumerable.Range(1, seeds),
+        (edit, seed) => new ShrinkCandidate($"{edit.Key} with seed {seed}", Smallest with { Plan = edit.Plan, Seed = (ulong)seed }));
+
+    private static TimeSpan Min(TimeSpan first, TimeSpan second) => first < second ? first : second;
+
+    private static ScenarioRequest RequestOf(FailingCase variant) => new() { Seed = variant.Seed, Choices = variant.CreateChoices() };
+
+    private void Keep(FailingCase smaller, ScenarioOutcome outcome) =>
+        (Smallest, Last, FewestSteps) = (_passes.Settle(smaller, outcome), outcome, Math.Min(FewestSteps, outcome.Result.Steps));
+
+    private ScenarioOutcome?[] Execute((ScenarioRequest Request, object Plan)[] runs)
+    {
+        long stepsMax = _passes.StepsMax(this);
+        TimeSpan grace = _passes.StartsProcesses ? Min(_time, GraceMax) : TimeSpan.Zero;
+        TimeSpan left = _deadline - Min(_deadline, _clock.Elapsed) + grace;
+        using var abort = CancellationTokenSource.CreateLinkedTokenSource(_cancellation);
+        abort.CancelAfter(left);
+        CancellationToken token = abort.Token;
+        ScenarioOutcome?[] outcomes = ParallelRunner.Run(
+            [.. runs.Select(run => (Func<ScenarioOutcome?>)(() =>
+                SameFailure.TryRun(scenario, run.Request with { StopAtStep = stepsMax, Abort = token }, run.Plan)))],
+            options.Jobs, left, static (_, _) => null);
+        _candidates += runs.Length;
+        if (_isWarmingUp)
+        {
+            (_deadline, _isWarmingUp) = (_clock.Elapsed + _time, false);
+        }
+
+        return outcomes;
+    }
+}
